@@ -35,6 +35,13 @@ public final class AnsibleOptions {
         return options;
     }
 
+    /** Returns options with the configuration that was read, for a native playbook. */
+    AnsibleOptions withNativeLanguage() {
+        AnsibleOptions options = new AnsibleOptions();
+        options.config = config;
+        return options;
+    }
+
     boolean isEnabled() {
         return ansible || configFile != null;
     }

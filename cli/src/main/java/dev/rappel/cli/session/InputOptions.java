@@ -45,6 +45,8 @@ public final class InputOptions {
                     + DEFAULT_SCRIPT_TIMEOUT + ").")
     private @Nullable String scriptTimeout;
 
+    private @Nullable Vault vault;
+
     /** Takes the options that were not given from an earlier command. */
     void inherit(AccessSettings earlier) {
         if (vaultIds.isEmpty() && passwordFiles.isEmpty() && !askPassword) {
@@ -62,8 +64,15 @@ public final class InputOptions {
         askPassword |= config.isTrue(AnsibleSetting.ASK_VAULT_PASS);
     }
 
-    /** Reads the vault passwords, prompting if necessary. */
+    /** Returns the vault passwords, prompting for them on the first call if necessary. */
     public Vault vault() throws Failure, InterruptedException {
+        if (vault == null) {
+            vault = readVault();
+        }
+        return vault;
+    }
+
+    private Vault readVault() throws Failure, InterruptedException {
         List<byte[]> passwords = new ArrayList<>();
         for (VaultId id : passwordSources()) {
             passwords.add(id.readPassword(scriptTimeout()));

@@ -1,8 +1,11 @@
 package dev.rappel.cli.session;
 
+import dev.rappel.engine.inventory.InventoryVariable;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -30,6 +33,8 @@ public final class InventoryOptions {
     @Mixin
     private AccessOptions access = new AccessOptions();
 
+    private Map<String, List<InventoryVariable>> hostVariables = Map.of();
+
     public InventoryOptions() {}
 
     /** Recreates the options of an earlier command. */
@@ -44,6 +49,29 @@ public final class InventoryOptions {
             List<String> inventories, List<String> extra, Optional<String> limit, AccessOptions access) {
         this(inventories, extra, limit);
         this.access = access;
+    }
+
+    /** Returns a copy with another inventory, and more variables for its hosts and for {@code -e}. */
+    InventoryOptions on(String inventory, Map<String, List<InventoryVariable>> variables, List<String> moreExtra) {
+        InventoryOptions copy = new InventoryOptions(
+                List.of(inventory),
+                Stream.concat(extra.stream(), moreExtra.stream()).toList(),
+                limit(),
+                access);
+        copy.hostVariables = Map.copyOf(variables);
+        return copy;
+    }
+
+    /** Returns a copy with another limit and other {@code -e} arguments. */
+    InventoryOptions with(Optional<String> otherLimit, List<String> otherExtra) {
+        InventoryOptions copy = new InventoryOptions(inventories, otherExtra, otherLimit, access);
+        copy.hostVariables = hostVariables;
+        return copy;
+    }
+
+    /** Returns the host variables that are kept in memory instead of in an inventory file. */
+    Map<String, List<InventoryVariable>> hostVariables() {
+        return hostVariables;
     }
 
     /** Sets the inventories unless {@code -i} was given. */

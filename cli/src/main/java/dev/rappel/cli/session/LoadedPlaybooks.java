@@ -71,7 +71,7 @@ public record LoadedPlaybooks(
      * Returns an error for each inventory, variable file or role passed where a playbook is required.
      * Such a file has no plays, so running it would appear to succeed.
      */
-    List<Diagnostic> misplaced() {
+    public List<Diagnostic> misplaced() {
         return kinds.entrySet().stream()
                 .filter(e -> e.getValue() != DocumentKind.PLAYBOOK && e.getValue() != DocumentKind.TASKS)
                 .map(e -> misplaced(e.getKey(), e.getValue()))

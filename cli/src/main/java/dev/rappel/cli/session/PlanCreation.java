@@ -38,6 +38,7 @@ public final class PlanCreation implements AutoCloseable {
     private final ConnectingCommandOptions connectionOptions;
     private final boolean become;
     private final Optional<RecordedRun> resumed;
+    private Optional<Sandbox> sandbox = Optional.empty();
     private Optional<PlaybookSession> site = Optional.empty();
 
     /** The outcome of planning. */
@@ -87,6 +88,13 @@ public final class PlanCreation implements AutoCloseable {
         this.become = become;
     }
 
+    /** Creates an instance whose sessions can reach only the hosts of a sandbox. */
+    public static PlanCreation in(Sandbox sandbox, CommandOutput output, ConnectingCommandOptions connectionOptions) {
+        PlanCreation creation = new PlanCreation(output, connectionOptions, connectionOptions.become());
+        creation.sandbox = Optional.of(sandbox);
+        return creation;
+    }
+
     public Result plan(List<Path> files, PlaybookOptions options) throws Failure, InterruptedException {
         LoadedPlaybooks loaded = LoadedPlaybooks.of(files, options, become, connectionOptions.verbosity());
         if (!loaded.problems().hasErrors()) {
@@ -128,7 +136,8 @@ public final class PlanCreation implements AutoCloseable {
                 secrets,
                 loaded.playbooks(),
                 resumed.map(run -> run.missedFollowUps().changes()).orElse(Set.of()),
-                resumed.map(RecordedRun::resumeState).orElse(ResumeState.NONE));
+                resumed.map(RecordedRun::resumeState).orElse(ResumeState.NONE),
+                sandbox.map(limits -> limits.confinement(all)));
         if (!problems.hasErrors()) {
             OfflineTaskCheck.errors(loaded.playbooks(), calls, inventory.get(), secrets)
                     .forEach(problems::add);
@@ -137,18 +146,18 @@ public final class PlanCreation implements AutoCloseable {
         if (problems.hasErrors()) {
             return new Result.Failed(ExitCode.INVALID);
         }
-        // Prompt only after validation, so that the user does not enter a password in vain.
-        EnteredPasswords passwords = connectionOptions.passwords(request.config());
-        passwords.hide(secrets);
         PlaybookSession opened = new PlaybookSession(
                 loaded,
                 inventory.get(),
                 connections.used(),
                 calls,
-                HostConnections.open(connections.targets(passwords), TerminalQuestions.passphrases()),
+                sandbox.isPresent() ? sandbox.get().connect() : connect(connections, request),
                 secrets,
                 connectionOptions.forks(request.config()));
         site = Optional.of(opened);
+        if (sandbox.isPresent()) {
+            opened = sandbox.get().restrict(opened);
+        }
         SequencedMap<String, Failure> unreachable = opened.connect();
         if (!unreachable.isEmpty()) {
             boolean continues = opened.canContinueWithout(unreachable.keySet());
@@ -171,8 +180,16 @@ public final class PlanCreation implements AutoCloseable {
                 unreachable.isEmpty());
     }
 
+    /** Prompts for passwords. Call it only after validation, so that the user does not enter one in vain. */
+    private HostConnections connect(ConnectionSettingsByHost connections, PlanRequest request)
+            throws Failure, InterruptedException {
+        EnteredPasswords passwords = connectionOptions.passwords(request.config());
+        passwords.hide(output.secrets());
+        return HostConnections.open(connections.targets(passwords), TerminalQuestions.passphrases());
+    }
+
     /** Generates a three-character ID without easily confused letters and digits. */
-    static String newId() {
+    public static String newId() {
         SecureRandom random = new SecureRandom();
         StringBuilder id = new StringBuilder();
         while (id.length() < 3) {

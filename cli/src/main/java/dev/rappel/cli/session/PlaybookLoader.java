@@ -131,7 +131,8 @@ final class PlaybookLoader {
             List<String> sources, InventoryOptions options, Duration scriptTimeout, DiagnosticCollector problems) {
         // Only -i runs scripts: a script passed in place of a playbook is a mistake.
         Inventory read = InventoryReader.read(sources, Set.copyOf(options.inventories()), scriptTimeout, problems)
-                .withDefaults(options.access().variables());
+                .withDefaults(options.access().variables())
+                .withHostVars(options.hostVariables());
         // An empty, invalid inventory would only cause follow-on errors about patterns that match
         // nothing.
         return read.hosts().isEmpty() && problems.hasErrors() ? Optional.empty() : Optional.of(read);

@@ -1,14 +1,17 @@
 package dev.rappel.cli.session;
 
+import dev.rappel.engine.inventory.InventoryVariable;
 import dev.rappel.engine.plan.AdHocTask;
 import dev.rappel.engine.plan.PlanRequest;
 import dev.rappel.engine.playbook.model.TagSelection;
+import dev.rappel.engine.text.DiagnosticCollector;
 import dev.rappel.engine.text.SecretMasker;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
@@ -64,6 +67,36 @@ public final class PlaybookOptions {
         options.skipTags = List.copyOf(request.skipTags());
         options.ansible = AnsibleOptions.of(request);
         options.task = request.task();
+        return options;
+    }
+
+    /** Whether {@code -i} was given. */
+    public boolean hasInventory() {
+        return !hosts.inventories().isEmpty();
+    }
+
+    /** Returns a copy with another inventory, and more variables for its hosts and for {@code -e}. */
+    public PlaybookOptions on(Path inventory, Map<String, List<InventoryVariable>> hostVariables, List<String> extra) {
+        PlaybookOptions options = of(hosts.on(inventory.toString(), hostVariables, extra));
+        options.tags = tags;
+        options.skipTags = skipTags;
+        options.ansible = ansible;
+        options.command = command;
+        return options;
+    }
+
+    /** Returns the options of another request on the same hosts. */
+    public PlaybookOptions forRequest(PlanRequest request) {
+        PlaybookOptions options = of(request, hosts.access());
+        options.hosts = hosts.with(request.limit(), request.extra());
+        return options;
+    }
+
+    /** Returns the options for a native playbook of Rappel's own, with the same inventory and variables but no limit. */
+    public PlaybookOptions forOwnPlaybook(DiagnosticCollector problems) {
+        ansible.configure(hosts, problems);
+        PlaybookOptions options = of(hosts.with(Optional.empty(), hosts.extra()));
+        options.ansible = ansible.withNativeLanguage();
         return options;
     }
 

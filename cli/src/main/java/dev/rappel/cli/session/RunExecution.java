@@ -50,22 +50,30 @@ public final class RunExecution {
 
     /** Runs the plan and logs what it does. */
     public Event.RunEnded run(PlanCreation.Result.Created made) throws Failure {
-        return run(made, style -> new EventText(style, verbose));
+        return run(made, newRunDirectory(made));
+    }
+
+    /** @param directory an empty directory for the journal and the debug log; its name is the name of the run */
+    public Event.RunEnded run(PlanCreation.Result.Created made, Path directory) throws Failure {
+        return run(made, directory, style -> new EventText(style, verbose));
     }
 
     /** Runs a plan that changes nothing, and prints only its results. */
     public Event.RunEnded runForResults(PlanCreation.Result.Created made) throws Failure {
-        return run(made, ResultText::new);
+        return run(made, newRunDirectory(made), ResultText::new);
     }
 
-    private Event.RunEnded run(PlanCreation.Result.Created made, Function<OutputSanitizer, RunText> format)
+    private static Path newRunDirectory(PlanCreation.Result.Created made) throws Failure {
+        return StateDirectory.ofThisUser().newRun(Instant.now(), made.plan().id());
+    }
+
+    private Event.RunEnded run(
+            PlanCreation.Result.Created made, Path directory, Function<OutputSanitizer, RunText> format)
             throws Failure {
         KnownSecrets secrets = output.secrets();
         OutputSanitizer style = OutputCapabilities.out(secrets);
         RunText text = format.apply(style);
         EventListener plain = output.json() ? jsonListener() : new PlainRunView(style, text, output.out());
-        Path directory =
-                StateDirectory.ofThisUser().newRun(Instant.now(), made.plan().id());
         // The view needs the runner for background status, but must be created first.
         List<PlanRunner> running = new CopyOnWriteArrayList<>();
         Optional<LiveRunView> live = output.json()

@@ -15,7 +15,7 @@ import java.util.Optional;
 /**
  * The directory for state that outlives a run. Run directories are readable only by their owner.
  */
-record StateDirectory(Path directory) {
+public record StateDirectory(Path directory) {
     private static final DateTimeFormatter NAME =
             DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss", Locale.ROOT).withZone(ZoneOffset.UTC);
 
@@ -30,7 +30,7 @@ record StateDirectory(Path directory) {
                 configured.map(Path::of).or(() -> xdg).orElse(Path.of(home, ".local", "state", "rappel")));
     }
 
-    static StateDirectory ofThisUser() {
+    public static StateDirectory ofThisUser() {
         return of(System.getenv(), System.getProperty("user.home"));
     }
 
@@ -43,9 +43,18 @@ record StateDirectory(Path directory) {
      * 20261121-100211-7K3}.
      */
     Path newRun(Instant now, String plan) throws Failure {
-        Path runDirectory = runs().resolve(NAME.format(now) + "-" + plan);
+        return create(runs(), now, plan);
+    }
+
+    /** Creates the directory for a rehearsal, apart from the runs that can be resumed or reported. */
+    public Path newRehearsal(Instant now, String id) throws Failure {
+        return create(directory.resolve("rehearsals"), now, id);
+    }
+
+    private static Path create(Path parent, Instant now, String id) throws Failure {
+        Path runDirectory = parent.resolve(NAME.format(now) + "-" + id);
         try {
-            Files.createDirectories(runs());
+            Files.createDirectories(parent);
             Files.createDirectory(
                     runDirectory, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
             return runDirectory;

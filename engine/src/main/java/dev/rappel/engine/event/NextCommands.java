@@ -23,8 +23,16 @@ public final class NextCommands {
     private final KnownSecrets secrets;
 
     public NextCommands(Plan plan, KnownSecrets secrets) {
-        this.request = plan.request();
-        this.files = plan.files().stream().map(file -> Path.of(file.path())).toList();
+        this(
+                plan.request(),
+                plan.files().stream().map(file -> Path.of(file.path())).toList(),
+                secrets);
+    }
+
+    /** @param files the absolute paths of the files that the request was read from; empty in its working directory */
+    public NextCommands(PlanRequest request, List<Path> files, KnownSecrets secrets) {
+        this.request = request;
+        this.files = List.copyOf(files);
         this.secrets = secrets;
     }
 
@@ -56,7 +64,7 @@ public final class NextCommands {
     }
 
     private NextCommand repeat(NextCommand.Purpose purpose, String verb) {
-        return command(purpose, arguments(verb, playbooks(), request.extra(), true), List.of());
+        return command(purpose, arguments(verb, request(playbooks(), request.extra(), true)), List.of());
     }
 
     private Optional<NextCommand> rollback(RollbackRecipe rollback, List<String> changingHosts) {
@@ -67,6 +75,18 @@ public final class NextCommands {
             }
             variables.add(rollback.hostsVariable().get() + "=" + String.join(",", changingHosts));
         }
+        return Optional.of(command(
+                NextCommand.Purpose.ROLLBACK,
+                arguments("run", rollbackRequest(rollback, variables)),
+                rollback.inputs()));
+    }
+
+    /**
+     * Returns the request that rolls the run back.
+     *
+     * @param variables the recipe's variables, completed by the caller
+     */
+    public PlanRequest rollbackRequest(RollbackRecipe rollback, List<String> variables) {
         List<String> extra = Stream.concat(
                         request.extra().stream()
                                 .filter(given -> rollback.dropped().stream().noneMatch(name -> setsOnly(given, name))),
@@ -74,10 +94,7 @@ public final class NextCommands {
                 .toList();
         List<String> playbooks =
                 rollback.playbook().map(name -> List.of(siblingPlaybook(name))).orElseGet(this::playbooks);
-        return Optional.of(command(
-                NextCommand.Purpose.ROLLBACK,
-                arguments("run", playbooks, extra, rollback.playbook().isEmpty()),
-                rollback.inputs()));
+        return request(playbooks, extra, rollback.playbook().isEmpty());
     }
 
     /**
@@ -88,8 +105,8 @@ public final class NextCommands {
         return extra.startsWith(name + "=") && extra.indexOf('=', name.length() + 1) < 0;
     }
 
-    private List<String> arguments(String verb, List<String> playbooks, List<String> extra, boolean samePlaybooks) {
-        PlanRequest next = new PlanRequest(
+    private PlanRequest request(List<String> playbooks, List<String> extra, boolean samePlaybooks) {
+        return new PlanRequest(
                 playbooks,
                 request.inventories().stream().map(this::locate).toList(),
                 request.limit(),
@@ -102,6 +119,9 @@ public final class NextCommands {
                 samePlaybooks && request.ansible(),
                 request.config(),
                 request.task().filter(_ -> samePlaybooks));
+    }
+
+    private static List<String> arguments(String verb, PlanRequest next) {
         return Stream.concat(Stream.of(next.task().isPresent() ? "exec" : verb), next.arguments().stream())
                 .toList();
     }

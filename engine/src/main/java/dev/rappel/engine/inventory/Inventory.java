@@ -122,6 +122,19 @@ public final class Inventory {
                         playbookVars);
     }
 
+    /** Returns this inventory with more variables on the entries of some hosts. */
+    public Inventory withHostVars(Map<String, List<InventoryVariable>> variables) {
+        Map<String, VariableLayers.Layer> merged = new LinkedHashMap<>(hostVars);
+        variables.forEach((host, added) -> {
+            List<InventoryVariable> all = new ArrayList<>();
+            Optional.ofNullable(hostVars.get(host))
+                    .ifPresent(own -> all.addAll(own.variables().values()));
+            all.addAll(added);
+            merged.put(host, VariableLayers.Layer.of(new VariableOrigin(VariableOrigin.Kind.HOST, host), all));
+        });
+        return new Inventory(members, defaults, groupVars, merged, inventoryVars, playbookVars);
+    }
+
     /** Returns all hosts in declaration order. */
     public Collection<Host> hosts() {
         return members.hosts().values();

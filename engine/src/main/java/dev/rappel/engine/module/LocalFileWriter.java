@@ -7,4 +7,12 @@ import java.util.Optional;
 public interface LocalFileWriter<A extends Record, S> extends Module<A, S> {
     /** Returns the file that the call may write, or a directory that contains it. Has no side effects. */
     Optional<Path> localOutput(ModuleCall<A> call);
+
+    /**
+     * Returns arguments with which the call writes and deletes only inside a directory. A rehearsal skips the task if
+     * this is empty. Has no side effects.
+     */
+    default Optional<A> redirectOutput(A args, Path directory) {
+        return Optional.empty();
+    }
 }

@@ -97,6 +97,11 @@ public record ModuleCall<A extends Record>(
         return values;
     }
 
+    /** Returns a copy with other arguments on this host. */
+    public ModuleCall<A> withArgs(A other) {
+        return new ModuleCall<>(other, judged, values, contents, secret, done, elsewhere, resumed, excludedHosts);
+    }
+
     /** Returns a copy with the given result of this call's acts. */
     public ModuleCall<A> done(Value.MapValue given) {
         return new ModuleCall<>(

@@ -100,7 +100,7 @@ public sealed interface CallResolution {
             return with(result.map(call::resuming).orElse(call), change);
         }
 
-        private Ready<A, S> with(ModuleCall<A> other, Optional<ResumedCall> change) {
+        Ready<A, S> with(ModuleCall<A> other, Optional<ResumedCall> change) {
             return new Ready<>(module, other, title, on, privileges, changedEarlier, arguments, change);
         }
 

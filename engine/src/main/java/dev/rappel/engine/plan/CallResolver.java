@@ -47,6 +47,7 @@ public final class CallResolver {
     private final KnownSecrets secrets;
     private final List<Play> plays;
     private final ResumedTasks resumed;
+    private final Optional<Confinement> confinement;
 
     /** The hosts that each task changed in the run being resumed. */
     private final IdentityHashMap<Task, Set<String>> changedEarlier = new IdentityHashMap<>();
@@ -66,13 +67,14 @@ public final class CallResolver {
             Map<String, ConnectionSettings> connections,
             boolean becomeByDefault,
             KnownSecrets secrets) {
-        this(modules, connections, becomeByDefault, secrets, List.of(), Set.of(), ResumeState.NONE);
+        this(modules, connections, becomeByDefault, secrets, List.of(), Set.of(), ResumeState.NONE, Optional.empty());
     }
 
     /**
      * @param playbooks the playbooks to run
      * @param changes the changes made by the run being resumed
      * @param resumed the remaining state from that run's journal
+     * @param confinement present in a rehearsal
      */
     public CallResolver(
             Modules modules,
@@ -81,7 +83,9 @@ public final class CallResolver {
             KnownSecrets secrets,
             List<Playbook> playbooks,
             Set<EarlierChange> changes,
-            ResumeState resumed) {
+            ResumeState resumed,
+            Optional<Confinement> confinement) {
+        this.confinement = confinement;
         this.plays = playbooks.stream().flatMap(p -> p.plays().stream()).toList();
         for (EarlierChange change : changes) {
             change.in(plays)
@@ -99,6 +103,16 @@ public final class CallResolver {
                         .isPresent())
                 .toList();
         this.resumed = new ResumedTasks(plays, new ResumeState(resumed.finished(), phases, resumed.batches()));
+    }
+
+    /** Whether this is a rehearsal, which cannot be resumed or repeated. */
+    public boolean isConfined() {
+        return confinement.isPresent();
+    }
+
+    /** Whether tasks may run on a host. */
+    public boolean mayRunOn(String host) {
+        return confinement.map(limits -> limits.hosts().contains(host)).orElse(true);
     }
 
     /** Returns the state of the run being resumed. */
@@ -302,9 +316,12 @@ public final class CallResolver {
     private CallResolution resolveResuming(
             Play play, Task task, Host host, int iteration, NameBindings learned, NameBindings names) {
         CallResolution resolution = resolve(task.module(), play, task, host, learned, names);
-        return resolution instanceof CallResolution.Ready<?, ?> ready
-                ? resuming(ready, task, host.name(), iteration)
-                : resolution;
+        if (!(resolution instanceof CallResolution.Ready<?, ?> ready)) {
+            return resolution;
+        }
+        return confinement.isPresent()
+                ? confinement.get().confine(ready)
+                : resuming(ready, task, host.name(), iteration);
     }
 
     private CallResolution resuming(CallResolution.Ready<?, ?> ready, Task task, String host, int iteration) {
@@ -336,6 +353,9 @@ public final class CallResolver {
                     return new CallResolution.Invalid(diagnostic);
                 }
             }
+        }
+        if (!mayRunOn(on)) {
+            return confinement.orElseThrow().skip(title(task, names), on, Confinement.Reason.OTHER_HOST);
         }
         switch (task.become()
                 .user()

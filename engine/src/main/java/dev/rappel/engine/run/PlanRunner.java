@@ -148,7 +148,9 @@ public final class PlanRunner {
                 context.settings().run(),
                 context.state().hosts(),
                 failure,
-                failure.map(f -> nextCommands(plan, f)).orElse(List.of()),
+                failure.filter(_ -> !context.calls().isConfined())
+                        .map(f -> nextCommands(plan, f))
+                        .orElse(List.of()),
                 watch.elapsed());
         context.emit(ended);
         return ended;
@@ -170,6 +172,7 @@ public final class PlanRunner {
     private List<String> hosts(Plan plan, List<Playbook> playbooks) {
         DelegatedHosts delegates = DelegatedHosts.of(playbooks, context.inventory(), new DiagnosticCollector());
         return Stream.concat(hosts(plan).stream(), delegates.hosts().sequencedKeySet().stream())
+                .filter(context.calls()::mayRunOn)
                 .distinct()
                 .toList();
     }

@@ -119,7 +119,8 @@ final class Trial {
         assertThat(problems.hasErrors()).as("%s", problems.sorted()).isFalse();
         Map<String, ConnectionSettings> connections = inventory.hosts().stream()
                 .collect(Collectors.toMap(Host::name, h -> ConnectionSettings.of(h, inventory.vars(h), problems)));
-        CallResolver calls = new CallResolver(modules, connections, false, secrets, List.of(read), earlier, resumed);
+        CallResolver calls = new CallResolver(
+                modules, connections, false, secrets, List.of(read), earlier, resumed, Optional.empty());
         Session session = new Session(inventory, calls, hosts, 4);
         List<PlayPlan> plays = session.plan(List.of(read)).plays();
         Plan plan = new Plan(

@@ -4,7 +4,7 @@ import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Change;
 import dev.rappel.engine.module.DeclaredOutput;
 import dev.rappel.engine.module.HostAccess;
-import dev.rappel.engine.module.Module;
+import dev.rappel.engine.module.LocalFileWriter;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.ModuleSpec;
 import dev.rappel.engine.module.ObservationMethod;
@@ -21,7 +21,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /** Takes a snapshot of the cluster, verifies it and saves it on the machine that runs rappel. */
-public final class SnapshotModule implements Module<SnapshotArguments, SnapshotModule.State> {
+public final class SnapshotModule implements LocalFileWriter<SnapshotArguments, SnapshotModule.State> {
     /**
      * The state of this run's snapshot.
      *
@@ -59,6 +59,17 @@ public final class SnapshotModule implements Module<SnapshotArguments, SnapshotM
     @Override
     public ModuleSpec<SnapshotArguments> spec() {
         return SPEC;
+    }
+
+    @Override
+    public Optional<Path> localOutput(ModuleCall<SnapshotArguments> call) {
+        return Optional.of(call.args().folder().toAbsolutePath().normalize());
+    }
+
+    @Override
+    public Optional<SnapshotArguments> redirectOutput(SnapshotArguments args, Path directory) {
+        return Optional.of(
+                new SnapshotArguments(directory, args.keep(), args.timeout(), args.hashTimeout(), args.access()));
     }
 
     @Override
