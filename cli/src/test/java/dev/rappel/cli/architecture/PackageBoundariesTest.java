@@ -40,7 +40,8 @@ final class PackageBoundariesTest {
     @ArchTest
     static final ArchRule etcd_host = boundary(
             "modules.etcd.host",
-            "ArchiveArchitectureReader ArchiveVersionReader ConfigFileInstaller ConfigValidator CrashLoopWatch"
+            "ArchiveArchitectureReader ArchiveVersionReader BinaryVersionCache ConfigFileInstaller"
+                    + " ConfigValidator CrashLoopWatch"
                     + " DataMountCheck DiscoveredMember HostProblem LocalReleaseCache MemberDiscovery MemberModules"
                     + " MemberRebootArguments MemberRestartArguments MemberRestartModule MemberScripts MemberTimeouts"
                     + " OutageRestart PackagedBinary PeerConnections PeerHandshake PeerMemberList RestartBlockers"

@@ -11,6 +11,12 @@ import java.util.function.Function;
 
 /** Suggests how to roll back a playbook that changes the etcd version or adds a member. */
 public final class EtcdRollbackAdvisor implements RollbackAdvisor {
+    /** The placeholder for the archive of the release that the cluster ran before. */
+    public static final String OLD_ARCHIVE = "OLD_ARCHIVE";
+
+    /** The placeholder for the version of that release. */
+    public static final String OLD_VERSION = "OLD_VERSION";
+
     private static final String ARCHIVE = "etcd_archive";
     private static final String TARGET = "etcd_target";
 
@@ -69,8 +75,8 @@ public final class EtcdRollbackAdvisor implements RollbackAdvisor {
         String release = "the etcd " + previous + " release that the cluster ran before";
         boolean fromArchive = strings.apply(ARCHIVE).isPresent();
         RollbackRecipe.Input input = fromArchive
-                ? new RollbackRecipe.Input("OLD_ARCHIVE", "the archive of " + release)
-                : new RollbackRecipe.Input("OLD_VERSION", "the version of " + release);
+                ? new RollbackRecipe.Input(OLD_ARCHIVE, "the archive of " + release)
+                : new RollbackRecipe.Input(OLD_VERSION, "the version of " + release);
         return new RollbackRecipe(
                 playbook,
                 List.of((fromArchive ? ARCHIVE : TARGET) + "=" + input.placeholder()),

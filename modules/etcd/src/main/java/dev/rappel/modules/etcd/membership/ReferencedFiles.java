@@ -12,12 +12,12 @@ import java.util.stream.Stream;
  *
  * @param directory the member's working directory, against which etcd resolves relative paths
  */
-record ReferencedFiles(MemberConfig config, String directory) {
+public record ReferencedFiles(MemberConfig config, String directory) {
     private static final Pattern JWT_KEY = Pattern.compile("(?:^|,)(?:pub|priv)-key=([^,]+)");
     private static final Pattern LOG_STREAM = Pattern.compile("default|stdout|stderr|systemd/journal|/dev/.*|");
 
     /** The path in an option; empty if the option is not set, or only systemd can expand it. */
-    Optional<String> path(String option) {
+    public Optional<String> path(String option) {
         return config.value(option).flatMap(this::absolute);
     }
 
@@ -29,12 +29,12 @@ record ReferencedFiles(MemberConfig config, String directory) {
     }
 
     /** CA certificates and revocation lists, which are the same on all members. */
-    List<String> trust() {
+    public List<String> trust() {
         return ofOptions(".*(ca|crl)-file");
     }
 
     /** The member's own certificates and keys. */
-    List<String> identity() {
+    public List<String> identity() {
         return ofOptions(".*(cert|key)-file");
     }
 
@@ -50,7 +50,7 @@ record ReferencedFiles(MemberConfig config, String directory) {
     }
 
     /** Log files, whose directories etcd does not create. */
-    List<String> logs() {
+    public List<String> logs() {
         return Stream.of("log-outputs", "log-output")
                 .flatMap(option -> config.value(option).stream())
                 .flatMap(value -> Stream.of(value.split(",", -1)))
@@ -69,7 +69,8 @@ record ReferencedFiles(MemberConfig config, String directory) {
                 .toList();
     }
 
-    private Optional<String> absolute(String path) {
+    /** Resolves a path from an option; empty if it is empty, or only systemd can expand it. */
+    public Optional<String> absolute(String path) {
         if (path.isEmpty() || path.matches("[$%].*")) {
             return Optional.empty();
         }

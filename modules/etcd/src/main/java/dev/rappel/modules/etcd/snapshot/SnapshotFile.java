@@ -95,7 +95,7 @@ public record SnapshotFile(Path file, long size, String sha256) {
         }
     }
 
-    private static BackendSummary.Source source(RandomAccessFile in) {
+    static BackendSummary.Source source(RandomAccessFile in) {
         return (offset, length) -> {
             byte[] bytes = new byte[length];
             in.seek(offset);
