@@ -54,10 +54,7 @@ final class HostStartup {
 
     LabHosts run() throws Failure, InterruptedException {
         String image = HostImage.ready(docker, cache, progress);
-        if (LabHosts.labs(docker).contains(lab)) {
-            throw Failure.of(Failure.Kind.REFUSED, "a lab named " + lab + " already exists")
-                    .help("remove it with rappel lab down --name " + lab + ", or choose another name");
-        }
+        LabHosts.checkNewName(docker, lab);
         boolean succeeded = false;
         try {
             // Creating the network claims the lab name, because Docker rejects duplicate network

@@ -110,6 +110,15 @@ public final class LabHosts {
         return " {{index .Config.Labels \"" + name + "\"}}";
     }
 
+    /** Fails unless a new lab can take this name. */
+    public static void checkNewName(DockerCli docker, String lab) throws Failure, InterruptedException {
+        HostSpecCheck.checkLab(lab);
+        if (labs(docker).contains(lab)) {
+            throw Failure.of(Failure.Kind.REFUSED, "a lab named " + lab + " already exists")
+                    .help("remove it with rappel lab down --name " + lab + ", or choose another name");
+        }
+    }
+
     /** Returns the sorted names of all labs that have containers or networks in Docker. */
     public static List<String> labs(DockerCli docker) throws Failure, InterruptedException {
         TreeSet<String> names = new TreeSet<>();

@@ -7,6 +7,7 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.concurrent.CountDownLatch;
@@ -33,6 +34,7 @@ public final class LoadClient implements AutoCloseable {
     private final LoadRunContext run;
     private final ClusterChannel cluster;
     private final List<EndpointChannel> channels;
+    private final EndpointDowntime downtime = new EndpointDowntime();
     private final CountDownLatch stop = new CountDownLatch(1);
     private final List<Thread> workers = new ArrayList<>();
     private final List<Thread> watchers = new ArrayList<>();
@@ -118,12 +120,15 @@ public final class LoadClient implements AutoCloseable {
     }
 
     private void poll(EndpointChannel channel) {
+        long asked = run.clock().now();
         try {
             EndpointStatus status = channel.status(POLL_TIMEOUT);
+            downtime.answered(channel.endpoint(), run.clock().now());
             run.leaders()
                     .status(channel.endpoint().toString(), status, run.clock().now());
         } catch (StatusRuntimeException e) {
             // The member is unavailable; the writers' calls measure the impact.
+            downtime.failed(channel.endpoint(), asked);
             channel.resetBackoff();
         }
     }
@@ -131,6 +136,11 @@ public final class LoadClient implements AutoCloseable {
     /** Returns the current statistics. */
     public LoadSnapshot snapshot() {
         return run.snapshot();
+    }
+
+    /** Returns how long endpoints have not answered since the previous call, to within the poll interval. */
+    public Map<URI, Duration> takeDowntime() {
+        return downtime.take(run.clock().now());
     }
 
     /** Starts a new phase, for which calls and gaps are also counted separately. */

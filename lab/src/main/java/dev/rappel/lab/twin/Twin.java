@@ -12,8 +12,10 @@ import dev.rappel.lab.process.LocalCommand;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.temporal.ChronoUnit;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.stream.Stream;
 
 /** A running copy of a production cluster. It is a lab, and is removed like one. */
@@ -69,6 +71,13 @@ public final class Twin {
         return voters().map(TwinMember::outerUrl).toList();
     }
 
+    /** Returns {@link #clientUrls} by inventory name. */
+    public SequencedMap<String, URI> clientUrlsByHost() {
+        SequencedMap<String, URI> urls = new LinkedHashMap<>();
+        voters().forEach(voter -> urls.put(voter.name(), voter.outerUrl()));
+        return urls;
+    }
+
     /** Returns the CA and the client certificate for {@link #clientUrls}; empty without TLS. */
     public Optional<ClientPemFiles> clientFiles() {
         return members.stream().anyMatch(member -> member.endpoint().url().isTls())
@@ -120,6 +129,11 @@ public final class Twin {
     /** Returns the log lines that explain why a member is down. */
     public List<String> journal(String inventoryName) throws Failure, InterruptedException {
         return member(inventoryName).journal();
+    }
+
+    /** Returns what systemd logged when a member last failed, and its memory limit; empty if it has never failed. */
+    public List<String> exitReason(String inventoryName) throws Failure, InterruptedException {
+        return member(inventoryName).exitReason();
     }
 
     public LabHost host(String inventoryName) throws Failure {

@@ -47,6 +47,16 @@ public final class TwinBuilder {
         refuse(TwinBlockers.of(manifest), "this cluster cannot be rehearsed; try the playbook in a lab: rappel lab up");
     }
 
+    /** Checks what needs no bundle: that Docker is usable and the lab's name is free. */
+    public void checkMachine(String lab, ProgressListener progress) throws Failure, InterruptedException {
+        DockerCli docker = DockerCli.ready(cache, progress);
+        try {
+            LabHosts.checkNewName(docker, lab);
+        } finally {
+            cleanUp(docker, Optional.empty(), progress);
+        }
+    }
+
     /**
      * Checks that this machine can build the twin, without building anything.
      *

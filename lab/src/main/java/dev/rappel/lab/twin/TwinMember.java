@@ -105,9 +105,11 @@ record TwinMember(CapturedMember captured, LabHost host, TwinTopology.ClientEndp
     List<String> journal() throws Failure, InterruptedException {
         String log = host.exec("journalctl --unit=\"$1\" --lines=400 --no-pager --output=cat", unit())
                 .out();
-        return Stream.concat(
-                        UnitErrorLines.extract(log.lines().toList(), LOG_LINES).stream(),
-                        script("exit-reason", List.of(unit())).run().out().lines())
+        return Stream.concat(UnitErrorLines.extract(log.lines().toList(), LOG_LINES).stream(), exitReason().stream())
                 .toList();
+    }
+
+    List<String> exitReason() throws Failure, InterruptedException {
+        return script("exit-reason", List.of(unit())).run().out().lines().toList();
     }
 }
