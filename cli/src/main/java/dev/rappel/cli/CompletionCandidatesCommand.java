@@ -131,7 +131,7 @@ final class CompletionCandidatesCommand implements Callable<Integer> {
     private Stream<String> values(CommandSpec command, ArgSpec argument, String prefix) throws Failure {
         String label = argument.paramLabel();
         return switch (command.name() + " " + label) {
-            case "check FILE", "plan PLAYBOOK", "run PLAN|PLAYBOOK" ->
+            case "check FILE", "plan PLAYBOOK", "rehearse PLAYBOOK", "run PLAN|PLAYBOOK" ->
                 Stream.concat(names(ShippedFiles.installed().playbooks()), Stream.of(FILES));
             case "playbooks NAME" ->
                 Stream.concat(

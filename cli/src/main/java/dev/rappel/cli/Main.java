@@ -16,6 +16,7 @@ import dev.rappel.cli.command.RunStatusCommand;
 import dev.rappel.cli.command.SchemaCommand;
 import dev.rappel.cli.lab.LabCommand;
 import dev.rappel.cli.lab.PassThroughCommand;
+import dev.rappel.cli.rehearse.RehearseCommand;
 import dev.rappel.cli.terminal.ExitCode;
 import dev.rappel.cli.terminal.OutputCapabilities;
 import dev.rappel.cli.terminal.SignalHandling;
@@ -66,6 +67,7 @@ public final class Main implements Callable<Integer>, SignalHandling.Source {
             ModulesCommand.class,
             PlanCommand.class,
             PlaybooksCommand.class,
+            RehearseCommand.class,
             ReportCommand.class,
             ResumeCommand.class,
             RunCommand.class,
@@ -74,7 +76,7 @@ public final class Main implements Callable<Integer>, SignalHandling.Source {
 
     private static final String[] VERSION = {"--version"};
 
-    private static final Set<String> CONNECTING = Set.of("exec", "facts", "plan", "resume", "run");
+    private static final Set<String> CONNECTING = Set.of("exec", "facts", "plan", "rehearse", "resume", "run");
 
     @Spec
     private CommandSpec spec = CommandSpec.create();

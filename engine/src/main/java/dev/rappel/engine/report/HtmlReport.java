@@ -35,9 +35,11 @@ public final class HtmlReport {
 
     private final RecordedRun run;
     private final ZoneId zone;
+    private final Optional<RehearsalSummary> rehearsal;
     private final TimeAxis timeline;
 
-    private HtmlReport(RecordedRun run, ZoneId zone) {
+    private HtmlReport(RecordedRun run, ZoneId zone, Optional<RehearsalSummary> rehearsal) {
+        this.rehearsal = rehearsal;
         this.run = run;
         this.zone = zone;
         this.timeline = new TimeAxis(run.began(), run.last(), zone);
@@ -47,7 +49,12 @@ public final class HtmlReport {
      * @param zone the time zone for timestamps
      */
     public static String of(RecordedRun run, ZoneId zone) {
-        return new HtmlReport(run, zone).html();
+        return new HtmlReport(run, zone, Optional.empty()).html();
+    }
+
+    /** Renders one run of a rehearsal, below the result of the whole rehearsal. */
+    public static String ofRehearsal(RecordedRun run, ZoneId zone, RehearsalSummary rehearsal) {
+        return new HtmlReport(run, zone, Optional.of(rehearsal)).html();
     }
 
     private record Page(
@@ -90,7 +97,10 @@ public final class HtmlReport {
                 Objects.requireNonNull(HtmlReport.class.getResourceAsStream(TEMPLATE)), StandardCharsets.UTF_8)) {
             Mustache page = new DefaultMustacheFactory().compile(template, TEMPLATE);
             StringWriter out = new StringWriter();
-            page.execute(out, page()).flush();
+            page.execute(out, new Object[] {
+                        Map.of("rehearsal", rehearsal.stream().toList()), page()
+                    })
+                    .flush();
             return out.toString();
         } catch (java.io.IOException e) {
             throw new java.io.UncheckedIOException(e);
@@ -98,7 +108,8 @@ public final class HtmlReport {
     }
 
     private Page page() {
-        Optional<Failure> failure = run.failure(zone).map(f -> NextCommandText.appendTo(f, run.next()));
+        Optional<Failure> failure =
+                run.failure(zone).map(f -> NextCommandText.appendTo(f, rehearsal.isPresent() ? List.of() : run.next()));
         Map<String, TimeAxis.Row> rows = timeline.rows(run.events());
         return new Page(
                 title(),

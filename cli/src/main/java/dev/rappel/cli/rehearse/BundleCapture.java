@@ -1,0 +1,195 @@
+package dev.rappel.cli.rehearse;
+
+import dev.rappel.cli.session.PlaybookSession;
+import dev.rappel.engine.inventory.Host;
+import dev.rappel.engine.inventory.Inventory;
+import dev.rappel.engine.module.HostAccess;
+import dev.rappel.engine.module.RunAs;
+import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.text.QuantityText;
+import dev.rappel.lab.process.ProgressListener;
+import dev.rappel.lab.twin.Blob;
+import dev.rappel.lab.twin.BundleWriter;
+import dev.rappel.lab.twin.CapturedMember;
+import dev.rappel.lab.twin.CertificateProfile;
+import dev.rappel.lab.twin.Manifest;
+import dev.rappel.lab.twin.TwinBuilder;
+import dev.rappel.modules.etcd.capture.ClusterCapture;
+import dev.rappel.modules.etcd.capture.HostEntry;
+import dev.rappel.modules.etcd.capture.InspectedMember;
+import dev.rappel.modules.etcd.cluster.MemberAccess;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.cert.CertificateParsingException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Function;
+
+/** Reads a cluster into a bundle. Everything that can be checked is checked before the first large transfer. */
+final class BundleCapture {
+    /** Stands in for content while a member's description is validated. */
+    private static final Blob NO_CONTENT = new Blob("0".repeat(64), 0);
+
+    private final ClusterCapture cluster;
+    private final Inventory inventory;
+    private final PortableInventory portable;
+    private final Duration snapshotTimeout;
+
+    private BundleCapture(
+            ClusterCapture cluster, Inventory inventory, PortableInventory portable, Duration snapshotTimeout) {
+        this.cluster = cluster;
+        this.inventory = inventory;
+        this.portable = portable;
+        this.snapshotTimeout = snapshotTimeout;
+    }
+
+    /** @param session the open connections to the members' hosts */
+    static BundleCapture open(MemberHosts members, PlaybookSession session, PortableInventory portable)
+            throws Failure, InterruptedException {
+        List<HostAccess> hosts = new ArrayList<>();
+        Map<String, MemberAccess> access = new HashMap<>();
+        for (String host : members.names()) {
+            hosts.add(session.connections().to(host, RunAs.of("root")));
+            access.put(host, members.access(host, session.secrets()));
+        }
+        ClusterCapture cluster = ClusterCapture.open(hosts, host -> Objects.requireNonNull(access.get(host.name())));
+        return new BundleCapture(cluster, session.inventory(), portable, members.snapshotTimeout());
+    }
+
+    void write(Path file, ProgressListener progress) throws Failure, InterruptedException {
+        List<InspectedMember> members;
+        try (ProgressListener.Step step = progress.start("capture: inspecting the members")) {
+            members = cluster.inspect();
+            check(members, file);
+            step.done(QuantityText.count(members.size(), "member"));
+        }
+        try (BundleWriter bundle = BundleWriter.create(file)) {
+            List<CapturedMember> captured = new ArrayList<>();
+            for (InspectedMember member : members) {
+                Map<HostEntry, Blob> contents = copyFiles(member, bundle, progress);
+                captured.add(describe(member, members, entry -> Objects.requireNonNull(contents.get(entry))));
+            }
+            ClusterCapture.SnapshotOrigin origin = cluster.origin();
+            Blob snapshot;
+            try (ProgressListener.Step step = progress.start("capture: snapshot")) {
+                snapshot = bundle.add(out ->
+                        cluster.snapshot(new ProgressOutput(out, step, cluster.databaseBytes()), snapshotTimeout));
+                step.done(QuantityText.size(snapshot.size()) + " at revision " + origin.revision());
+            }
+            bundle.finish(manifest(members, captured, snapshot, origin));
+        }
+    }
+
+    private void check(List<InspectedMember> members, Path file) throws Failure, InterruptedException {
+        List<String> blockers = new ArrayList<>(byHosts(members, InspectedMember::blockers));
+        spaceProblem(members, file).ifPresent(blockers::add);
+        if (!blockers.isEmpty()) {
+            throw Failure.of(Failure.Kind.REFUSED, "cannot capture the cluster")
+                    .why(String.join("\n", blockers))
+                    .help("no snapshot was taken, and nothing was changed");
+        }
+        List<CapturedMember> described = new ArrayList<>();
+        for (InspectedMember member : members) {
+            described.add(describe(member, members, _ -> NO_CONTENT));
+        }
+        TwinBuilder.checkManifest(manifest(members, described, NO_CONTENT, cluster.origin()));
+    }
+
+    private Optional<String> spaceProblem(List<InspectedMember> members, Path file) {
+        Map<String, Long> sizes = new HashMap<>();
+        members.forEach(member -> member.files()
+                .forEach(entry -> sizes.put(member.sha256(entry).orElse(entry.path() + entry.size()), entry.size())));
+        long needed = cluster.databaseBytes()
+                + sizes.values().stream().mapToLong(Long::longValue).sum();
+        Path directory = file.toAbsolutePath().resolveSibling("");
+        try {
+            long free = Files.getFileStore(directory).getUsableSpace();
+            return free >= needed
+                    ? Optional.empty()
+                    : Optional.of("the bundle needs %s, but %s has only %s free"
+                            .formatted(QuantityText.size(needed), directory, QuantityText.size(free)));
+        } catch (IOException e) {
+            return Optional.of("the directory " + directory + " does not exist or cannot be accessed");
+        }
+    }
+
+    private Map<HostEntry, Blob> copyFiles(InspectedMember member, BundleWriter bundle, ProgressListener progress)
+            throws Failure, InterruptedException {
+        Map<HostEntry, Blob> contents = new HashMap<>();
+        try (ProgressListener.Step step = progress.start("capture: files of " + member.host())) {
+            for (HostEntry file : member.files()) {
+                Optional<String> sha256 = member.sha256(file);
+                Optional<Blob> stored = sha256.flatMap(bundle::find);
+                Blob blob = stored.isPresent()
+                        ? stored.get()
+                        : bundle.add(out -> cluster.copy(member, file, new ProgressOutput(out, step, file.size())));
+                if (!sha256.orElse(blob.sha256()).equals(blob.sha256())) {
+                    throw Failure.of(Failure.Kind.FAILED, "cannot copy " + file.path() + " from " + member.host())
+                            .why("it changed during the capture");
+                }
+                contents.put(file, blob);
+            }
+            step.done(QuantityText.count(contents.size(), "file"));
+        }
+        return contents;
+    }
+
+    private CapturedMember describe(
+            InspectedMember member, List<InspectedMember> members, Function<HostEntry, Blob> contents) throws Failure {
+        Host host = inventory.host(member.host()).orElseThrow();
+        try {
+            return new MemberDescription(member, members).describe(host.groups(), portable.scalars(host), contents);
+        } catch (IllegalArgumentException | CertificateParsingException e) {
+            throw Failure.of(Failure.Kind.REFUSED, "cannot capture the member on " + member.host())
+                    .why(String.valueOf(e.getMessage()))
+                    .cause(e);
+        }
+    }
+
+    private Manifest manifest(
+            List<InspectedMember> members,
+            List<CapturedMember> captured,
+            Blob snapshot,
+            ClusterCapture.SnapshotOrigin origin)
+            throws Failure {
+        try {
+            return new Manifest(
+                    Instant.now(),
+                    origin.clusterVersion(),
+                    members.getFirst().config().value("initial-cluster-token").orElse("etcd-cluster"),
+                    origin.authEnabled(),
+                    snapshot,
+                    origin.revision(),
+                    origin.clientCertificate().isPresent()
+                            ? Optional.of(CertificateProfile.of(
+                                    origin.clientCertificate().get()))
+                            : Optional.empty(),
+                    captured,
+                    portable.yaml(),
+                    byHosts(members, InspectedMember::notes));
+        } catch (IllegalArgumentException | CertificateParsingException e) {
+            throw Failure.of(Failure.Kind.REFUSED, "cannot capture the cluster")
+                    .why(String.valueOf(e.getMessage()))
+                    .cause(e);
+        }
+    }
+
+    /** Returns each distinct line once, preceded by the hosts that it applies to. */
+    private static List<String> byHosts(List<InspectedMember> members, Function<InspectedMember, List<String>> lines) {
+        Map<String, List<String>> hosts = new LinkedHashMap<>();
+        members.forEach(member -> lines.apply(member)
+                .forEach(line ->
+                        hosts.computeIfAbsent(line, _ -> new ArrayList<>()).add(member.host())));
+        return hosts.entrySet().stream()
+                .map(line -> String.join(", ", line.getValue()) + ": " + line.getKey())
+                .toList();
+    }
+}

@@ -1,0 +1,153 @@
+package dev.rappel.cli.rehearse;
+
+import dev.rappel.lab.twin.Account;
+import dev.rappel.lab.twin.Blob;
+import dev.rappel.lab.twin.CapturedFile;
+import dev.rappel.lab.twin.CapturedHost;
+import dev.rappel.lab.twin.CapturedKeyPair;
+import dev.rappel.lab.twin.CapturedMember;
+import dev.rappel.lab.twin.CapturedService;
+import dev.rappel.lab.twin.CapturedTls;
+import dev.rappel.lab.twin.CertificateProfile;
+import dev.rappel.lab.twin.FileAttributes;
+import dev.rappel.modules.etcd.capture.HostEntry;
+import dev.rappel.modules.etcd.capture.InspectedMember;
+import dev.rappel.modules.etcd.capture.KeyMaterial;
+import dev.rappel.modules.etcd.host.member.DiscoveredMember;
+import dev.rappel.modules.etcd.rpc.ListedMember;
+import dev.rappel.modules.etcd.rpc.MemberStatus;
+import java.net.InetAddress;
+import java.security.cert.CertificateParsingException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/**
+ * Converts an inspected member to its description in a bundle. Performs no I/O.
+ *
+ * @param cluster all members, including this one
+ */
+record MemberDescription(InspectedMember member, List<InspectedMember> cluster) {
+    /** @param contents the content of each of the member's files */
+    CapturedMember describe(List<String> groups, Map<String, Object> variables, Function<HostEntry, Blob> contents)
+            throws CertificateParsingException {
+        DiscoveredMember found = member.discovered();
+        ListedMember listed = member.listed();
+        DiscoveredMember.Binary binary = Objects.requireNonNull(found.binaries().get("etcd"));
+        return new CapturedMember(
+                listed.name(),
+                MemberStatus.hex(listed.id()),
+                listed.learner(),
+                listed.peerUrls(),
+                listed.clientUrls(),
+                new CapturedHost(member.host(), found.node(), found.arch(), addresses(), names(), groups, variables),
+                new CapturedService(
+                        Optional.of(found.unit()),
+                        account(member.runtime().account()),
+                        attributes(binary.path()).path(),
+                        binary.version().orElseThrow().written(),
+                        attributes(member.dataDirectory()),
+                        member.walDirectory().map(this::attributes),
+                        member.runtime().memoryBytes()),
+                files(contents),
+                tls());
+    }
+
+    private List<CapturedFile> files(Function<HostEntry, Blob> contents) {
+        List<String> stateDirectories = Stream.concat(Stream.of(member.dataDirectory()), member.walDirectory().stream())
+                .map(path -> attributes(path).path())
+                .toList();
+        List<CapturedFile> files = new ArrayList<>();
+        member.paths().directories().stream()
+                .filter(directory -> !stateDirectories.contains(directory.path()))
+                .forEach(directory -> files.add(CapturedFile.directory(attributes(directory))));
+        member.files().forEach(file -> files.add(CapturedFile.regular(attributes(file), contents.apply(file))));
+        member.paths().links().forEach((path, target) -> files.add(CapturedFile.symlink(path, target)));
+        return files;
+    }
+
+    /** A client URL that several members advertise belongs to a load balancer, not to this host. */
+    private List<String> addresses() {
+        Stream<String> advertised = InspectedMember.hostsIn(member.listed().clientUrls()).stream()
+                .filter(host -> cluster.stream()
+                        .filter(other -> !other.host().equals(member.host()))
+                        .noneMatch(
+                                other -> InspectedMember.hostsIn(other.listed().clientUrls())
+                                        .contains(host)));
+        return Stream.concat(member.ownHosts().stream(), advertised)
+                .flatMap(this::resolve)
+                .filter(MemberDescription::isRoutable)
+                .distinct()
+                .toList();
+    }
+
+    /** Uses every member's answer, because a host often resolves its own name to a loopback address. */
+    private Stream<String> resolve(String host) {
+        return host.matches("[0-9.]+|.*:.*")
+                ? Stream.of(host)
+                : cluster.stream().flatMap(other -> other.runtime().addresses().getOrDefault(host, List.of()).stream());
+    }
+
+    private static boolean isRoutable(String literal) {
+        InetAddress address = InetAddress.ofLiteral(literal.replaceFirst("%.*", ""));
+        return !address.isLoopbackAddress() && !address.isAnyLocalAddress() && !address.isLinkLocalAddress();
+    }
+
+    private Map<String, List<String>> names() {
+        Map<String, List<String>> names = new TreeMap<>();
+        member.runtime().addresses().forEach((name, addresses) -> {
+            if (!name.equals("localhost")) {
+                names.put(
+                        name,
+                        addresses.stream()
+                                .filter(address -> !address.contains("%"))
+                                .toList());
+            }
+        });
+        return names;
+    }
+
+    private CapturedTls tls() throws CertificateParsingException {
+        KeyMaterial material = member.keyMaterial();
+        List<CapturedKeyPair> pairs = new ArrayList<>();
+        for (KeyMaterial.KeyPairPaths pair : material.keyPairs()) {
+            pairs.add(new CapturedKeyPair(
+                    pair.role(),
+                    attributes(pair.certificate()),
+                    attributes(pair.key()),
+                    CertificateProfile.of(
+                            member.paths().certificate(pair.certificate()).orElseThrow())));
+        }
+        Function<String, Optional<String>> jwt =
+                name -> Optional.ofNullable(material.jwt().get(name));
+        return new CapturedTls(
+                pairs,
+                material.caFiles().stream().map(this::attributes).distinct().toList(),
+                material.revocationLists().stream()
+                        .map(this::attributes)
+                        .distinct()
+                        .toList(),
+                jwt.apply("sign-method")
+                        .map(method -> new CapturedTls.JwtKey(
+                                method,
+                                jwt.apply("priv-key").map(this::attributes),
+                                jwt.apply("pub-key").map(this::attributes))));
+    }
+
+    private FileAttributes attributes(String path) {
+        return attributes(member.paths().find(path).orElseThrow());
+    }
+
+    private static FileAttributes attributes(HostEntry entry) {
+        return new FileAttributes(entry.path(), entry.mode(), account(entry.owner()));
+    }
+
+    private static Account account(HostEntry.Owner owner) {
+        return new Account(owner.user(), owner.uid(), owner.group(), owner.gid());
+    }
+}

@@ -1,0 +1,53 @@
+package dev.rappel.cli.rehearse;
+
+import dev.rappel.cli.progress.CommandProgress;
+import dev.rappel.cli.session.ConnectingCommandOptions;
+import dev.rappel.cli.session.PlanCreation;
+import dev.rappel.cli.terminal.CommandOutput;
+import dev.rappel.cli.terminal.ExitCode;
+import dev.rappel.engine.inventory.Inventory;
+import dev.rappel.engine.text.Failure;
+import java.nio.file.Path;
+
+/** The cluster to copy, as the command line describes it. */
+record Production(
+        MemberHosts members,
+        PortableInventory inventory,
+        ConnectingCommandOptions connectionOptions,
+        CommandOutput output) {
+    /** Reads and checks the input files, without connecting. */
+    static Production load(
+            String pattern, PlaybookInputs inputs, ConnectingCommandOptions connectionOptions, CommandOutput output)
+            throws Failure, InterruptedException, ReportedFailure {
+        MemberHosts members = MemberHosts.load(pattern, inputs.directory(), inputs.options());
+        if (!inputs.options().hasInventory()) {
+            throw Failure.of(Failure.Kind.USAGE, "no inventory was given, so there is no cluster to copy")
+                    .help("pass one with -i INVENTORY, or a bundle with --from FILE");
+        }
+        ReportedFailure.throwIfErrors(members.loaded().problems(), output);
+        if (members.names().isEmpty()) {
+            throw Failure.of(Failure.Kind.INVALID, "`" + pattern + "` selects no hosts")
+                    .help("name the hosts of the cluster with --members PATTERN");
+        }
+        Inventory inventory = members.loaded().request().inventory().orElseThrow();
+        return new Production(members, new PortableInventory(inventory, inputs.check()), connectionOptions, output);
+    }
+
+    /** Writes the bundle, and closes the connections before it returns. */
+    void capture(Path file) throws Failure, InterruptedException, ReportedFailure {
+        try (PlanCreation planning = new PlanCreation(output, connectionOptions, true)) {
+            switch (planning.planReachable(members.loaded(), members.request())) {
+                case PlanCreation.Result.Failed(ExitCode code) -> throw new ReportedFailure(code);
+                case PlanCreation.Result.Created made -> {
+                    if (!made.coversAllHosts()) {
+                        throw new ReportedFailure(ExitCode.UNREACHABLE);
+                    }
+                    BundleCapture capture = BundleCapture.open(members, made.session(), inventory);
+                    try (CommandProgress progress = CommandProgress.open(output.err())) {
+                        capture.write(file, progress.progress());
+                    }
+                }
+            }
+        }
+    }
+}

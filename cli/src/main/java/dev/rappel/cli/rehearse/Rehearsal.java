@@ -1,0 +1,171 @@
+package dev.rappel.cli.rehearse;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import dev.rappel.cli.command.PlaybookFinder;
+import dev.rappel.cli.progress.CommandProgress;
+import dev.rappel.cli.session.PlaybookOptions;
+import dev.rappel.cli.session.ShippedFiles;
+import dev.rappel.engine.event.NextCommands;
+import dev.rappel.engine.event.RunState;
+import dev.rappel.engine.module.RollbackRecipe;
+import dev.rappel.engine.plan.PlanRequest;
+import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.text.KnownSecrets;
+import dev.rappel.engine.text.QuantityText;
+import dev.rappel.lab.load.LoadClient;
+import dev.rappel.lab.load.LoadReport;
+import dev.rappel.lab.load.LoadSnapshot;
+import dev.rappel.lab.process.ProgressListener;
+import dev.rappel.lab.twin.Bundle;
+import dev.rappel.lab.twin.Twin;
+import dev.rappel.modules.etcd.snapshot.SnapshotComparison;
+import java.net.URI;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.stream.Stream;
+
+/**
+ * Runs the playbook and its rollback on a twin while a load client writes and reads, then compares the twin's data
+ * with the bundle's snapshot.
+ *
+ * @param inputs the playbooks, with the twin's inventory
+ * @param keep whether the twin will stay. It is then left as the playbook leaves it: the playbook runs again after the
+ *     rollback, and a failed run is not rolled back.
+ */
+record Rehearsal(Bundle bundle, Twin twin, PlaybookInputs inputs, TwinRuns runs, RehearsalView view, boolean keep) {
+    /** Enough to notice a gap of a few milliseconds, without taking the twin's CPU. */
+    private static final int REQUESTS_PER_SECOND = 100;
+
+    private static final Duration WARM_UP_INTERVAL = Duration.ofSeconds(1);
+    private static final int MAX_WARM_UP_INTERVALS = 30;
+
+    RehearsalResult run() throws Failure, InterruptedException {
+        SequencedMap<Stage, RunOutcome> outcomes = new LinkedHashMap<>();
+        LoadReport clients;
+        try (LoadClient load = LoadClient.start(twin.loadSpec().perSecond(REQUESTS_PER_SECOND))) {
+            warmUp(load);
+            RunOutcome playbook = run(Stage.PLAYBOOK, new Request(inputs.playbooks(), inputs.options()), load);
+            outcomes.put(Stage.PLAYBOOK, playbook);
+            Optional<Request> rollback =
+                    playbook.changedHosts() && (playbook.isDone() || !keep) ? rollback(playbook) : Optional.empty();
+            if (rollback.isPresent()) {
+                RunOutcome back = run(Stage.ROLLBACK, rollback.get(), load);
+                outcomes.put(Stage.ROLLBACK, back);
+                if (keep && back.isDone()) {
+                    outcomes.put(
+                            Stage.REPEAT, run(Stage.REPEAT, new Request(inputs.playbooks(), inputs.options()), load));
+                }
+            }
+            clients = load.stop();
+        }
+        List<String> notes = Stream.concat(bundle.manifest().notes().stream(), twin.differences().stream())
+                .toList();
+        return new RehearsalResult(
+                bundle.manifest(),
+                outcomes,
+                clients,
+                compareData(),
+                runs.sandbox().skipped(),
+                notes);
+    }
+
+    /**
+     * Waits for one interval in which every member answers, so that the client's first connections do not count as
+     * downtime. Writes are not awaited, because a cluster with a NOSPACE alarm rejects them.
+     */
+    private static void warmUp(LoadClient load) throws InterruptedException {
+        for (int i = 0; i < MAX_WARM_UP_INTERVALS; i++) {
+            LoadSnapshot before = load.snapshot();
+            Thread.sleep(WARM_UP_INTERVAL);
+            if (load.takeDowntime().isEmpty()
+                    && before.reads() > 0
+                    && load.snapshot().readsFailed() == before.readsFailed()) {
+                return;
+            }
+        }
+    }
+
+    private record Request(List<Path> playbooks, PlaybookOptions options) {}
+
+    private RunOutcome run(Stage stage, Request request, LoadClient load) throws Failure, InterruptedException {
+        view.stage(stage, RunOutcome.title(request.playbooks()));
+        load.mark(stage.id());
+        var _ = load.takeDowntime();
+        RunOutcome outcome = runs.run(stage.id(), request.playbooks(), request.options());
+        Map<URI, Duration> measured = load.takeDowntime();
+        SequencedMap<String, Duration> downtime = new LinkedHashMap<>();
+        twin.clientUrlsByHost().forEach((host, url) -> downtime.put(host, measured.getOrDefault(url, Duration.ZERO)));
+        return (outcome.isDone() ? outcome : outcome.explainedBy(crashes())).withDowntime(downtime);
+    }
+
+    /** Returns why members have exited, which a run cannot always see: a killed process logs nothing. */
+    private List<String> crashes() throws Failure, InterruptedException {
+        List<String> lines = new ArrayList<>();
+        for (String host : twin.inventoryNames()) {
+            twin.exitReason(host).stream().distinct().forEach(line -> lines.add(host + ": " + line));
+        }
+        return lines;
+    }
+
+    /** Returns the rollback that {@code --rollback} names, or else the one that the run's journal advises. */
+    private Optional<Request> rollback(RunOutcome playbook) throws Failure, InterruptedException {
+        if (inputs.rollback().isPresent()) {
+            return Optional.of(new Request(List.of(inputs.rollback().get()), inputs.options()));
+        }
+        // A recipe for unfinished hosts does not revert a completed change.
+        Optional<RollbackRecipe> recipe = RunState.after(playbook.events())
+                .rollback()
+                .filter(found -> found.hostsVariable().isEmpty());
+        if (recipe.isEmpty()) {
+            return Optional.empty();
+        }
+        List<String> variables = new ArrayList<>(recipe.get().variables());
+        for (RollbackRecipe.Input input : recipe.get().inputs()) {
+            Optional<String> value = new CapturedRelease(bundle, runs.workspace()).valueOf(input.placeholder());
+            if (value.isEmpty()) {
+                return Optional.empty();
+            }
+            variables.replaceAll(variable -> fill(variable, input.placeholder(), value.get()));
+        }
+        // Not the journal's copy of the request, whose secrets are masked.
+        PlanRequest forward = inputs.options()
+                .toRequest(inputs.playbooks(), runs.connectionOptions().become());
+        PlanRequest request =
+                new NextCommands(forward, List.of(), new KnownSecrets()).rollbackRequest(recipe.get(), variables);
+        PlaybookFinder finder = new PlaybookFinder(ShippedFiles.installed());
+        return Optional.of(new Request(
+                request.playbooks().stream().map(finder::convert).toList(),
+                inputs.options().forRequest(request)));
+    }
+
+    /** Replaces {@code NAME=PLACEHOLDER} by a JSON mapping, in which the value needs no further quoting. */
+    private static String fill(String variable, String placeholder, String value) {
+        String[] parts = variable.split("=", 2);
+        return parts.length == 2 && parts[1].equals(placeholder)
+                ? JsonNodeFactory.instance.objectNode().put(parts[0], value).toString()
+                : variable;
+    }
+
+    private RehearsalResult.Data compareData() throws InterruptedException {
+        try (CommandProgress progress = CommandProgress.open(inputs.output().err());
+                ProgressListener.Step step = progress.progress().start("comparing the twin's data with the snapshot")) {
+            Path after = runs.snapshot(MemberHosts.loadSnapshotPlay(
+                    String.join(",", twin.inventoryNames()), inputs.directory(), inputs.options()));
+            Path before = runs.workspace()
+                    .write(
+                            runs.workspace().scratch().resolve("production.db"),
+                            out -> bundle.copy(bundle.manifest().snapshot(), out));
+            SnapshotComparison comparison = SnapshotComparison.of(before, after);
+            step.done(QuantityText.count(comparison.compared(), "key"));
+            return new RehearsalResult.Data.Compared(comparison);
+        } catch (Failure failure) {
+            return new RehearsalResult.Data.Unknown(failure);
+        }
+    }
+}
