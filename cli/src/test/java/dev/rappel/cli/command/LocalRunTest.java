@@ -129,6 +129,22 @@ final class LocalRunTest {
     }
 
     @Test
+    void a_native_change_that_is_known_later_is_shown_for_approval() throws Exception {
+        write("site.yml", """
+            - hosts: localhost
+              tasks:
+                - {command: "true", register: first}
+                - {name: Write, copy: {content: "{{first.stdout}}", dest: %s/written}}
+                - {name: Print, debug: {msg: "{{first.stdout}}"}}
+            """.formatted(directory));
+
+        assertThat(rappel(directory, "plan", "site.yml", "--no-save"))
+                .as(output)
+                .isZero();
+        assertThat(output).containsPattern("Write .*known after").contains("1 task known later (and 1 read-only)");
+    }
+
+    @Test
     void a_failing_exec_prints_the_output_once() throws Exception {
         rappel(
                 directory,

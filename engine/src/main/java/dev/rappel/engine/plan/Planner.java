@@ -1,7 +1,5 @@
 package dev.rappel.engine.plan;
 
-import dev.rappel.engine.playbook.model.ResultRules;
-
 import dev.rappel.engine.inventory.Host;
 import dev.rappel.engine.inventory.Inventory;
 import dev.rappel.engine.module.Act;
@@ -14,6 +12,7 @@ import dev.rappel.engine.module.Parallel;
 import dev.rappel.engine.module.RunAs;
 import dev.rappel.engine.playbook.model.Play;
 import dev.rappel.engine.playbook.model.Playbook;
+import dev.rappel.engine.playbook.model.ResultRules;
 import dev.rappel.engine.playbook.model.Task;
 import dev.rappel.engine.playbook.model.TemplatedValueEvaluator;
 import dev.rappel.engine.text.Diagnostic;
@@ -350,7 +349,7 @@ public final class Planner {
                         .computeIfAbsent(name, _ -> new ArrayList<>())
                         .add(new DisruptionPlanner.Call(number, results.size(), ready, outcome.acts()));
             }
-            if (call.outcome() instanceof PlannedOutcome.Later && mayChangeHost(task, resolved)) {
+            if (call.outcome() instanceof PlannedOutcome.Later && makesLaterTasksUnknown(task, resolved)) {
                 acts.computeIfAbsent(name, _ -> new ArrayList<>())
                         .add(new PrecedingAct(name, plays.size() - 1, UNKNOWN_CHANGE));
             }
@@ -366,7 +365,7 @@ public final class Planner {
         Task task = evaluation.task();
         if (call instanceof CallResolution.Ready<?, ?> ready) {
             localWrites.add(ready, outcome);
-        } else if (outcome instanceof PlannedOutcome.Later && mayChangeHost(task, call)) {
+        } else if (outcome instanceof PlannedOutcome.Later && makesLaterTasksUnknown(task, call)) {
             if (calls.modules().module(task.module()) instanceof LocalFileWriter<?, ?>) {
                 localWrites.addUnknown(Optional.empty());
             } else if (task.delegateTo().isEmpty()) {
@@ -380,10 +379,11 @@ public final class Planner {
     }
 
     /** Native tasks do not count: saved plans show the tasks after them as known, and must stay valid. */
+    private boolean makesLaterTasksUnknown(Task task, CallResolution call) {
+        return !task.results().equals(ResultRules.NATIVE) && mayChangeHost(task, call);
+    }
+
     private boolean mayChangeHost(Task task, CallResolution call) {
-        if (task.results().equals(ResultRules.NATIVE)) {
-            return false;
-        }
         return call instanceof CallResolution.Ready<?, ?> ready
                 ? ready.mayChangeHost()
                 : !calls.modules().module(task.module()).isReadOnly();
