@@ -137,7 +137,12 @@ final class PlanAndRun {
             output.text(List.of(text.end(plan, Optional.empty())));
         }
         if (plan.blocked()) {
-            throw refusal(made, resultsOnly, style);
+            Failure refusal = refusal(made, resultsOnly, style);
+            throw made.isBlockedByUnreachableHost()
+                    ? Failure.of(Failure.Kind.UNREACHABLE, refusal.what())
+                            .why(refusal.why())
+                            .help(refusal.help())
+                    : refusal;
         }
         if (noOp && !printsResults && !output.json()) {
             return ExitCode.DONE; // a run would only repeat the same checks

@@ -101,7 +101,8 @@ public final class PlanCommand implements Callable<Integer> {
                 case PlanCreation.Result.Created made -> {
                     Optional<Path> saved = save(made.plan(), secrets);
                     show(made, saved, output);
-                    yield code(made.plan(), detailed).number();
+                    yield (made.isBlockedByUnreachableHost() ? ExitCode.UNREACHABLE : code(made.plan(), detailed))
+                            .number();
                 }
             };
         }

@@ -6,6 +6,7 @@ import dev.rappel.cli.terminal.TerminalQuestions;
 import dev.rappel.engine.event.RecordedRun;
 import dev.rappel.engine.inventory.ConnectionSettings;
 import dev.rappel.engine.inventory.Inventory;
+import dev.rappel.engine.module.ReportsUnreachableHosts;
 import dev.rappel.engine.plan.CallResolver;
 import dev.rappel.engine.plan.LearnedValues;
 import dev.rappel.engine.plan.MissingLocalFileCheck;
@@ -57,7 +58,19 @@ public final class PlanCreation implements AutoCloseable {
                 PlaybookSession session,
                 Duration took,
                 boolean coversAllHosts)
-                implements Result {}
+                implements Result {
+
+            /** Whether the plan is blocked because it reports a host as unreachable. */
+            public boolean isBlockedByUnreachableHost() {
+                return plan.blocked()
+                        && !coversAllHosts
+                        && session.loaded().playbooks().stream()
+                                .flatMap(playbook -> playbook.plays().stream())
+                                .flatMap(play -> play.tasks().stream())
+                                .anyMatch(task -> ReportsUnreachableHosts.class.isAssignableFrom(
+                                        task.module().record()));
+            }
+        }
 
         /** Indicates that planning failed. The reasons have already been printed. */
         record Failed(ExitCode code) implements Result {}

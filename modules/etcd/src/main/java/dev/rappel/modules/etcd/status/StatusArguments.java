@@ -1,5 +1,6 @@
 package dev.rappel.modules.etcd.status;
 
+import dev.rappel.engine.module.ReportsUnreachableHosts;
 import dev.rappel.engine.value.DefaultFromVariable;
 import dev.rappel.engine.value.DefaultValue;
 import dev.rappel.engine.value.Doc;
@@ -16,4 +17,5 @@ public record StatusArguments(
         @ExampleValue("90d")
         Duration certificateWarning,
 
-        @FlattenedRecord MemberAccess access) {}
+        @FlattenedRecord MemberAccess access)
+        implements ReportsUnreachableHosts {}
