@@ -421,6 +421,8 @@
               <!-- Without a locale Java cannot open a file whose name is not ASCII; the launcher sets one too. -->
               <LC_ALL>C.UTF-8</LC_ALL>
             </environmentVariables>
+            <!-- Tests that run commands in their own process keep the journals in a temporary home directory. -->
+            <excludedEnvironmentVariables>RAPPEL_STATE,XDG_STATE_HOME</excludedEnvironmentVariables>
           </configuration>
           <executions>
             <execution>
