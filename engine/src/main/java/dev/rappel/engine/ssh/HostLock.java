@@ -71,6 +71,8 @@ final class HostLock {
         for f in $all; do
           pid=${f#/proc/}
           pid=${pid%/*}
+          # A holder inside a container is visible here, but it has locked a different directory.
+          [ ! -e "/proc/$pid/fd/9" ] || [ "/proc/$pid/fd/9" -ef "$p" ] || continue
           echo "$1 who $pid $(stat -c %U "/proc/$pid")"
           tr '\\0\\n' '\\n ' <"$f" | tail -n 5 | while read -r line; do echo "$1 who $line"; done
           break
