@@ -2,6 +2,7 @@ package dev.rappel.modules.etcd;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.BackgroundTask;
 import dev.rappel.engine.module.Change;
 import dev.rappel.engine.module.HostAccess;
@@ -118,7 +119,11 @@ final class AvailabilityIT {
     @Test
     @Order(1)
     void preflight_reports_all_blockers_and_none_on_a_healthy_cluster() throws Exception {
-        assertThat(preflight("3.6.14", "etcd")).isInstanceOf(Change.None.class);
+        Change<PreflightModule.State> healthy = preflight("3.6.14", "etcd");
+        assertThat(healthy).isInstanceOf(Change.Some.class);
+        assertThat(((Change.Some<PreflightModule.State>) healthy).acts())
+                .extracting(Act::subject)
+                .containsExactly("metrics");
         assertThat(preflight("3.5.31", "etcd"))
                 .isInstanceOfSatisfying(
                         Change.Blocked.class,
