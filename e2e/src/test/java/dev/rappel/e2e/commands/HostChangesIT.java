@@ -118,6 +118,9 @@ final class HostChangesIT {
         assertThat(failed.out())
                 .contains("lab-library 1.0 (new)", "lab-tool 1.0 → 2.0")
                 .contains("< host1  rolled back");
+        // A rollback removes a new package but never purges it, so its configuration remains.
+        assertThat(site.on("host1", STATE)).contains("lab-library 1.0 config-files");
+        site.on("host1", "dpkg --purge lab-library");
         assertThat(site.on("host1", STATE)).isEqualTo(before);
 
         LocalCommand.Result done = run(playbook);
