@@ -45,7 +45,7 @@ final class FailingCommandIT {
 
     @BeforeAll
     static void up() throws Exception {
-        site = Site.up("it-command", 2, directory);
+        site = Site.up("it-failing", 2, directory);
     }
 
     @AfterAll
