@@ -102,7 +102,6 @@ public final class Main implements Callable<Integer>, SignalHandling.Source {
     }
 
     public static void main(String[] args) {
-        CarrierThreadWatchdog.watch();
         if (args.length > 0 && CONNECTING.contains(args[0])) {
             // Warms up SSH while arguments and files are parsed. No host is contacted until they
             // are valid.

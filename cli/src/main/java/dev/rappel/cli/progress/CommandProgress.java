@@ -1,5 +1,6 @@
 package dev.rappel.cli.progress;
 
+import dev.rappel.engine.module.Threads;
 import dev.rappel.lab.process.ProgressListener;
 import java.io.Console;
 import java.io.IOException;
@@ -23,7 +24,7 @@ public final class CommandProgress implements AutoCloseable {
     private CommandProgress(ProgressListener progress, Runnable tick, Runnable cleanup) {
         this.progress = progress;
         this.cleanup = cleanup;
-        this.ticker = Thread.ofVirtual().name("progress").start(() -> tickUntilInterrupted(tick));
+        this.ticker = Threads.start("progress", () -> tickUntilInterrupted(tick));
     }
 
     public static CommandProgress open(PrintWriter err) {

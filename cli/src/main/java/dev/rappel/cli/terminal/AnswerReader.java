@@ -1,5 +1,6 @@
 package dev.rappel.cli.terminal;
 
+import dev.rappel.engine.module.Threads;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -50,7 +51,7 @@ final class AnswerReader {
         pendingAnswer = Optional.of(line);
         if (!readerRunning) {
             readerRunning = true;
-            Thread.ofPlatform().daemon().name("terminal reader").start(this::read);
+            Threads.start("terminal reader", this::read);
         }
     }
 

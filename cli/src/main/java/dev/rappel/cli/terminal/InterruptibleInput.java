@@ -1,5 +1,6 @@
 package dev.rappel.cli.terminal;
 
+import dev.rappel.engine.module.Threads;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -22,7 +23,7 @@ final class InterruptibleInput<T> {
      */
     static <T> InterruptibleInput<T> of(Supplier<@Nullable T> reader) {
         InterruptibleInput<T> input = new InterruptibleInput<>();
-        Thread.ofPlatform().daemon().name("answer").start(() -> {
+        Threads.start("answer", () -> {
             try {
                 input.typed.complete(Optional.ofNullable(reader.get()));
             } catch (RuntimeException | Error e) {

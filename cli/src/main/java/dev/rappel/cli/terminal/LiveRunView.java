@@ -3,6 +3,7 @@ package dev.rappel.cli.terminal;
 import dev.rappel.cli.progress.LiveLines;
 import dev.rappel.engine.event.Event;
 import dev.rappel.engine.event.EventListener;
+import dev.rappel.engine.module.Threads;
 import dev.rappel.engine.report.OutputSanitizer;
 import dev.rappel.engine.report.RunText;
 import java.io.IOError;
@@ -66,8 +67,7 @@ public final class LiveRunView implements EventListener, AutoCloseable {
         this.style = style;
         this.backgroundStatus = backgroundStatus;
         this.fallback = fallback;
-        // A platform thread: a virtual thread would pin its carrier on a frozen terminal.
-        this.ticker = Thread.ofPlatform().daemon().name("live view").start(this::tickUntilInterrupted);
+        this.ticker = Threads.start("live view", this::tickUntilInterrupted);
     }
 
     /**

@@ -1,5 +1,6 @@
 package dev.rappel.cli.terminal;
 
+import dev.rappel.engine.module.Threads;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -40,9 +41,7 @@ public final class SignalHandling {
         // In the background, because JLine takes longer to register its first handler than argument
         // parsing
         // takes. An earlier signal simply kills the process, which has not changed anything yet.
-        signals.listening = CompletableFuture.runAsync(
-                signals::listen,
-                task -> Thread.ofPlatform().daemon().name("signals").start(task));
+        signals.listening = CompletableFuture.runAsync(signals::listen, task -> Threads.start("signals", task));
         return signals;
     }
 

@@ -27,7 +27,7 @@ final class DifferentialIT {
 
     @Test
     void both_leave_the_same_state_and_report_the_same_changes_twice(@TempDir Path directory) throws Exception {
-        try (ExecutorService background = Executors.newVirtualThreadPerTaskExecutor()) {
+        try (ExecutorService background = Executors.newCachedThreadPool()) {
             Future<AnsibleCore> installing = background.submit(AnsibleCore::install);
             Site site = Site.up("it-differential", 2, directory);
             try {

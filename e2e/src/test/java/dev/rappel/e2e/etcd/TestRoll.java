@@ -163,7 +163,7 @@ public final class TestRoll {
 
     private static FutureTask<LocalCommand.Result> begin(Callable<LocalCommand.Result> work) {
         FutureTask<LocalCommand.Result> task = new FutureTask<>(work);
-        Thread.ofVirtual().name("rappel").start(task);
+        Thread.ofPlatform().daemon().name("rappel").start(task);
         return task;
     }
 

@@ -1,5 +1,6 @@
 package dev.rappel.engine.event;
 
+import dev.rappel.engine.module.Threads;
 import java.time.Instant;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -35,7 +36,7 @@ final class EventQueue {
             1,
             TimeUnit.SECONDS,
             new LinkedBlockingQueue<>(),
-            Thread.ofPlatform().daemon().name("telling").factory());
+            Threads.named("events").factory());
 
     EventQueue(EventListener listener) {
         this.listener = listener;

@@ -8,7 +8,6 @@ import java.util.concurrent.CompletionService;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorCompletionService;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.Semaphore;
 
@@ -64,7 +63,7 @@ public final class Parallel {
         }
         List<R> results = new ArrayList<>();
         List<Failure> failures = new ArrayList<>();
-        try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+        try (ExecutorService threads = Threads.perTask("parallel")) {
             List<Future<R>> futures = new ArrayList<>();
             try {
                 for (T item : all) {
@@ -108,7 +107,7 @@ public final class Parallel {
      */
     public static <R> List<R> untilFailure(Collection<? extends Piece<R>> pieces) throws Failure, InterruptedException {
         // Closing the executor waits for interrupted tasks to finish their cleanup.
-        try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+        try (ExecutorService threads = Threads.perTask("parallel")) {
             CompletionService<R> ended = new ExecutorCompletionService<>(threads);
             List<Future<R>> futures = new ArrayList<>();
             for (Piece<R> piece : pieces) {

@@ -3,6 +3,7 @@ package dev.rappel.engine.plan;
 import dev.rappel.engine.inventory.Host;
 import dev.rappel.engine.module.Hosts;
 import dev.rappel.engine.module.Parallel;
+import dev.rappel.engine.module.Threads;
 import dev.rappel.engine.playbook.model.Play;
 import dev.rappel.engine.playbook.model.Task;
 import java.util.LinkedHashMap;
@@ -44,9 +45,7 @@ final class TaskPrefetch implements AutoCloseable {
         if (perHost.size() > 1) {
             hosts.forEach(host -> this.hosts.put(host.name(), new PrefetchedHost(host, values)));
         }
-        fetcher = Thread.ofVirtual()
-                .name("ahead")
-                .start(() -> prefetch(forks, one -> one.prefetch(play, perHost, calls, access)));
+        fetcher = Threads.start("prefetch", () -> prefetch(forks, one -> one.prefetch(play, perHost, calls, access)));
     }
 
     private interface HostAction {

@@ -3,6 +3,7 @@ package dev.rappel.engine.run;
 import dev.rappel.engine.event.Event;
 import dev.rappel.engine.module.BackgroundTask;
 import dev.rappel.engine.module.ModuleCall;
+import dev.rappel.engine.module.Threads;
 import dev.rappel.engine.value.Value;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -31,7 +32,7 @@ final class BackgroundTasks {
         if (!running.containsKey(name)) {
             running.put(name, start.get());
             if (sampler.isEmpty()) {
-                sampler = Optional.of(Thread.ofVirtual().name("samples").start(this::sampleLoop));
+                sampler = Optional.of(Threads.start("samples", this::sampleLoop));
             }
         }
     }

@@ -7,6 +7,7 @@ import dev.rappel.engine.module.HostFileDigest;
 import dev.rappel.engine.module.RunAs;
 import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.Step;
+import dev.rappel.engine.module.Threads;
 import dev.rappel.engine.module.Upload;
 import dev.rappel.engine.plan.PlannedOutcome;
 import dev.rappel.engine.plan.PlayPlan;
@@ -68,7 +69,7 @@ final class EarlyUpload implements AutoCloseable {
         for (String host : hosts) {
             List<Upload> files = largeFiles(host);
             if (!files.isEmpty()) {
-                uploads.computeIfAbsent(host, _ -> Thread.ofVirtual().start(() -> send(host, files)));
+                uploads.computeIfAbsent(host, _ -> Threads.start("early upload", () -> send(host, files)));
             }
         }
     }
@@ -135,7 +136,7 @@ final class EarlyUpload implements AutoCloseable {
     public void close() {
         uploads.values().forEach(Thread::interrupt);
         List<Thread> cleaning = uploads.entrySet().stream()
-                .map(one -> Thread.ofVirtual().start(() -> clean(one.getKey(), one.getValue())))
+                .map(one -> Threads.start("upload cleanup", () -> clean(one.getKey(), one.getValue())))
                 .toList();
         boolean interrupted = false;
         for (Thread one : cleaning) {

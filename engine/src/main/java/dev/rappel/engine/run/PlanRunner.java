@@ -9,6 +9,7 @@ import dev.rappel.engine.event.NextCommands;
 import dev.rappel.engine.inventory.Inventory;
 import dev.rappel.engine.module.Hosts;
 import dev.rappel.engine.module.Parallel;
+import dev.rappel.engine.module.Threads;
 import dev.rappel.engine.plan.CallResolver;
 import dev.rappel.engine.plan.DelegatedHosts;
 import dev.rappel.engine.plan.LearnedValues;
@@ -76,7 +77,7 @@ public final class PlanRunner {
     public Event.RunEnded run(Plan plan, List<Playbook> playbooks) {
         CompletableFuture<Event.RunEnded> end = new CompletableFuture<>();
         // Run on a separate thread, so that an interrupt never lands in the middle of an act.
-        Thread.ofVirtual().name("run").start(() -> {
+        Threads.start("run", () -> {
             try {
                 end.complete(execute(plan, playbooks));
             } catch (Throwable e) {

@@ -12,7 +12,6 @@ import dev.rappel.engine.ssh.shell.ScriptOutput;
 import dev.rappel.engine.ssh.shell.ShellProcessId;
 import dev.rappel.engine.ssh.shell.SudoShell;
 import dev.rappel.engine.ssh.transport.Connection;
-import dev.rappel.engine.ssh.transport.PlatformThread;
 import dev.rappel.engine.ssh.transport.ShellQuoting;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
@@ -162,7 +161,7 @@ final class FileUpload {
             receiver = ShellProcessId.of(expect(exec, marker, "ready", STALL_TIMEOUT));
             long ready = System.nanoTime();
             try {
-                PlatformThread.run("send to " + hostConnection.target().name(), () -> transferWithPriority(exec));
+                BlockingWrite.run("send to " + hostConnection.target().name(), () -> transferWithPriority(exec));
             } catch (Failure failure) {
                 // The host has an incomplete file and discards it at end of input.
                 done = exec.endInput(STALL_TIMEOUT);

@@ -3,6 +3,7 @@ package dev.rappel.engine.ssh;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.Hosts;
 import dev.rappel.engine.module.RunAs;
+import dev.rappel.engine.module.Threads;
 import dev.rappel.engine.ssh.config.SshTarget;
 import dev.rappel.engine.ssh.keys.KeyPassphraseSource;
 import dev.rappel.engine.ssh.keys.SshAlgorithms;
@@ -40,7 +41,7 @@ public final class HostConnections implements Hosts, AutoCloseable {
     /** Initializes the SSH libraries in the background, while the caller loads its files. */
     public static void prepare() {
         // Otherwise the first connection pays for one-time initialization.
-        Thread.ofPlatform().daemon().name("warm-up").start(SshAlgorithms::offered);
+        Threads.start("warm-up", SshAlgorithms::offered);
     }
 
     /**
@@ -106,7 +107,7 @@ public final class HostConnections implements Hosts, AutoCloseable {
     private void closeConnections() {
         List<Thread> closing = new ArrayList<>();
         for (HostConnection connection : connections.values()) {
-            closing.add(Thread.ofVirtual().start(connection::close));
+            closing.add(Threads.perConnection("close").start(connection::close));
         }
         long end = System.nanoTime() + CLOSE_TIMEOUT.toNanos();
         try {

@@ -143,7 +143,7 @@ final class GuardedTest {
         DisruptionMutex locks = new DisruptionMutex();
         CountDownLatch said = new CountDownLatch(1);
         DisruptionMutex.Held first = locks.acquire(List.of("h1", "h2"), "h1", _ -> {});
-        Thread other = Thread.ofVirtual().start(() -> {
+        Thread other = Thread.ofPlatform().daemon().start(() -> {
             try (DisruptionMutex.Held _ = locks.acquire(List.of("h1", "h2"), "h2", what -> {
                 assertThat(what).startsWith("waiting for h1");
                 said.countDown();

@@ -217,7 +217,8 @@ public final class LoadClient implements AutoCloseable {
     }
 
     private Thread thread(String name, Work work) {
-        return Thread.ofVirtual()
+        return Thread.ofPlatform()
+                .daemon()
                 .name(name)
                 .uncaughtExceptionHandler((_, error) -> broken.compareAndSet(null, error))
                 .start(() -> {

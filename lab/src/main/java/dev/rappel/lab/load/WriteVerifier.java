@@ -62,7 +62,8 @@ final class WriteVerifier {
         long began = clock.now();
         List<VerificationCoverage.Member> members = new ArrayList<>();
         Map<String, LostWrite> lost = new TreeMap<>();
-        try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
+        try (var threads =
+                Executors.newThreadPerTaskExecutor(Thread.ofPlatform().daemon().factory())) {
             List<Future<Seen>> all = new ArrayList<>();
             for (EndpointChannel channel : channels) {
                 all.add(threads.submit(() -> readBack(channel, promises)));

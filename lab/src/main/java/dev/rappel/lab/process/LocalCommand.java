@@ -164,7 +164,8 @@ public final class LocalCommand {
                     .why(String.valueOf(e.getMessage()))
                     .cause(e);
         }
-        try (var readers = Executors.newVirtualThreadPerTaskExecutor()) {
+        try (var readers =
+                Executors.newThreadPerTaskExecutor(Thread.ofPlatform().daemon().factory())) {
             CompletableFuture<String> out =
                     CompletableFuture.supplyAsync(() -> read(process.getInputStream()), readers);
             CompletableFuture<String> err =

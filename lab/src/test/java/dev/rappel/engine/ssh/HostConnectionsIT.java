@@ -255,7 +255,7 @@ final class HostConnectionsIT {
     void an_interruption_ends_the_script_on_the_host() throws Exception {
         HostAccess host = links.to("plain", RunAs.LOGIN);
         CompletableFuture<Throwable> end = new CompletableFuture<>();
-        Thread thread = Thread.ofVirtual().start(() -> {
+        Thread thread = Thread.ofPlatform().daemon().start(() -> {
             try {
                 ScriptResult unexpected = host.run(script("sleep 4713"));
                 end.completeExceptionally(new AssertionError("ended: " + unexpected));
@@ -496,7 +496,7 @@ final class HostConnectionsIT {
     /** Starts a script that goes on for long, and waits until it is at work. */
     private static void begin(HostConnections on, String host, RunAs privileges, String seconds) throws Exception {
         HostAccess access = on.to(host, privileges);
-        Thread.ofVirtual().start(() -> {
+        Thread.ofPlatform().daemon().start(() -> {
             try {
                 ScriptResult _ = access.run(script("sleep " + seconds + "; echo >>/tmp/twice"));
             } catch (Failure | InterruptedException expected) {
@@ -709,7 +709,7 @@ final class HostConnectionsIT {
             plain.exec("mkdir -p /srv/both/.rappel.999999999 && touch /srv/both/.rappel.old");
             Upload upload = new Upload(
                     new FileContent.Local(file, hash, bytes.length), "/srv/both/file", "644", Optional.empty());
-            try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            try (var threads = Executors.newCachedThreadPool()) {
                 List<Future<?>> puts = new ArrayList<>();
                 for (String name : List.of("plain", "again", "plain", "again")) {
                     HostAccess host = names.to(name, ROOT);

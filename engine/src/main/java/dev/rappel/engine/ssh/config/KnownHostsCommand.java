@@ -1,5 +1,6 @@
 package dev.rappel.engine.ssh.config;
 
+import dev.rappel.engine.module.Threads;
 import dev.rappel.engine.ssh.keys.KnownHosts;
 import dev.rappel.engine.ssh.keys.PublicKeyBlob;
 import dev.rappel.engine.text.Failure;
@@ -47,7 +48,7 @@ public record KnownHostsCommand(String text, SshConfigTokens tokens) {
                     .redirectError(ProcessBuilder.Redirect.DISCARD)
                     .start();
             Process started = process;
-            Thread watchdog = Thread.ofVirtual().start(() -> {
+            Thread watchdog = Threads.start("KnownHostsCommand timeout", () -> {
                 try {
                     Thread.sleep(TIMEOUT);
                     started.destroyForcibly();

@@ -1,5 +1,6 @@
 package dev.rappel.engine.ssh.config;
 
+import dev.rappel.engine.module.Threads;
 import dev.rappel.engine.text.Failure;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -184,7 +185,7 @@ public final class SshConfigQuery {
 
     private static java.util.concurrent.CompletableFuture<String> read(java.io.InputStream stream) {
         var text = new java.util.concurrent.CompletableFuture<String>();
-        Thread.ofVirtual().name("ssh -G").start(() -> {
+        Threads.start("ssh -G", () -> {
             try (stream) {
                 text.complete(new String(stream.readNBytes(1 << 20), StandardCharsets.UTF_8));
             } catch (IOException e) {

@@ -1,5 +1,6 @@
 package dev.rappel.engine.ssh.keys;
 
+import dev.rappel.engine.module.Threads;
 import java.io.EOFException;
 import java.io.IOException;
 import java.net.StandardProtocolFamily;
@@ -89,7 +90,7 @@ public final class SshAgent {
      */
     private record Watchdog(Thread thread) implements AutoCloseable {
         static Watchdog of(SocketChannel channel) {
-            return new Watchdog(Thread.ofVirtual().start(() -> {
+            return new Watchdog(Threads.start("agent timeout", () -> {
                 try {
                     Thread.sleep(TIMEOUT);
                     channel.close();

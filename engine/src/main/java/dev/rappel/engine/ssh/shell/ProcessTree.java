@@ -2,6 +2,7 @@ package dev.rappel.engine.ssh.shell;
 
 import dev.rappel.engine.module.RunAs;
 import dev.rappel.engine.module.Script;
+import dev.rappel.engine.module.Threads;
 import dev.rappel.engine.ssh.transport.Connection;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
@@ -128,7 +129,7 @@ public final class ProcessTree {
      */
     public static boolean kill(Connection connection, RunAs runAs, ShellProcessId process) throws InterruptedException {
         AtomicBoolean gone = new AtomicBoolean();
-        Thread killing = Thread.ofVirtual().start(() -> gone.set(killNow(connection, runAs, process)));
+        Thread killing = Threads.start("kill", () -> gone.set(killNow(connection, runAs, process)));
         // Opening a channel to a hung host can block for much longer than this timeout.
         if (!killing.join(TIMEOUT)) {
             killing.interrupt();

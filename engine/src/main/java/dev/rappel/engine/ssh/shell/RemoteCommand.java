@@ -1,5 +1,6 @@
 package dev.rappel.engine.ssh.shell;
 
+import dev.rappel.engine.module.Threads;
 import dev.rappel.engine.ssh.transport.CommandChannel;
 import dev.rappel.engine.ssh.transport.Connection;
 import java.io.IOException;
@@ -184,7 +185,7 @@ public final class RemoteCommand {
      * can no longer be found.
      */
     public void abandon() {
-        Thread.ofVirtual().start(() -> {
+        Threads.perConnection("close").start(() -> {
             try {
                 if (!broken) {
                     command.kill();
@@ -213,7 +214,7 @@ public final class RemoteCommand {
 
     /** Closes stdin and the channel asynchronously, letting the command exit on its own. */
     public void finish() {
-        Thread.ofVirtual().start(() -> {
+        Threads.perConnection("close").start(() -> {
             try {
                 command.closeInput();
                 command.close();

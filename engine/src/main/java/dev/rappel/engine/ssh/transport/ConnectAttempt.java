@@ -1,5 +1,6 @@
 package dev.rappel.engine.ssh.transport;
 
+import dev.rappel.engine.module.Threads;
 import dev.rappel.engine.ssh.config.LocalUserAndHost;
 import dev.rappel.engine.ssh.config.SourceAddress;
 import dev.rappel.engine.ssh.config.SshSettings;
@@ -97,7 +98,7 @@ final class ConnectAttempt {
             throws Failure, InterruptedException {
         Duration connect = min(target.timeout().orElse(settings.connectTimeout()), limit);
         long start = System.nanoTime();
-        Thread worker = PlatformThread.start("connect " + target.name(), () -> work(keys, password, connect));
+        Thread worker = Threads.start("connect " + target.name(), () -> work(keys, password, connect));
         try {
             greeted.get(connect.toMillis(), TimeUnit.MILLISECONDS);
             Duration rest = min(LOGIN, limit.minusNanos(System.nanoTime() - start));
@@ -133,7 +134,7 @@ final class ConnectAttempt {
         }
         keepAlive.setKeepAliveInterval(
                 (int) Math.max(1, settings.aliveInterval().toSeconds()));
-        Thread.ofVirtual().name("keep " + target.name() + " alive").start(keepAlive);
+        Threads.perConnection("keep " + target.name() + " alive").start(keepAlive);
     }
 
     private void work(List<LoginKey> keys, Optional<Value.Secret> password, Duration connect) {
@@ -216,7 +217,7 @@ final class ConnectAttempt {
         }
         if (sshClient != null) {
             // Closing can block on an unresponsive host.
-            Thread.ofVirtual().name("leave " + target.name()).start(() -> close(sshClient));
+            Threads.perConnection("leave " + target.name()).start(() -> close(sshClient));
         }
     }
 

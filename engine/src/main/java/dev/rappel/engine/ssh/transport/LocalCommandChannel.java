@@ -1,5 +1,6 @@
 package dev.rappel.engine.ssh.transport;
 
+import dev.rappel.engine.module.Threads;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -27,7 +28,7 @@ final class LocalCommandChannel implements CommandChannel {
 
     static LocalCommandChannel of(Process process) {
         LocalCommandChannel channel = new LocalCommandChannel(process);
-        Thread.ofPlatform().daemon().name("local stdin").start(channel::feed);
+        Threads.start("local stdin", channel::feed);
         return channel;
     }
 
@@ -61,7 +62,7 @@ final class LocalCommandChannel implements CommandChannel {
     /** A virtual thread that reads a pipe would block its carrier. */
     @Override
     public Thread.Builder readerThreads() {
-        return Thread.ofPlatform().daemon().name("local output");
+        return Threads.named("local output");
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.rappel.engine.ssh.transport;
 
+import dev.rappel.engine.module.Threads;
 import dev.rappel.engine.ssh.config.LocalUserAndHost;
 import java.io.IOException;
 import java.io.InputStream;
@@ -22,7 +23,7 @@ final class ProxyCommand extends Socket {
     private ProxyCommand(String command, Process process) {
         this.command = command;
         this.process = process;
-        this.stderrReader = Thread.ofVirtual().start(this::readStderr);
+        this.stderrReader = Threads.start("ProxyCommand stderr", this::readStderr);
     }
 
     /** Starts the command in the user's shell, as ssh does. */

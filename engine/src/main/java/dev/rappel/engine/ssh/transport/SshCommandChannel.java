@@ -1,5 +1,6 @@
 package dev.rappel.engine.ssh.transport;
 
+import dev.rappel.engine.module.Threads;
 import java.io.IOException;
 import java.io.InputStream;
 import java.time.Duration;
@@ -69,7 +70,7 @@ public record SshCommandChannel(Session.Command command) implements CommandChann
 
     @Override
     public Thread.Builder readerThreads() {
-        return Thread.ofVirtual();
+        return Threads.perConnection("output");
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.rappel.modules.net;
 
+import dev.rappel.engine.module.Threads;
 import java.io.IOException;
 import java.net.SocketTimeoutException;
 import java.nio.channels.ByteChannel;
@@ -22,7 +23,7 @@ public final class ChannelTimeout {
     public static <T> T call(ByteChannel channel, Duration time, Callable<T> talk)
             throws IOException, InterruptedException {
         FutureTask<T> task = new FutureTask<>(talk);
-        Thread thread = Thread.ofVirtual().start(task);
+        Thread thread = Threads.start("channel timeout", task);
         try {
             return task.get(Math.max(1, time.toNanos()), TimeUnit.NANOSECONDS);
         } catch (TimeoutException e) {

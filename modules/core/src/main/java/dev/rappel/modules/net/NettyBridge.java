@@ -1,5 +1,6 @@
 package dev.rappel.modules.net;
 
+import dev.rappel.engine.module.Threads;
 import dev.rappel.engine.text.Failure;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.buffer.ByteBuf;
@@ -138,7 +139,7 @@ public final class NettyBridge implements AutoCloseable {
         @Override
         public void channelActive(ChannelHandlerContext context) {
             boolean _ = connections.add(closer);
-            Thread.ofVirtual().name("bridge-in").start(() -> pumpInbound(context));
+            Threads.start("bridge-in", () -> pumpInbound(context));
         }
 
         @Override
@@ -178,7 +179,7 @@ public final class NettyBridge implements AutoCloseable {
                     NettyBridge.end(channel);
                     return;
                 }
-                Thread.ofVirtual().name("bridge-out").start(() -> pumpOutbound(context, channel));
+                Threads.start("bridge-out", () -> pumpOutbound(context, channel));
                 ByteBuffer buffer = ByteBuffer.allocate(BUFFER_BYTES);
                 while (channel.read(buffer) >= 0) {
                     buffer.flip();

@@ -4,6 +4,7 @@ import dev.rappel.engine.module.ConnectionCache;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.ScriptResult;
+import dev.rappel.engine.module.Threads;
 import dev.rappel.engine.module.Upload;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.net.RequestTarget;
@@ -27,7 +28,7 @@ record ProxyTunnel(HostAccess host, RequestTarget proxy, Optional<String> author
                         .orElse("") + "\r\n";
         ByteChannel channel = host.connect(proxy.host(), proxy.port(), deadline);
         // Closing the channel is the only way to end a read that blocks.
-        Thread watchdog = Thread.startVirtualThread(() -> closeAfter(channel, deadline));
+        Thread watchdog = Threads.start("proxy timeout", () -> closeAfter(channel, deadline));
         try {
             String status = exchange(channel, request).lines().findFirst().orElse("");
             if (!status.matches("HTTP/1\\.[01] 200.*")) {

@@ -2,6 +2,7 @@ package dev.rappel.modules.kubernetes;
 
 import dev.rappel.engine.module.BackgroundTask;
 import dev.rappel.engine.module.HostAccess;
+import dev.rappel.engine.module.Threads;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
 import dev.rappel.modules.Countdown;
@@ -23,7 +24,7 @@ final class ApiServerMonitor implements BackgroundTask {
     private ApiServerMonitor(List<ReadinessProbe> probes) {
         log = new OutageLog(probes.stream().map(ReadinessProbe::name).sorted().toList());
         threads = probes.stream()
-                .map(probe -> Thread.ofVirtual().name("readyz-" + probe.name()).start(() -> poll(probe)))
+                .map(probe -> Threads.start("readyz-" + probe.name(), () -> poll(probe)))
                 .toList();
     }
 

@@ -4,6 +4,7 @@ import dev.rappel.engine.module.BackgroundTask;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.SummaryTable;
+import dev.rappel.engine.module.Threads;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
 import dev.rappel.modules.Countdown;
@@ -69,7 +70,7 @@ final class AvailabilityProber implements BackgroundTask {
     }
 
     private void begin(String name, Loop loop) {
-        threads.add(Thread.ofVirtual().name(name).start(() -> {
+        threads.add(Threads.start(name, () -> {
             try {
                 loop.run();
             } catch (InterruptedException e) {

@@ -1,37 +1,29 @@
-package dev.rappel.engine.ssh.transport;
+package dev.rappel.engine.ssh;
 
+import dev.rappel.engine.module.Threads;
 import dev.rappel.engine.text.Failure;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 
-/**
- * Runs blocking socket I/O on a platform thread. Once a virtual thread blocks on a socket, the JVM starts a poller
- * thread that waits in a system call and delays JVM exit by a third of a second. That is longer than the rest of a
- * short command's shutdown.
- */
-public final class PlatformThread {
-    private PlatformThread() {}
+/** Keeps the caller interruptible during a socket write, which blocks uninterruptibly if the host stops reading. */
+final class BlockingWrite {
+    private BlockingWrite() {}
 
     /** A task that stops promptly when interrupted. */
-    public interface Work {
+    interface Work {
         void run() throws Failure, InterruptedException;
-    }
-
-    /** Starts a daemon thread without waiting for it. */
-    static Thread start(String name, Runnable work) {
-        return Thread.ofPlatform().daemon().name(name).start(work);
     }
 
     /**
      * Runs the task and waits for it to finish. If the caller is interrupted, the task is interrupted too, but is not
      * awaited.
      */
-    public static void run(String name, Work work) throws Failure, InterruptedException {
+    static void run(String name, Work work) throws Failure, InterruptedException {
         FutureTask<Boolean> task = new FutureTask<>(() -> {
             work.run();
             return true;
         });
-        Thread thread = start(name, task);
+        Thread thread = Threads.start(name, task);
         try {
             boolean _ = task.get();
         } catch (InterruptedException e) {
