@@ -44,6 +44,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
 @Command(
         name = "rappel",
         mixinStandardHelpOptions = true,
+        addMethodSubcommands = false,
         versionProvider = Main.Version.class,
         description = "Changes clusters of hosts over SSH, one host at a time, and never loses a quorum.",
         synopsisSubcommandLabel = "COMMAND",

@@ -142,6 +142,9 @@ final class ProductJar {
         JarEntry entry = new JarEntry(name);
         entry.setTimeLocal(time);
         out.putNextEntry(entry);
-        out.write(content);
+        out.write(
+                name.startsWith("dev/rappel/") && name.endsWith(".class")
+                        ? CallSiteCompiler.compile(content)
+                        : content);
     }
 }

@@ -16,10 +16,7 @@ public record Host(String name, SourceSpan declared, List<String> groups) {
         groups = List.copyOf(groups);
     }
 
-    /**
-     * Hashes only the name, which is unique within an inventory. The compiler-generated {@code hashCode} would add 10
-     * ms to each command's startup.
-     */
+    /** Hashes only the name, which is unique within an inventory. */
     @Override
     public int hashCode() {
         return name.hashCode();
