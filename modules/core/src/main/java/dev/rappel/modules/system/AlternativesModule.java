@@ -87,6 +87,8 @@ public final class AlternativesModule extends ConfigModule<AlternativesArguments
         Optional<LinkGroup.Alternative> existing =
                 Optional.ofNullable(group.alternatives().get(args.path()));
         List<String> messages = new ArrayList<>();
+        boolean selects = args.state() == AlternativesArguments.State.SELECTED
+                && !group.current().equals(Optional.of(args.path()));
         if (args.state() == AlternativesArguments.State.ABSENT) {
             existing.ifPresent(old -> add(
                     change,
@@ -122,15 +124,15 @@ public final class AlternativesModule extends ConfigModule<AlternativesArguments
                             args,
                             link.orElse(""),
                             new LinkGroup.Alternative(
-                                    priority, args.subcommands().orElse(List.of()))),
+                                    priority, args.subcommands().orElse(List.of())),
+                            selects),
                     existing.map(old -> reinstall(args, group, old))
                             .orElse(Optional.of(ScriptFactory.step(
                                     "! update-alternatives --display \"$1\" | grep -qF \"$2 - \" || update-alternatives --remove \"$1\" \"$2\"",
                                     args.name(),
                                     args.path()))));
         }
-        if (args.state() == AlternativesArguments.State.SELECTED
-                && !group.current().equals(Optional.of(args.path()))) {
+        if (selects) {
             add(
                     change,
                     messages,
@@ -179,7 +181,7 @@ public final class AlternativesModule extends ConfigModule<AlternativesArguments
                 .or(args::link)
                 .filter(_ ->
                         old.subcommands().stream().noneMatch(one -> one.link().isEmpty()))
-                .map(link -> install(args, link, old));
+                .map(link -> install(args, link, old, false));
     }
 
     /** Returns the step that restores the group's choice. */
@@ -192,11 +194,19 @@ public final class AlternativesModule extends ConfigModule<AlternativesArguments
                         args.name()));
     }
 
-    private static Step install(AlternativesArguments args, String link, LinkGroup.Alternative alternative) {
+    /**
+     * @param selects whether to select the alternative in the same step. Installing may make it the automatic choice,
+     *     so a run that was killed before a separate step would find nothing left to select.
+     */
+    private static Step install(
+            AlternativesArguments args, String link, LinkGroup.Alternative alternative, boolean selects) {
         List<String> words =
                 new ArrayList<>(List.of("--install", link, args.name(), args.path(), "" + alternative.priority()));
         alternative.subcommands().forEach(one -> words.addAll(List.of("--slave", one.link(), one.name(), one.path())));
-        return run(words.toArray(String[]::new));
+        String[] arguments = words.toArray(String[]::new);
+        return selects
+                ? ScriptFactory.step("update-alternatives \"$@\" && update-alternatives --set \"$3\" \"$4\"", arguments)
+                : run(arguments);
     }
 
     private static Step run(String... arguments) {
