@@ -35,7 +35,8 @@ public final class PackageModule implements Module<PackageArguments, PackagePlan
         files are kept. Services are restarted only by their own packages; `service` with \
         `state: started` restarts those that still run an old binary. Upgrading or \
         removing a package that ships an active service is guarded like a restart or a \
-        stop of that service.\
+        stop of that service. Rolling back an installation removes the package, but keeps \
+        its configuration and data.\
         """, """
         - name: Upgrade openssl
           package:
