@@ -4,10 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rappel.e2e.commands.Site;
 import dev.rappel.engine.event.Event;
-import dev.rappel.engine.module.Parallel;
 import dev.rappel.lab.process.LocalCommand;
 import dev.rappel.testkit.LabTest;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.ExecutorService;
@@ -23,7 +21,6 @@ import org.junit.jupiter.api.io.TempDir;
 final class DifferentialIT {
     private static final String ANSIBLE = "host1";
     private static final String RAPPEL = "host2";
-    private static final Path SOURCES = Path.of("src/test/resources/ansible");
 
     @Test
     void both_leave_the_same_state_and_report_the_same_changes_twice(@TempDir Path directory) throws Exception {
@@ -31,20 +28,17 @@ final class DifferentialIT {
             Future<AnsibleCore> installing = background.submit(AnsibleCore::install);
             Site site = Site.up("it-differential", 2, directory);
             try {
-                LocalCommand.of("cp", "-r", SOURCES + "/.", directory.toString())
-                        .expect();
-                Parallel.all(List.of(ANSIBLE, RAPPEL), host -> script(site, host, "prepare.sh"));
+                TestRoles.install(site, List.of(ANSIBLE, RAPPEL));
                 for (String round : List.of("first run", "second run")) {
                     Future<Integer> expected =
                             background.submit(() -> installing.get().run(directory, "site.yml", ANSIBLE));
                     int changed = runRappel(site);
 
                     assertThat(changed).as("changed tasks of the " + round).isEqualTo(expected.get());
-                    assertThat(script(site, RAPPEL, "state.sh").lines().toList())
+                    assertThat(TestRoles.state(site, RAPPEL))
                             .as("state after the " + round)
                             .anyMatch(line -> line.contains("/srv/differential/"))
-                            .containsExactlyElementsOf(
-                                    script(site, ANSIBLE, "state.sh").lines().toList());
+                            .containsExactlyElementsOf(TestRoles.state(site, ANSIBLE));
                 }
             } finally {
                 site.down();
@@ -58,15 +52,5 @@ final class DifferentialIT {
                 .run();
         assertThat(result.status()).as(result.out() + result.err()).isZero();
         return ((Event.RunEnded) site.journal().getLast()).hosts().getFirst().changed();
-    }
-
-    private static String script(Site site, String host, String name) {
-        try {
-            LocalCommand.Result result = site.host(host).exec(Files.readString(SOURCES.resolve(name)));
-            assertThat(result.ok()).as(result.out() + result.err()).isTrue();
-            return result.out();
-        } catch (Exception e) {
-            throw new IllegalStateException("cannot run " + name + " on " + host, e);
-        }
     }
 }
