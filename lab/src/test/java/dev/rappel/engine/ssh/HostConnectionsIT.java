@@ -484,15 +484,16 @@ final class HostConnectionsIT {
 
     @Test
     void the_holder_of_a_containers_lock_is_not_named_as_the_hosts() throws Exception {
-        // A container's holder has the same name, but has locked a directory of the container.
-        String decoy = "setsid -f sh -c 'sleep 20; :' rappel-lock-0 0 0 container today 9</tmp >/dev/null 2>&1";
+        // A container's holder has the same name, in its own PID namespace.
+        String decoy =
+                "n=rappel-lock-0 setsid -f unshare --pid --fork sh -c 'exec sh -c \"sleep 20; :\" $n 0 0 container today' 9</tmp >/dev/null 2>&1";
         hosts.host("plain").exec(decoy);
         links.lock("plain", "ann");
         hosts.host("plain").exec(decoy);
         try (HostConnections bob = open(Optional.empty())) {
             assertThat(failure(() -> bob.lock("plain", "bob")).why()).startsWith("held by ann since");
         } finally {
-            hosts.host("plain").exec("pkill -f 'rappel-loc[k]-0 '");
+            hosts.host("plain").exec("pkill -KILL -f 'rappel-loc[k]-0 '");
         }
     }
 
