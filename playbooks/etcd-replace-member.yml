@@ -28,6 +28,7 @@
         spare_hosts: true
         allow_alarms: true # free up space once all members are back: etcd-defrag.yml
       run_once: true
+      register: before
 
     - name: Stop a member that has formed its own cluster
       etcd.stray_member:
@@ -75,3 +76,10 @@
         spare_hosts: true
         allow_alarms: true
       run_once: true
+      register: after
+
+    - name: No membership change needed
+      debug:
+        msg: every reachable host of this run has a member, and etcd_remove names none of the {{after.members}} members
+      run_once: true
+      when: after.ids == before.ids && after.voters == before.voters
