@@ -164,7 +164,7 @@ final class Refused37IT {
                 .contains("the cluster: from 3.7 to 3.5 is more than one minor version")
                 .contains("the target: 3.5.31 is too old a patch of 3.5")
                 .contains("etcd4: it is a learner")
-                .contains("etcd1: its architecture is x86_64, but the release is for aarch64")
+                .contains(": its architecture is x86_64, but the release is for aarch64")
                 .containsPattern("etcd2: only [12] MiB free at /var/lib/etcd")
                 .doesNotContain("not supported for learner");
         assertThat(output)

@@ -37,16 +37,34 @@ public final class BlockedPlanText {
             return why().isLike(other.why())
                     && (outcome.what().equals(other.outcome.what()) || what().isLike(other.what()));
         }
+
+        /** Whether this blocker already states the other's root cause and its remedy. */
+        boolean explains(Blocker other) {
+            String why = other.outcome.why();
+            String rootCause = why.substring(why.lastIndexOf(": ") + 1).strip();
+            return !task.equals(other.task)
+                    && !rootCause.isEmpty()
+                    && why.lines().count() == 1
+                    && !other.outcome.help().isEmpty()
+                    && outcome.why().contains(rootCause)
+                    && outcome.help().contains(other.outcome.help())
+                    && (other.alone || host.equals(other.host) || outcome.why().contains(other.host));
+        }
     }
 
-    private record Cause(List<Blocker> blockers) {
+    /** @param explained the blockers of later tasks that add nothing to these */
+    private record Cause(List<Blocker> blockers, List<Blocker> explained) {
         String hosts() {
             return HostNameRanges.brief(
                     blockers.stream().map(Blocker::host).distinct().toList());
         }
 
         String tasks() {
-            long others = blockers.stream().map(Blocker::task).distinct().count() - 1;
+            long others = Stream.concat(blockers.stream(), explained.stream())
+                            .map(Blocker::task)
+                            .distinct()
+                            .count()
+                    - 1;
             return blockers.getFirst().task() + (others == 0 ? "" : ", and " + QuantityText.count(others, "more task"));
         }
 
@@ -90,12 +108,16 @@ public final class BlockedPlanText {
     }
 
     private void add(Blocker blocker) {
-        causes.stream()
-                .filter(cause -> cause.blockers().getFirst().hasSameCause(blocker))
-                .findFirst()
-                .ifPresentOrElse(
-                        cause -> cause.blockers().add(blocker),
-                        () -> causes.add(new Cause(new ArrayList<>(List.of(blocker)))));
+        for (Cause cause : causes) {
+            if (cause.blockers().getFirst().hasSameCause(blocker)) {
+                cause.blockers().add(blocker);
+                return;
+            } else if (cause.blockers().getFirst().explains(blocker)) {
+                cause.explained().add(blocker);
+                return;
+            }
+        }
+        causes.add(new Cause(new ArrayList<>(List.of(blocker)), new ArrayList<>()));
     }
 
     /** Returns the causes in the order of their first task; empty if the plan is not blocked. */

@@ -71,6 +71,18 @@ final class PlanTextTest {
     }
 
     @Test
+    void a_cause_that_an_earlier_task_has_reported_is_not_repeated() {
+        Function<String, List<PlannedOutcome>> check =
+                _ -> List.of(new PlannedOutcome.Blocked("Check", "h1, h2: down: no process", "start it"));
+        Function<String, List<PlannedOutcome>> query =
+                host -> List.of(new PlannedOutcome.Blocked("cannot query " + host, "no process", "start it"));
+
+        assertThat(text(Samples.plain(), plan(task("Check", true, check), task("Query", true, query))))
+                .containsSubsequence("Check, and 1 more task", "h1, h2: down", "x h3  Query")
+                .doesNotContain("cannot query h1", "cannot query h2");
+    }
+
+    @Test
     void a_message_of_several_lines_keeps_its_layout() {
         Plan plan = plan(
                 task("Status", true, _ -> List.of(new PlannedOutcome.Same(Optional.of("NAME  SIZE\n   a     1\n")))));

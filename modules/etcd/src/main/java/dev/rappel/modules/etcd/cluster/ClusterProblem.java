@@ -15,6 +15,19 @@ import java.util.stream.Collectors;
  * @param help the remedy
  */
 public record ClusterProblem(String who, String seen, String help) {
+    /** Merges the problems that differ only in whom they affect. */
+    public static List<ClusterProblem> merged(List<ClusterProblem> findings) {
+        SequencedMap<List<String>, SequencedSet<String>> affected = new LinkedHashMap<>();
+        findings.forEach(f -> affected.computeIfAbsent(List.of(f.seen, f.help), _ -> new LinkedHashSet<>())
+                .add(f.who));
+        return affected.entrySet().stream()
+                .map(e -> new ClusterProblem(
+                        String.join(", ", e.getValue()),
+                        e.getKey().getFirst(),
+                        e.getKey().getLast()))
+                .toList();
+    }
+
     /** Joins the problems into one line, grouping the hosts that share an observation. */
     public static String seen(List<ClusterProblem> findings) {
         return seen(findings, "; ");

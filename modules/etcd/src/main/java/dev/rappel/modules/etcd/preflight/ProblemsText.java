@@ -11,7 +11,8 @@ final class ProblemsText {
     private ProblemsText() {}
 
     /** Formats the problems as numbered lines; a single problem gets no number. */
-    static String seen(List<ClusterProblem> findings) {
+    static String seen(List<ClusterProblem> all) {
+        List<ClusterProblem> findings = ClusterProblem.merged(all);
         if (findings.size() == 1) {
             return findings.getFirst().who() + ": " + findings.getFirst().seen();
         }
@@ -27,7 +28,8 @@ final class ProblemsText {
     /**
      * Formats each distinct help line once, with the numbers of the problems that it applies to.
      */
-    static String help(List<ClusterProblem> findings) {
+    static String help(List<ClusterProblem> all) {
+        List<ClusterProblem> findings = ClusterProblem.merged(all);
         if (findings.size() == 1) {
             return findings.getFirst().help();
         }

@@ -314,9 +314,9 @@ final class PreflightChecksTest {
                 .contains("more than one minor")
                 .contains("3.5.31 is too old")
                 .contains("h3: it is a learner")
-                .contains("h1: etcd.service has Type=forking")
-                .contains("h1: its architecture is x86_64, but the release is for aarch64")
-                .contains("h1: only 1 MiB free at /data")
+                .contains("h1, h2, h3: etcd.service has Type=forking")
+                .contains("h1, h2, h3: its architecture is x86_64, but the release is for aarch64")
+                .contains("h1, h2, h3: only 1 MiB free at /data")
                 .contains("h3: its clock is about 90 s ahead of the other hosts");
         assertThat(told.lines().skip(1)).allMatch(line -> line.matches("\\d+\\. .*"));
         assertThat(ProblemsText.help(found)).contains("synchronize the clocks");
