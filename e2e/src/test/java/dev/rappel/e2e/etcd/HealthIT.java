@@ -7,7 +7,10 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.rappel.lab.cluster.ClusterSpec;
 import dev.rappel.lab.cluster.KeyFormat;
 import dev.rappel.lab.cluster.TlsMode;
+import dev.rappel.lab.host.HostFault;
+import dev.rappel.lab.host.HostFaults;
 import dev.rappel.lab.host.HostOptions;
+import dev.rappel.lab.load.LoadClient;
 import dev.rappel.lab.process.LocalCommand;
 import dev.rappel.lab.release.EtcdVersion;
 import dev.rappel.lab.release.Release;
@@ -15,6 +18,7 @@ import dev.rappel.testkit.LabTest;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -30,6 +34,7 @@ import org.junit.jupiter.api.Test;
 final class HealthIT {
     private static final Path HEALTH = Command.PLAYBOOKS.resolve("etcd-health.yml");
     private static final int REFUSED = 4;
+    private static final int UNREACHABLE = 7;
     private static final ObjectMapper JSON = new ObjectMapper();
 
     private static TestSite site;
@@ -62,7 +67,12 @@ final class HealthIT {
 
     /** Runs the first playbook that the only warning names, with its options. */
     private static void fix(TestRoll roll, String kind, Path directory) throws Exception {
-        JsonNode warnings = result(roll, 0).path("warnings");
+        runRemedy(roll, kind, directory);
+        assertThat(result(roll, 0).path("warnings")).isEmpty();
+    }
+
+    private static String runRemedy(TestRoll roll, String kind, Path directory, String... options) throws Exception {
+        JsonNode warnings = result(roll, 0, options).path("warnings");
         assertThat(warnings.findValuesAsText("kind")).containsOnly(kind);
         Matcher command = Pattern.compile("(etcd-[\\w.-]+\\.yml)((?: -e [\\w=.]+)*)")
                 .matcher(warnings.path(0).path("remedy").asText());
@@ -70,8 +80,7 @@ final class HealthIT {
         String[] arguments = Stream.of(("-y" + command.group(2)).split(" ", -1))
                 .map(argument -> argument.replace("DIR", directory.toString()))
                 .toArray(String[]::new);
-        run(roll, 0, Command.PLAYBOOKS.resolve(command.group(1)), arguments);
-        assertThat(result(roll, 0).path("warnings")).isEmpty();
+        return run(roll, 0, Command.PLAYBOOKS.resolve(command.group(1)), arguments);
     }
 
     @Test
@@ -115,6 +124,62 @@ final class HealthIT {
 
         assertThat(roll.cluster().etcdctl("downgrade", "enable", "3.6.0").ok()).isTrue();
         fix(roll, "downgrade", roll.directory());
+    }
+
+    @Test
+    void a_nearly_full_database_is_fixed_by_the_named_playbook() throws Exception {
+        TestRoll roll = site.cluster(ClusterSpec.of(3, TestSite.NEW).flag("quota-backend-bytes", "24000000"));
+        Operator.exec(
+                roll, "etcd1", """
+            head -c 1000000 /dev/zero | tr '\\0' x > /tmp/value
+            for i in $(seq 18); do etcdctl --endpoints %s put filler < /tmp/value; done
+            sleep 1
+            """.formatted(roll.cluster().members().getFirst().clientUrl()));
+
+        fix(roll, "quota", roll.directory());
+    }
+
+    @Test
+    void expiring_certificates_are_replaced_by_the_named_playbook() throws Exception {
+        TestRoll roll = site.cluster(ClusterSpec.of(3, TestSite.NEW).tls(TlsMode.mutual(KeyFormat.PKCS8)));
+        Path files = roll.directory().resolve("certificates");
+        RecoveryIT.issue(roll.cluster().pki().orElseThrow(), roll.cluster().members(), files);
+
+        runRemedy(roll, "certificate", files, "-e", "etcd_certificate_warning=1000000h");
+
+        assertThat(Operator.exec(roll, "etcd2", "cat /etc/etcd/pki/peer.pem"))
+                .isEqualTo(Files.readString(files.resolve("etcd2/peer.pem")).strip());
+    }
+
+    @Test
+    void a_slow_disk_gets_a_higher_priority_from_the_named_playbook() throws Exception {
+        TestRoll roll = site.cluster(ClusterSpec.of(1, TestSite.NEW));
+        HostFault disk = new HostFault.SlowDisk(150_000);
+        HostFaults.inject(roll.host("etcd1"), disk);
+        try (LoadClient clients = LoadClient.start(roll.load("slow/").threads(1, 0))) {
+            while (clients.snapshot().writes() < 1100) {
+                TimeUnit.SECONDS.sleep(1);
+            }
+        } finally {
+            HostFaults.undo(roll.host("etcd1"), disk);
+        }
+
+        runRemedy(roll, "slow_disk", roll.directory());
+
+        assertThat(Operator.exec(roll, "etcd1", "systemctl show -P IOWeight etcd"))
+                .isEqualTo("1000");
+    }
+
+    @Test
+    void the_member_of_an_unreachable_host_is_still_reported() throws Exception {
+        TestRoll roll = site.cluster(ClusterSpec.of(3, TestSite.NEW));
+        HostFault noSsh = new HostFault.BreakSshd(HostFault.Sshd.STOPPED);
+        HostFaults.inject(roll.host("etcd2"), noSsh);
+        try {
+            assertThat(run(roll, UNREACHABLE, HEALTH)).containsPattern("etcd2 +3.6.14 +(leader|follower)");
+        } finally {
+            HostFaults.undo(roll.host("etcd2"), noSsh);
+        }
     }
 
     @Test

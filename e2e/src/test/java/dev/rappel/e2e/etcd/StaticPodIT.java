@@ -78,6 +78,8 @@ final class StaticPodIT {
         try (LoadClient clients = LoadClient.start(roll.load("pod/").perSecond(RATE))) {
             assertSucceeds(playbook("run", TestRoll.DOWN, to(TestSite.NEW, "-y")));
             roll.assertAllOn("3.6.14");
+            assertThat(playbook("run", "etcd-health.yml").out())
+                    .containsPattern("etcd2 +3.6.14 +(leader|follower) .*d\n");
             assertSucceeds(playbook("plan", TestRoll.DOWN, to(TestSite.NEW, "--detailed-exitcode")));
             assertThat(host.exec("cat " + MANIFEST).out()).isEqualTo(before.replace("etcd:3.7.1-0", "etcd:3.6.14-0"));
 
