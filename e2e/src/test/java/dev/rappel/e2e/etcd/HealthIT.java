@@ -131,9 +131,12 @@ final class HealthIT {
         TestRoll roll = site.cluster(ClusterSpec.of(3, TestSite.NEW).flag("quota-backend-bytes", "24000000"));
         Operator.exec(
                 roll, "etcd1", """
-            head -c 1000000 /dev/zero | tr '\\0' x > /tmp/value
-            for i in $(seq 18); do etcdctl --endpoints %s put filler < /tmp/value; done
-            sleep 1
+            export ETCDCTL_ENDPOINTS=%s
+            head -c 200000 /dev/zero | tr '\\0' x > /tmp/value
+            until [ "$(etcdctl endpoint status -w fields | sed -n 's/^"DBSize" : //p')" -gt 17500000 ]; do
+              etcdctl put filler < /tmp/value
+              sleep 0.1
+            done
             """.formatted(roll.cluster().members().getFirst().clientUrl()));
 
         fix(roll, "quota", roll.directory());
@@ -145,7 +148,7 @@ final class HealthIT {
         Path files = roll.directory().resolve("certificates");
         RecoveryIT.issue(roll.cluster().pki().orElseThrow(), roll.cluster().members(), files);
 
-        runRemedy(roll, "certificate", files, "-e", "etcd_certificate_warning=1000000h");
+        runRemedy(roll, "certificate", files, "-e", "etcd_certificate_warning=4000d");
 
         assertThat(Operator.exec(roll, "etcd2", "cat /etc/etcd/pki/peer.pem"))
                 .isEqualTo(Files.readString(files.resolve("etcd2/peer.pem")).strip());
