@@ -70,9 +70,7 @@ final class Refused37IT {
         assertThat(output)
                 .contains("the cluster: from 3.7 to 3.5 is more than one minor version")
                 .contains("change to 3.6 first");
-        for (String host : three.hosts()) {
-            assertThat(output).contains(host + ": its architecture is x86_64, but the release is for aarch64");
-        }
+        assertThat(output).contains("etcd1, etcd2, etcd3: its architecture is x86_64, but the release is for aarch64");
         assertThat(output).contains("use the release for amd64");
     }
 
