@@ -5,11 +5,14 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * The {@code known_hosts} files, interpreted as OpenSSH does. Immutable.
@@ -36,8 +39,34 @@ public final class KnownHosts {
 
     private final List<KnownHost> lines;
 
+    /** The indexes of the lines that list each name literally, and of those that have to be tested for any name. */
+    private final Map<String, List<Integer>> byName = new HashMap<>();
+
+    private final List<Integer> patterns = new ArrayList<>();
+
     private KnownHosts(List<KnownHost> lines) {
         this.lines = List.copyOf(lines);
+        for (int i = 0; i < lines.size(); i++) {
+            String hosts = lines.get(i).hosts().toLowerCase(Locale.ROOT);
+            if (hosts.chars().anyMatch(c -> "|*?".indexOf(c) >= 0)) {
+                patterns.add(i);
+            } else {
+                for (String name : hosts.split(",", -1)) {
+                    byName.computeIfAbsent(name, _ -> new ArrayList<>(1)).add(i);
+                }
+            }
+        }
+    }
+
+    /** Returns the lines that may be for one of the names, in order. */
+    private List<KnownHost> candidates(String... names) {
+        return Stream.concat(
+                        patterns.stream(),
+                        Stream.of(names).flatMap(name -> byName.getOrDefault(name, List.of()).stream()))
+                .distinct()
+                .sorted()
+                .map(lines::get)
+                .toList();
     }
 
     /** Reads the files in order, skipping missing and unreadable ones. */
@@ -80,7 +109,7 @@ public final class KnownHosts {
 
     /** Checks the key that a host presented. */
     public Verdict check(HostName host, PublicKeyBlob key) {
-        for (KnownHost line : lines) {
+        for (KnownHost line : candidates(host.withPort(), host.name())) {
             if (line.marker() == KnownHost.Marker.REVOKED && line.key().equals(key) && host.anyName(line::isFor)) {
                 return new Verdict.Revoked(line);
             }
@@ -106,7 +135,7 @@ public final class KnownHosts {
 
     /** Returns the {@code @cert-authority} entry that trusts this CA for the host. */
     public Optional<KnownHost> findCa(HostName host, PublicKeyBlob signer) {
-        return lines.stream()
+        return candidates(host.withPort(), host.name()).stream()
                 .filter(l -> l.marker() == KnownHost.Marker.CERT_AUTHORITY)
                 .filter(l -> l.key().equals(signer) && host.anyName(l::isFor))
                 .findFirst();
@@ -118,8 +147,8 @@ public final class KnownHosts {
      */
     public List<String> algorithms(HostName host) {
         Set<String> names = new LinkedHashSet<>();
-        boolean signed =
-                lines.stream().anyMatch(l -> l.marker() == KnownHost.Marker.CERT_AUTHORITY && host.anyName(l::isFor));
+        boolean signed = candidates(host.withPort(), host.name()).stream()
+                .anyMatch(l -> l.marker() == KnownHost.Marker.CERT_AUTHORITY && host.anyName(l::isFor));
         if (signed) {
             names.addAll(SshAlgorithms.certificates());
         }
@@ -136,7 +165,7 @@ public final class KnownHosts {
     }
 
     private List<KnownHost> keys(String name) {
-        return lines.stream()
+        return candidates(name).stream()
                 .filter(l -> l.marker() == KnownHost.Marker.HOST_KEY && l.isFor(name))
                 .toList();
     }
