@@ -22,7 +22,11 @@ final class CliArchitectureTest {
     static final ArchRule commands_use_modules_only_through_the_engine = noClasses()
             .that()
             .resideInAnyPackage(
-                    "dev.rappel.cli", "dev.rappel.cli.command", "dev.rappel.cli.session", "dev.rappel.cli.terminal")
+                    "dev.rappel.cli",
+                    "dev.rappel.cli.command",
+                    "dev.rappel.cli.fleet",
+                    "dev.rappel.cli.session",
+                    "dev.rappel.cli.terminal")
             .should()
             .dependOnClassesThat()
             .resideInAPackage("dev.rappel.modules..");

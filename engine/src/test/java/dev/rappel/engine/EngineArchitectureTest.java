@@ -41,6 +41,8 @@ final class EngineArchitectureTest {
             .definedBy("dev.rappel.engine.event..")
             .layer("run")
             .definedBy("dev.rappel.engine.run..")
+            .layer("fleet")
+            .definedBy("dev.rappel.engine.fleet..")
             .layer("ssh")
             .definedBy("dev.rappel.engine.ssh..")
             .layer("report")
@@ -66,10 +68,12 @@ final class EngineArchitectureTest {
             .whereLayer("run")
             .mayOnlyAccessLayers(
                     "plan", "event", "playbook", "module", "inventory", "expr", "template", "value", "text")
+            .whereLayer("fleet")
+            .mayOnlyAccessLayers("run", "event", "plan", "playbook", "module", "inventory", "value", "text")
             .whereLayer("ssh")
             .mayOnlyAccessLayers("module", "value", "text")
             .whereLayer("report")
-            .mayOnlyAccessLayers("event", "plan", "module", "inventory", "value", "text");
+            .mayOnlyAccessLayers("fleet", "event", "plan", "module", "inventory", "value", "text");
 
     @ArchTest
     static final ArchRule packages_are_free_of_cycles =

@@ -77,7 +77,7 @@ public final class FactsCommand implements Callable<Integer> {
         try (PlanCreation planning = new PlanCreation(output, connectionOptions, connectionOptions.become())) {
             return switch (planning.planReachable(
                     loaded, PlaybookOptions.of(hosts).toRequest(List.of(), false))) {
-                case PlanCreation.Result.Failed(ExitCode code) -> code.number();
+                case PlanCreation.Result.Failed failed -> failed.code().number();
                 case PlanCreation.Result.Created made -> {
                     SequencedMap<String, Failure> blocked = blocked(made.plan());
                     made.session().hosts().stream()

@@ -1,20 +1,21 @@
 package dev.rappel.cli.command;
 
+import dev.rappel.cli.fleet.FleetRun;
+import dev.rappel.cli.fleet.RolloutOptions;
 import dev.rappel.cli.session.ConnectingCommandOptions;
 import dev.rappel.cli.session.PlanCreation;
 import dev.rappel.cli.session.PlaybookOptions;
 import dev.rappel.cli.session.RunExecution;
+import dev.rappel.cli.session.RunHistory;
 import dev.rappel.cli.session.RunOptions;
 import dev.rappel.cli.terminal.CommandOutput;
 import dev.rappel.cli.terminal.ExitCode;
 import dev.rappel.cli.terminal.OutputCapabilities;
 import dev.rappel.cli.terminal.SignalHandling;
-import dev.rappel.cli.terminal.TerminalQuestions;
 import dev.rappel.engine.event.Event;
 import dev.rappel.engine.event.EventJson;
 import dev.rappel.engine.event.NextCommand;
 import dev.rappel.engine.event.NextCommands;
-import dev.rappel.engine.event.RecordedRun;
 import dev.rappel.engine.plan.ObservedResult;
 import dev.rappel.engine.plan.Plan;
 import dev.rappel.engine.plan.PlannedOutcome;
@@ -25,7 +26,6 @@ import dev.rappel.engine.report.ResultText;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.text.KnownSecrets;
 import dev.rappel.engine.value.Value;
-import java.io.Console;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.ZoneId;
@@ -85,6 +85,11 @@ final class PlanAndRun {
         return output;
     }
 
+    /** Returns the same command, for a fleet. */
+    FleetRun fleet(RolloutOptions rollout) {
+        return new FleetRun(output, work, runOptions, rollout, interruption());
+    }
+
     KnownSecrets secrets() {
         return output.secrets();
     }
@@ -99,13 +104,14 @@ final class PlanAndRun {
             List<Path> playbooks,
             PlaybookOptions options,
             boolean become,
-            Optional<RecordedRun> resumed,
+            Optional<RunHistory.Entry> resumed,
             Condition condition)
             throws Failure, InterruptedException {
         Duration reconnect = runOptions.reconnect();
-        try (PlanCreation planning = new PlanCreation(output, work, work.become() || become, resumed)) {
+        try (PlanCreation planning =
+                new PlanCreation(output, work, work.become() || become, resumed.map(RunHistory.Entry::run))) {
             return switch (planning.plan(playbooks, options)) {
-                case PlanCreation.Result.Failed(ExitCode code) -> code;
+                case PlanCreation.Result.Failed failed -> failed.code();
                 case PlanCreation.Result.Created made -> {
                     if (next.isEmpty()) {
                         suggest(List.of(new NextCommands(made.plan(), secrets()).plan()));
@@ -116,17 +122,18 @@ final class PlanAndRun {
                     if (!made.plan().blocked()) {
                         condition.check(made.plan());
                     }
-                    yield run(made, reconnect);
+                    yield run(made, resumed, reconnect);
                 }
             };
         }
     }
 
-    private ExitCode run(PlanCreation.Result.Created made, Duration reconnect) throws Failure, InterruptedException {
+    private ExitCode run(PlanCreation.Result.Created made, Optional<RunHistory.Entry> resumed, Duration reconnect)
+            throws Failure, InterruptedException {
         Plan plan = made.plan();
         OutputSanitizer style = OutputCapabilities.out(secrets());
         PlanText text = new PlanText(style, work.verbose(), ZoneId.systemDefault());
-        boolean noOp = plan.outcomes().allMatch(PlanAndRun::isNoOp);
+        boolean noOp = plan.isNoOp();
         boolean printsResults = made.printsMessages() || plan.request().task().isPresent();
         // With nothing to approve, the plan would only print the results a second time.
         boolean resultsOnly = !work.verbose()
@@ -148,16 +155,25 @@ final class PlanAndRun {
             return ExitCode.DONE; // a run would only repeat the same checks
         }
         suggest(List.of());
-        if (needsApproval(plan) && !confirm()) {
-            throw Failure.of(Failure.Kind.REFUSED, "not run: the plan was not approved")
-                    .why("nothing was touched");
+        if (needsApproval(plan)) {
+            runOptions.requireApproval(output);
         }
         RunExecution execution = new RunExecution(output, work.verbose(), interruption(), reconnect);
-        Event.RunEnded ended = resultsOnly ? execution.runForResults(made) : execution.run(made);
+        Event.RunEnded ended =
+                resultsOnly ? execution.runForResults(made) : execution.run(made, newRunDirectory(made, resumed));
         if (resultsOnly && !plan.isReadOnly() && ended.failure().isEmpty()) {
             output.text(List.of(text.end(plan, Optional.empty())));
         }
         return ended.failure().map(f -> ExitCode.of(f.kind())).orElse(ExitCode.DONE);
+    }
+
+    private static Path newRunDirectory(PlanCreation.Result.Created made, Optional<RunHistory.Entry> resumed)
+            throws Failure {
+        Path directory = RunExecution.newRunDirectory(made);
+        if (resumed.isPresent()) {
+            resumed.get().markResumedBy(directory);
+        }
+        return directory;
     }
 
     /** Prints what a blocked read-only playbook has found, which is often the answer, and returns the refusal. */
@@ -199,22 +215,8 @@ final class PlanAndRun {
         return spec.root().userObject() instanceof SignalHandling.Source root ? root.signals() : SignalHandling.none();
     }
 
-    private static boolean isNoOp(PlannedOutcome outcome) {
-        return outcome instanceof PlannedOutcome.Same || outcome instanceof PlannedOutcome.Skipped;
-    }
-
     /** Whether the plan may change something and was not approved in advance. */
     private boolean needsApproval(Plan plan) {
         return !runOptions.yes() && plan.outcomes().anyMatch(PlannedOutcome::mayChange);
-    }
-
-    private boolean confirm() throws Failure, InterruptedException {
-        Optional<Console> console = output.json() ? Optional.empty() : TerminalQuestions.terminal();
-        if (console.isEmpty()) {
-            throw Failure.of(Failure.Kind.REFUSED, "not run: the plan requires approval")
-                    .why("no terminal is available for the prompt; nothing was touched")
-                    .help("approve it in advance with --yes");
-        }
-        return TerminalQuestions.confirm(console.get(), "Run it?");
     }
 }

@@ -1,5 +1,9 @@
 package dev.rappel.cli.command;
 
+import dev.rappel.cli.fleet.FleetInput;
+import dev.rappel.cli.fleet.FleetOptions;
+import dev.rappel.cli.fleet.FleetPlanCommand;
+import dev.rappel.cli.fleet.ParallelOption;
 import dev.rappel.cli.session.ConnectingCommandOptions;
 import dev.rappel.cli.session.PlanCreation;
 import dev.rappel.cli.session.PlaybookOptions;
@@ -7,6 +11,7 @@ import dev.rappel.cli.session.SavedPlan;
 import dev.rappel.cli.terminal.CommandOutput;
 import dev.rappel.cli.terminal.ExitCode;
 import dev.rappel.cli.terminal.OutputCapabilities;
+import dev.rappel.engine.fleet.Shard;
 import dev.rappel.engine.plan.Plan;
 import dev.rappel.engine.plan.PlanFile;
 import dev.rappel.engine.plan.PlanJson;
@@ -61,6 +66,12 @@ public final class PlanCommand implements Callable<Integer> {
     @Mixin
     private ConnectingCommandOptions connectionOptions = new ConnectingCommandOptions();
 
+    @Mixin
+    private FleetOptions fleetOptions = new FleetOptions();
+
+    @Mixin
+    private ParallelOption parallel = new ParallelOption();
+
     @Option(
             names = "--out",
             paramLabel = "FILE",
@@ -95,9 +106,20 @@ public final class PlanCommand implements Callable<Integer> {
                             + "; or plan again: rappel plan "
                             + old.get().plan().request().quotedArguments());
         }
+        Optional<String> each = fleetOptions.fleet();
+        if (each.isPresent()) {
+            return new FleetPlanCommand(output, connectionOptions, parallel)
+                    .plan(
+                            new FleetInput(files, options, each.get(), connectionOptions.become()),
+                            fleetOptions.shard().orElse(Shard.ALL),
+                            this::destination,
+                            detailed)
+                    .number();
+        }
+        parallel.requireAbsent();
         try (PlanCreation planning = new PlanCreation(output, connectionOptions, connectionOptions.become())) {
-            return switch (planning.plan(files, options)) {
-                case PlanCreation.Result.Failed(ExitCode code) -> code.number();
+            return switch (planning.plan(files, fleetOptions.single(options))) {
+                case PlanCreation.Result.Failed failed -> failed.code().number();
                 case PlanCreation.Result.Created made -> {
                     Optional<Path> saved = save(made.plan(), secrets);
                     show(made, saved, output);
@@ -109,13 +131,19 @@ public final class PlanCommand implements Callable<Integer> {
     }
 
     private Optional<Path> save(Plan plan, KnownSecrets secrets) throws Failure {
-        boolean shouldSave = out != null || plan.changes() || plan.blocked() || hasDeferredTasks(plan);
-        if (noSave || !shouldSave) {
+        Optional<Path> file = destination(plan.id(), plan.changes() || plan.blocked() || hasDeferredTasks(plan));
+        if (file.isPresent()) {
+            PlanFile.write(plan, file.get(), secrets);
+        }
+        return file;
+    }
+
+    /** @param worthSaving whether the plan is saved even without {@code --out} */
+    private Optional<Path> destination(String id, boolean worthSaving) {
+        if (noSave || (out == null && !worthSaving)) {
             return Optional.empty();
         }
-        Path file = out == null ? Path.of("plan-" + plan.id() + ".json") : out;
-        PlanFile.write(plan, file, secrets);
-        return Optional.of(file);
+        return Optional.of(out == null ? Path.of("plan-" + id + ".json") : out);
     }
 
     /** Whether the plan has tasks whose outcome is only known at run time. */

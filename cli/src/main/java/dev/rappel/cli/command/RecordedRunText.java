@@ -1,8 +1,11 @@
 package dev.rappel.cli.command;
 
+import dev.rappel.cli.session.History;
 import dev.rappel.cli.session.RunHistory;
 import dev.rappel.cli.terminal.OutputCapabilities;
 import dev.rappel.engine.event.RecordedRun;
+import dev.rappel.engine.fleet.RecordedFleet;
+import dev.rappel.engine.report.FleetText;
 import dev.rappel.engine.report.OutputSanitizer;
 import dev.rappel.engine.report.RunSummaryText;
 import dev.rappel.engine.text.Failure;
@@ -12,6 +15,7 @@ import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Formats the state of a recorded run.
@@ -24,7 +28,17 @@ record RecordedRunText(OutputSanitizer style, ZoneId zone) {
         return new RecordedRunText(OutputCapabilities.out(secrets), ZoneId.systemDefault());
     }
 
-    List<String> lines(RunHistory.Entry entry) {
+    List<String> lines(History.Run run) {
+        FleetText fleetText = new FleetText(style);
+        return switch (run) {
+            case History.Single(RunHistory.Entry entry) -> lines(entry);
+            case History.OfFleet(RecordedFleet fleet) ->
+                Stream.concat(fleetText.head(fleet, zone).stream(), fleetText.summary(fleet, fleet.clusters()).stream())
+                        .toList();
+        };
+    }
+
+    private List<String> lines(RunHistory.Entry entry) {
         RecordedRun run = entry.run();
         List<String> lines = new ArrayList<>();
         lines.add(style.paint(TextStyle.BOLD, "run") + "  " + style.line(run.name() + "   journal " + entry.journal()));
@@ -45,6 +59,13 @@ record RecordedRunText(OutputSanitizer style, ZoneId zone) {
             lines.addAll(new RunSummaryText(style).lines(run.summary(zone)));
         }
         return lines;
+    }
+
+    String line(History.Run run) {
+        return switch (run) {
+            case History.Single(RunHistory.Entry entry) -> line(entry.run());
+            case History.OfFleet(RecordedFleet fleet) -> new FleetText(style).line(fleet);
+        };
     }
 
     /** Formats the state of a run as one line. */

@@ -1,7 +1,10 @@
 package dev.rappel.cli.command;
 
+import dev.rappel.cli.session.History;
 import dev.rappel.cli.session.RunHistory;
 import dev.rappel.cli.terminal.ExitCode;
+import dev.rappel.engine.fleet.RecordedFleet;
+import dev.rappel.engine.report.FleetReport;
 import dev.rappel.engine.report.HtmlReport;
 import dev.rappel.engine.text.Failure;
 import java.io.IOException;
@@ -42,11 +45,18 @@ public final class ReportCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws Failure {
-        RunHistory runs = RunHistory.ofThisUser();
-        RunHistory.Entry entry = name == null ? newest(runs) : runs.named(name);
-        Path file = out == null ? Path.of("report-" + entry.run().name() + ".html") : out;
+        History history = History.ofThisUser();
+        return switch (name == null ? newest(history) : history.named(name)) {
+            case History.Single(RunHistory.Entry entry) ->
+                write(entry.run().name(), HtmlReport.of(entry.run(), ZoneId.systemDefault()));
+            case History.OfFleet(RecordedFleet fleet) ->
+                write(fleet.name(), FleetReport.of(fleet, ZoneId.systemDefault()));
+        };
+    }
+
+    private int write(String run, String page) throws Failure {
+        Path file = out == null ? Path.of("report-" + run + ".html") : out;
         try {
-            String page = HtmlReport.of(entry.run(), ZoneId.systemDefault());
             if (!Files.exists(file)) {
                 // Owner-only, like the journal: the report contains diffs of configuration files.
                 Files.createFile(
@@ -59,15 +69,15 @@ public final class ReportCommand implements Callable<Integer> {
                     .help("choose another path with --out FILE")
                     .cause(e);
         }
-        spec.commandLine().getOut().println("report of " + entry.run().name() + ": " + file);
+        spec.commandLine().getOut().println("report of " + run + ": " + file);
         return ExitCode.DONE.number();
     }
 
-    private static RunHistory.Entry newest(RunHistory runs) throws Failure {
-        List<RunHistory.Entry> recent = runs.recent();
+    private static History.Run newest(History history) throws Failure {
+        List<History.Run> recent = history.recent();
         if (recent.isEmpty()) {
             throw Failure.of(Failure.Kind.REFUSED, "no runs found to report on")
-                    .why("no journals found in " + runs.directory());
+                    .why("no journals found in " + history.runs().directory());
         }
         return recent.getFirst();
     }

@@ -1,7 +1,9 @@
 package dev.rappel.cli.command;
 
+import dev.rappel.cli.fleet.RolloutOptions;
 import dev.rappel.cli.session.AccessOptions;
 import dev.rappel.cli.session.ConnectingCommandOptions;
+import dev.rappel.cli.session.History;
 import dev.rappel.cli.session.InventoryOptions;
 import dev.rappel.cli.session.PlaybookOptions;
 import dev.rappel.cli.session.RunHistory;
@@ -10,6 +12,7 @@ import dev.rappel.cli.session.SavedPlan;
 import dev.rappel.cli.terminal.ExitCode;
 import dev.rappel.engine.event.NextCommands;
 import dev.rappel.engine.event.RecordedRun;
+import dev.rappel.engine.fleet.RecordedFleet;
 import dev.rappel.engine.plan.Plan;
 import dev.rappel.engine.text.Failure;
 import java.util.List;
@@ -58,17 +61,32 @@ public final class ResumeCommand implements Callable<Integer> {
     @Mixin
     private RunOptions runOptions = new RunOptions();
 
+    @Mixin
+    private RolloutOptions rolloutOptions = new RolloutOptions();
+
     @Override
     public Integer call() throws Failure, InterruptedException {
         return new PlanAndRun(spec, connectionOptions, runOptions).reportingFailures(this::call);
     }
 
     private ExitCode call(PlanAndRun run) throws Failure, InterruptedException {
-        RunHistory runs = RunHistory.ofThisUser();
-        RunHistory.Entry previous = (name == null ? runs.unfinished() : Optional.of(runs.named(name)))
+        History history = History.ofThisUser();
+        History.Run previous = (name == null ? history.unfinished() : Optional.of(history.named(name)))
                 .orElseThrow(() -> Failure.of(Failure.Kind.REFUSED, "no run to resume")
                         .why("the latest run with changes has finished")
                         .help("to resume another run: rappel resume RUN (rappel status lists them)"));
+        PlaybookOptions extraOptions =
+                PlaybookOptions.of(new InventoryOptions(List.of(), extra, Optional.empty(), access));
+        return switch (previous) {
+            case History.Single(RunHistory.Entry entry) -> resume(run, entry, extraOptions);
+            case History.OfFleet(RecordedFleet fleet) ->
+                run.fleet(rolloutOptions).resume(fleet, extraOptions);
+        };
+    }
+
+    private ExitCode resume(PlanAndRun run, RunHistory.Entry previous, PlaybookOptions extraOptions)
+            throws Failure, InterruptedException {
+        rolloutOptions.requireAbsent();
         if (previous.run().state() instanceof RecordedRun.State.Running) {
             throw Failure.of(Failure.Kind.LOCKED, previous.run().name() + " is still running")
                     .why("started by " + previous.run().start().by())
@@ -84,25 +102,20 @@ public final class ResumeCommand implements Callable<Integer> {
         }
         run.suggest(previous.run().next());
         SavedPlan plan = new SavedPlan(previous.journal(), previous.run().plan());
-        PlaybookOptions extraOptions =
-                PlaybookOptions.of(new InventoryOptions(List.of(), extra, Optional.empty(), access));
         return run.execute(
                 plan.playbooks(),
                 plan.options(extraOptions),
                 plan.plan().request().become(),
-                Optional.of(previous.run()),
+                Optional.of(previous),
                 now -> requireSameServices(previous.run(), now, run));
     }
 
     private static void requireSameServices(RecordedRun previous, Plan now, PlanAndRun run) throws Failure {
-        List<String> replacements = previous.replacements(now);
-        if (!replacements.isEmpty()) {
+        try {
+            previous.requireSameServices(now);
+        } catch (Failure replaced) {
             run.suggest(List.of(new NextCommands(now, run.secrets()).plan()));
-            throw Failure.of(Failure.Kind.STALE, previous.name() + " cannot be resumed")
-                    .why("the cluster has been replaced since that run; nothing was touched")
-                    .help("if that run rebuilt the cluster on purpose, set `allow_outage: true` on the play that did"
-                            + " so")
-                    .evidence(replacements);
+            throw replaced;
         }
     }
 }

@@ -1,18 +1,24 @@
 package dev.rappel.cli.command;
 
+import dev.rappel.cli.fleet.FleetInput;
+import dev.rappel.cli.fleet.FleetOptions;
+import dev.rappel.cli.fleet.RolloutOptions;
 import dev.rappel.cli.session.ConnectingCommandOptions;
 import dev.rappel.cli.session.PlaybookOptions;
 import dev.rappel.cli.session.RunOptions;
 import dev.rappel.cli.session.SavedPlan;
 import dev.rappel.cli.terminal.ExitCode;
+import dev.rappel.engine.fleet.ClusterPlans;
 import dev.rappel.engine.text.Failure;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
@@ -58,22 +64,62 @@ public final class RunCommand implements Callable<Integer> {
     @Mixin
     private RunOptions runOptions = new RunOptions();
 
+    @Mixin
+    private FleetOptions fleetOptions = new FleetOptions();
+
+    @Mixin
+    private RolloutOptions rolloutOptions = new RolloutOptions();
+
+    @Option(
+            names = "--name",
+            paramLabel = "NAME",
+            description = "Fleets: the name of the run, which its shards share. A run of that name is continued.")
+    private @Nullable String name;
+
     @Override
     public Integer call() throws Failure, InterruptedException {
         return new PlanAndRun(spec, connectionOptions, runOptions).reportingFailures(this::call);
     }
 
     private ExitCode call(PlanAndRun run) throws Failure, InterruptedException {
+        Optional<ClusterPlans.Saved> savedFleet = files.size() == 1 && !fleetOptions.selectsClusters()
+                ? ClusterPlans.read(files.getFirst(), run.secrets())
+                : Optional.empty();
+        if (savedFleet.isPresent()) {
+            try (ClusterPlans _ = savedFleet.get().plans()) {
+                return runFleet(
+                        run, FleetInput.of(files.getFirst(), savedFleet.get().request(), options), savedFleet);
+            }
+        }
         Optional<SavedPlan> saved = SavedPlan.among(files);
+        Optional<String> each = fleetOptions.fleet();
+        if (saved.isEmpty() && each.isPresent()) {
+            return runFleet(run, new FleetInput(files, options, each.get(), false), Optional.empty());
+        }
+        rolloutOptions.requireAbsent();
+        if (name != null) {
+            throw FleetOptions.onlyForFleets("--name");
+        }
+        PlaybookOptions selected = fleetOptions.single(options);
         if (saved.isEmpty()) {
-            return run.execute(files, options, false, Optional.empty(), _ -> {});
+            return run.execute(files, selected, false, Optional.empty(), _ -> {});
         }
         SavedPlan plan = saved.get();
+        if (fleetOptions.selectsClusters()) {
+            throw Failure.of(Failure.Kind.USAGE, "clusters cannot be selected for a saved plan")
+                    .why("--each and --cluster apply when the plan is created")
+                    .help("rappel run " + plan.file() + ", or plan again");
+        }
         return run.execute(
                 plan.playbooks(),
                 plan.options(options),
                 plan.plan().request().become(),
                 Optional.empty(),
                 now -> plan.check(now, run.secrets()));
+    }
+
+    private ExitCode runFleet(PlanAndRun run, FleetInput input, Optional<ClusterPlans.Saved> saved)
+            throws Failure, InterruptedException {
+        return run.fleet(rolloutOptions).run(input, fleetOptions.shard(), Optional.ofNullable(name), saved);
     }
 }

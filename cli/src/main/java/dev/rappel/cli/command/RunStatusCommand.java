@@ -1,11 +1,14 @@
 package dev.rappel.cli.command;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.rappel.cli.fleet.FleetJsonView;
+import dev.rappel.cli.session.History;
 import dev.rappel.cli.session.RunHistory;
 import dev.rappel.cli.terminal.CommandOutput;
 import dev.rappel.cli.terminal.ExitCode;
 import dev.rappel.engine.event.EventJson;
 import dev.rappel.engine.event.RecordedRun;
+import dev.rappel.engine.fleet.RecordedFleet;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.text.KnownSecrets;
 import java.io.PrintWriter;
@@ -48,18 +51,27 @@ public final class RunStatusCommand implements Callable<Integer> {
     }
 
     private int printJson(CommandOutput output) throws Failure {
-        RunHistory runs = RunHistory.ofThisUser();
-        EventJson events = new EventJson(output.secrets());
-        for (RunHistory.Entry entry : name == null ? runs.recent() : List.of(runs.named(name))) {
-            RecordedRun run = entry.run();
-            ObjectNode line = events.write(run.summary(ZoneId.systemDefault()));
-            line.put("event", "status")
-                    .put("well", run.isDone())
-                    .put("state", state(run))
-                    .put("journal", entry.journal().toString());
-            output.line(line);
+        for (History.Run run : selected(History.ofThisUser())) {
+            switch (run) {
+                case History.Single(RunHistory.Entry entry) -> output.line(json(entry, output));
+                case History.OfFleet(RecordedFleet fleet) -> new FleetJsonView(output).status(fleet);
+            }
         }
         return ExitCode.DONE.number();
+    }
+
+    private List<History.Run> selected(History history) throws Failure {
+        return name == null ? history.recent() : List.of(history.named(name));
+    }
+
+    private static ObjectNode json(RunHistory.Entry entry, CommandOutput output) {
+        RecordedRun run = entry.run();
+        return new EventJson(output.secrets())
+                .write(run.summary(ZoneId.systemDefault()))
+                .put("event", "status")
+                .put("well", run.isDone())
+                .put("state", state(run))
+                .put("journal", entry.journal().toString());
     }
 
     private static String state(RecordedRun run) {
@@ -71,24 +83,20 @@ public final class RunStatusCommand implements Callable<Integer> {
     }
 
     private int printText() throws Failure {
-        RunHistory runs = RunHistory.ofThisUser();
+        History history = History.ofThisUser();
         PrintWriter out = spec.commandLine().getOut();
         // Journals contain no secrets.
         RecordedRunText text = RecordedRunText.forStandardOutput(new KnownSecrets());
-        if (name != null) {
-            text.lines(runs.named(name)).forEach(out::println);
-            return ExitCode.DONE.number();
-        }
-        List<RunHistory.Entry> recent = runs.recent();
+        List<History.Run> recent = selected(history);
         if (recent.isEmpty()) {
-            out.println("No runs found in " + runs.directory() + ".");
+            out.println("No runs found in " + history.runs().directory() + ".");
             return ExitCode.DONE.number();
         }
         text.lines(recent.getFirst()).forEach(out::println);
         if (recent.size() > 1) {
             out.println();
             out.println("earlier runs:");
-            recent.stream().skip(1).forEach(entry -> out.println("  " + text.line(entry.run())));
+            recent.stream().skip(1).forEach(run -> out.println("  " + text.line(run)));
         }
         return ExitCode.DONE.number();
     }

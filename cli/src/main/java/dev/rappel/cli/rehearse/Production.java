@@ -37,7 +37,7 @@ record Production(
     void capture(Path file) throws Failure, InterruptedException, ReportedFailure {
         try (PlanCreation planning = new PlanCreation(output, connectionOptions, true)) {
             switch (planning.planReachable(members.loaded(), members.request())) {
-                case PlanCreation.Result.Failed(ExitCode code) -> throw new ReportedFailure(code);
+                case PlanCreation.Result.Failed failed -> throw new ReportedFailure(failed.code());
                 case PlanCreation.Result.Created made -> {
                     if (!made.coversAllHosts()) {
                         throw new ReportedFailure(ExitCode.UNREACHABLE);

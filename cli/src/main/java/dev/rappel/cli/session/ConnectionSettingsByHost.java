@@ -97,6 +97,7 @@ final class ConnectionSettingsByHost {
                         .ifPresent(host -> used.put(name, inPlay(host, play, inventory, loaded, secrets, problems))));
         List<Host> candidates = new ArrayList<>(inventory.hosts());
         if (delegates.open().isPresent()) {
+            candidates.addAll(inventory.sharedHosts());
             Inventory.LOCALHOST_NAMES.stream()
                     .filter(name -> !inventory.lists(name))
                     .flatMap(name -> inventory.host(name).stream())

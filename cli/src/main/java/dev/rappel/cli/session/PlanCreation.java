@@ -2,7 +2,6 @@ package dev.rappel.cli.session;
 
 import dev.rappel.cli.terminal.CommandOutput;
 import dev.rappel.cli.terminal.ExitCode;
-import dev.rappel.cli.terminal.TerminalQuestions;
 import dev.rappel.engine.event.RecordedRun;
 import dev.rappel.engine.inventory.ConnectionSettings;
 import dev.rappel.engine.inventory.Inventory;
@@ -22,6 +21,7 @@ import dev.rappel.engine.text.KnownSecrets;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -40,6 +40,8 @@ public final class PlanCreation implements AutoCloseable {
     private final boolean become;
     private final Optional<RecordedRun> resumed;
     private Optional<Sandbox> sandbox = Optional.empty();
+    private Optional<SharedConnections> shared = Optional.empty();
+    private Optional<SharedConnections> owned = Optional.empty();
     private Optional<PlaybookSession> site = Optional.empty();
 
     /** The outcome of planning. */
@@ -72,8 +74,16 @@ public final class PlanCreation implements AutoCloseable {
             }
         }
 
-        /** Indicates that planning failed. The reasons have already been printed. */
-        record Failed(ExitCode code) implements Result {}
+        /**
+         * Indicates that planning failed. The reasons have already been printed.
+         *
+         * @param unreachable the failure of each host; empty if the input files are invalid
+         */
+        record Failed(SequencedMap<String, Failure> unreachable) implements Result {
+            public ExitCode code() {
+                return unreachable.isEmpty() ? ExitCode.INVALID : ExitCode.UNREACHABLE;
+            }
+        }
     }
 
     /**
@@ -108,11 +118,34 @@ public final class PlanCreation implements AutoCloseable {
         return creation;
     }
 
+    /** Creates an instance for one of several sessions. */
+    public static PlanCreation sharing(
+            SharedConnections connections,
+            CommandOutput output,
+            ConnectingCommandOptions connectionOptions,
+            boolean become,
+            Optional<RecordedRun> resumed) {
+        PlanCreation creation = new PlanCreation(output, connectionOptions, become, resumed);
+        creation.shared = Optional.of(connections);
+        return creation;
+    }
+
     public Result plan(List<Path> files, PlaybookOptions options) throws Failure, InterruptedException {
+        return plan(load(files, options), files, options);
+    }
+
+    /** Reads and checks the playbooks. */
+    public LoadedPlaybooks load(List<Path> files, PlaybookOptions options) throws Failure, InterruptedException {
         LoadedPlaybooks loaded = LoadedPlaybooks.of(files, options, become, connectionOptions.verbosity());
         if (!loaded.problems().hasErrors()) {
             loaded.misplaced().forEach(loaded.problems()::add);
         }
+        return loaded;
+    }
+
+    /** Plans the playbooks that {@link #load} has read from these files and options. */
+    public Result plan(LoadedPlaybooks loaded, List<Path> files, PlaybookOptions options)
+            throws Failure, InterruptedException {
         return plan(loaded, options.toRequest(files, loaded.request().ansible().become()), false);
     }
 
@@ -121,13 +154,14 @@ public final class PlanCreation implements AutoCloseable {
         return plan(loaded, request, true);
     }
 
-    private Result plan(LoadedPlaybooks loaded, PlanRequest request, boolean allowPartial)
+    /** Creates the session without connecting to a host; empty if the playbooks have errors, which are printed. */
+    public Optional<PlaybookSession> open(LoadedPlaybooks loaded, PlanRequest request)
             throws Failure, InterruptedException {
         DiagnosticCollector problems = loaded.problems();
         Optional<Inventory> inventory = loaded.request().inventory();
         if (problems.hasErrors()) {
             output.problems(problems);
-            return new Result.Failed(ExitCode.INVALID);
+            return Optional.empty();
         }
         if (inventory.isEmpty()) {
             throw Failure.of(Failure.Kind.USAGE, "no inventory was given, so there are no hosts")
@@ -157,7 +191,7 @@ public final class PlanCreation implements AutoCloseable {
         }
         output.problems(problems);
         if (problems.hasErrors()) {
-            return new Result.Failed(ExitCode.INVALID);
+            return Optional.empty();
         }
         PlaybookSession opened = new PlaybookSession(
                 loaded,
@@ -168,16 +202,23 @@ public final class PlanCreation implements AutoCloseable {
                 secrets,
                 connectionOptions.forks(request.config()));
         site = Optional.of(opened);
-        if (sandbox.isPresent()) {
-            opened = sandbox.get().restrict(opened);
+        return sandbox.isPresent() ? Optional.of(sandbox.get().restrict(opened)) : site;
+    }
+
+    private Result plan(LoadedPlaybooks loaded, PlanRequest request, boolean allowPartial)
+            throws Failure, InterruptedException {
+        Optional<PlaybookSession> valid = open(loaded, request);
+        if (valid.isEmpty()) {
+            return new Result.Failed(new LinkedHashMap<>());
         }
+        PlaybookSession opened = valid.get();
         SequencedMap<String, Failure> unreachable = opened.connect();
         if (!unreachable.isEmpty()) {
             boolean continues = opened.canContinueWithout(unreachable.keySet());
             output.unreachable(unreachable, opened.hosts().size(), continues);
             if (!continues
                     && (!allowPartial || unreachable.size() == opened.hosts().size())) {
-                return new Result.Failed(ExitCode.UNREACHABLE);
+                return new Result.Failed(unreachable);
             }
             opened = opened.without(unreachable.keySet());
         }
@@ -193,12 +234,12 @@ public final class PlanCreation implements AutoCloseable {
                 unreachable.isEmpty());
     }
 
-    /** Prompts for passwords. Call it only after validation, so that the user does not enter one in vain. */
     private HostConnections connect(ConnectionSettingsByHost connections, PlanRequest request)
             throws Failure, InterruptedException {
-        EnteredPasswords passwords = connectionOptions.passwords(request.config());
-        passwords.hide(output.secrets());
-        return HostConnections.open(connections.targets(passwords), TerminalQuestions.passphrases());
+        if (shared.isEmpty()) {
+            owned = Optional.of(new SharedConnections(connectionOptions));
+        }
+        return shared.or(() -> owned).orElseThrow().open(connections, request.config(), output.secrets());
     }
 
     /** Generates a three-character ID without easily confused letters and digits. */
@@ -214,5 +255,6 @@ public final class PlanCreation implements AutoCloseable {
     @Override
     public void close() {
         site.ifPresent(PlaybookSession::close);
+        owned.ifPresent(SharedConnections::close);
     }
 }

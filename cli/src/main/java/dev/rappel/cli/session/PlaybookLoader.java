@@ -5,6 +5,7 @@ import dev.rappel.engine.expr.ExpressionErrorCode;
 import dev.rappel.engine.inventory.AnsibleConfig;
 import dev.rappel.engine.inventory.AnsibleSetting;
 import dev.rappel.engine.inventory.ConnectionSettingsCheck;
+import dev.rappel.engine.inventory.Fleet;
 import dev.rappel.engine.inventory.HostLimit;
 import dev.rappel.engine.inventory.Inventory;
 import dev.rappel.engine.inventory.InventoryReader;
@@ -12,6 +13,7 @@ import dev.rappel.engine.inventory.InventoryVariable;
 import dev.rappel.engine.inventory.VariableFile;
 import dev.rappel.engine.inventory.VariableLayers;
 import dev.rappel.engine.module.Modules;
+import dev.rappel.engine.plan.ClusterSelection;
 import dev.rappel.engine.playbook.model.Play;
 import dev.rappel.engine.playbook.model.Playbook;
 import dev.rappel.engine.playbook.model.PlaybookErrorCode;
@@ -75,7 +77,28 @@ final class PlaybookLoader {
         });
     }
 
-    private LoadedPlaybooks read(Duration scriptTimeout, boolean allowEmptyInventory) {
+    Optional<Inventory> loadInventory(DiagnosticCollector problems) throws Failure, InterruptedException {
+        problems.addAll(configProblems);
+        InventoryOptions hosts = options.hosts();
+        Duration scriptTimeout = hosts.access().inputs().scriptTimeout();
+        return hosts.inventories().isEmpty()
+                ? Optional.empty()
+                : hosts.access()
+                        .inputs()
+                        .vault()
+                        .whileUnlocked(() -> inventory(hosts.inventories(), hosts, scriptTimeout, problems));
+    }
+
+    /** Returns the part of the inventory that the playbooks see. */
+    private Optional<Inventory> selected(Optional<Inventory> whole) throws Failure {
+        Optional<ClusterSelection> cluster = options.cluster();
+        return whole.isEmpty() || cluster.isEmpty()
+                ? whole
+                : Optional.of(Fleet.of(whole.get(), cluster.get().each())
+                        .inventory(cluster.get().name()));
+    }
+
+    private LoadedPlaybooks read(Duration scriptTimeout, boolean allowEmptyInventory) throws Failure {
         DiagnosticCollector problems = new DiagnosticCollector();
         configProblems.sorted().forEach(problems::add);
         SequencedMap<Path, DocumentKind> kinds = new LinkedHashMap<>();
@@ -86,9 +109,9 @@ final class PlaybookLoader {
                 sources.add(file.toString());
             }
         });
-        Optional<Inventory> inventory = sources.isEmpty() && !allowEmptyInventory
-                ? Optional.empty()
-                : inventory(sources, options.hosts(), scriptTimeout, problems);
+        Optional<Inventory> inventory = options.inventory().isPresent() || (sources.isEmpty() && !allowEmptyInventory)
+                ? options.inventory()
+                : selected(inventory(sources, options.hosts(), scriptTimeout, problems));
         PlaybookContext request = new PlaybookContext(
                 Modules.installed(),
                 inventory,

@@ -1,10 +1,13 @@
 package dev.rappel.cli.session;
 
+import dev.rappel.engine.inventory.Inventory;
 import dev.rappel.engine.inventory.InventoryVariable;
 import dev.rappel.engine.plan.AdHocTask;
+import dev.rappel.engine.plan.ClusterSelection;
 import dev.rappel.engine.plan.PlanRequest;
 import dev.rappel.engine.playbook.model.TagSelection;
 import dev.rappel.engine.text.DiagnosticCollector;
+import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.text.SecretMasker;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -42,6 +45,8 @@ public final class PlaybookOptions {
     private CommandSpec command = CommandSpec.create();
 
     private Optional<AdHocTask> task = Optional.empty();
+    private Optional<ClusterSelection> cluster = Optional.empty();
+    private Optional<Inventory> inventory = Optional.empty();
 
     /** Returns options that select all tasks on the given hosts. */
     public static PlaybookOptions of(InventoryOptions hosts) {
@@ -67,6 +72,7 @@ public final class PlaybookOptions {
         options.skipTags = List.copyOf(request.skipTags());
         options.ansible = AnsibleOptions.of(request);
         options.task = request.task();
+        options.cluster = request.cluster();
         return options;
     }
 
@@ -77,12 +83,45 @@ public final class PlaybookOptions {
 
     /** Returns a copy with another inventory, and more variables for its hosts and for {@code -e}. */
     public PlaybookOptions on(Path inventory, Map<String, List<InventoryVariable>> hostVariables, List<String> extra) {
-        PlaybookOptions options = of(hosts.on(inventory.toString(), hostVariables, extra));
+        return with(hosts.on(inventory.toString(), hostVariables, extra));
+    }
+
+    private PlaybookOptions with(InventoryOptions otherHosts) {
+        PlaybookOptions options = of(otherHosts);
         options.tags = tags;
         options.skipTags = skipTags;
         options.ansible = ansible;
         options.command = command;
         return options;
+    }
+
+    /** Returns a copy whose playbooks see only one cluster of the inventory. */
+    public PlaybookOptions forCluster(ClusterSelection selection) {
+        PlaybookOptions options = with(hosts);
+        options.cluster = Optional.of(selection);
+        return options;
+    }
+
+    /** Like {@link #forCluster(ClusterSelection)}, with the cluster's inventory already read, and another limit. */
+    public PlaybookOptions forCluster(ClusterSelection selection, Inventory own, Optional<String> limit) {
+        PlaybookOptions options = forCluster(selection);
+        options.hosts = hosts.with(limit, hosts.extra());
+        options.inventory = Optional.of(own);
+        return options;
+    }
+
+    /** Reads only the inventories; empty if there are none, or they are invalid. */
+    public Optional<Inventory> readInventory(DiagnosticCollector problems) throws Failure, InterruptedException {
+        return new PlaybookLoader(List.of(), Optional.empty(), this, false, 0).loadInventory(problems);
+    }
+
+    Optional<ClusterSelection> cluster() {
+        return cluster;
+    }
+
+    /** Returns the inventory if it need not be read. */
+    Optional<Inventory> inventory() {
+        return inventory;
     }
 
     /** Returns the options of another request on the same hosts. */
@@ -151,7 +190,8 @@ public final class PlaybookOptions {
                 hosts.access().settings(),
                 ansible.isEnabled(),
                 ansible.config(),
-                task);
+                task,
+                cluster);
     }
 
     /**

@@ -144,7 +144,7 @@ public record PlaybookSession(
                 planned.observedResults());
     }
 
-    Session engine() {
+    public Session engine() {
         return new Session(inventory, calls, connections, forks);
     }
 

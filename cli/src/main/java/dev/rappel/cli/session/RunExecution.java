@@ -48,12 +48,11 @@ public final class RunExecution {
         this.reconnect = reconnect;
     }
 
-    /** Runs the plan and logs what it does. */
-    public Event.RunEnded run(PlanCreation.Result.Created made) throws Failure {
-        return run(made, newRunDirectory(made));
-    }
-
-    /** @param directory an empty directory for the journal and the debug log; its name is the name of the run */
+    /**
+     * Runs the plan and logs what it does.
+     *
+     * @param directory an empty directory for the journal and the debug log; its name is the name of the run
+     */
     public Event.RunEnded run(PlanCreation.Result.Created made, Path directory) throws Failure {
         return run(made, directory, style -> new EventText(style, verbose));
     }
@@ -63,7 +62,7 @@ public final class RunExecution {
         return run(made, newRunDirectory(made), ResultText::new);
     }
 
-    private static Path newRunDirectory(PlanCreation.Result.Created made) throws Failure {
+    public static Path newRunDirectory(PlanCreation.Result.Created made) throws Failure {
         return StateDirectory.ofThisUser().newRun(Instant.now(), made.plan().id());
     }
 
@@ -114,14 +113,13 @@ public final class RunExecution {
                 .runner(
                         journal,
                         printsResults ? new AdHocResultView(view, output.secrets()) : view,
-                        new RunSettings(
-                                name,
-                                lockHolder(name),
-                                session.forks(),
-                                TimeSource.SYSTEM,
-                                prompter,
-                                output.secrets(),
-                                reconnect));
+                        settings(session, name, prompter, reconnect));
+    }
+
+    /** Returns the settings of a run of this name. */
+    public static RunSettings settings(PlaybookSession session, String name, Prompter prompter, Duration reconnect) {
+        return new RunSettings(
+                name, lockHolder(name), session.forks(), TimeSource.SYSTEM, prompter, session.secrets(), reconnect);
     }
 
     private EventListener jsonListener() {
@@ -139,6 +137,11 @@ public final class RunExecution {
         };
     }
 
+    /** Returns the user and this machine. */
+    public static String operator() {
+        return System.getProperty("user.name") + " on " + localHostName();
+    }
+
     private static String localHostName() {
         try {
             return InetAddress.getLocalHost().getHostName();
@@ -149,9 +152,7 @@ public final class RunExecution {
 
     /** Returns the description of this run that other runs display when they find a host locked by it. */
     private static String lockHolder(String run) {
-        return System.getProperty("user.name")
-                + " on "
-                + localHostName()
+        return operator()
                 + ", run "
                 + run
                 + ", process "

@@ -5,6 +5,7 @@ import dev.rappel.engine.text.Failure;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -18,10 +19,41 @@ import java.util.stream.Stream;
  * @param directory contains one directory per run, named so that they sort by time
  */
 public record RunHistory(Path directory) {
-    private static final int MAX_RECENT = 5;
+    public static final int MAX_RECENT = 5;
+
+    private static final String RESUMED_BY = "resumed-by";
 
     /** A run and the path of its journal. */
-    public record Entry(Path journal, RecordedRun run) {}
+    public record Entry(Path journal, RecordedRun run) {
+        /** Records that a new run continues this one, so that its fleet does not repeat the new run's work. */
+        public void markResumedBy(Path newRun) throws Failure {
+            Path marker = journal.resolveSibling(RESUMED_BY);
+            try {
+                Files.writeString(
+                        marker,
+                        name(newRun) + "\n",
+                        StandardOpenOption.CREATE,
+                        StandardOpenOption.APPEND,
+                        StandardOpenOption.SYNC);
+            } catch (IOException e) {
+                throw Failure.of(Failure.Kind.REFUSED, "cannot write " + marker)
+                        .why(e.getClass().getSimpleName() + " " + e.getMessage() + "; nothing was touched")
+                        .help("check free space and permissions")
+                        .cause(e);
+            }
+        }
+
+        private List<String> resumedBy() throws Failure {
+            Path marker = journal.resolveSibling(RESUMED_BY);
+            try {
+                return Files.exists(marker) ? Files.readAllLines(marker) : List.of();
+            } catch (IOException e) {
+                throw Failure.of(Failure.Kind.REFUSED, "cannot read " + marker)
+                        .why(e.getClass().getSimpleName() + " " + e.getMessage())
+                        .cause(e);
+            }
+        }
+    }
 
     public static RunHistory ofThisUser() {
         return new RunHistory(StateDirectory.ofThisUser().runs());
@@ -43,12 +75,48 @@ public record RunHistory(Path directory) {
         return recent;
     }
 
-    /** Returns the latest run with changes, if that run did not finish. Later read-only runs are ignored. */
-    public Optional<Entry> unfinished() throws Failure {
+    /** Returns the latest run with changes. Later read-only runs are ignored. */
+    public Optional<Entry> latestWithChanges() throws Failure {
         for (Path runDirectory : newestFirst()) {
             Optional<Entry> found = readEntry(runDirectory);
             if (found.isPresent() && found.get().run().plan().changes()) {
-                return found.filter(entry -> !entry.run().isDone());
+                return found;
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** Returns the last of a fleet's runs that has begun, or the run of this history that has since resumed it. */
+    public Optional<Entry> latestOf(StateDirectory fleet, List<String> runs) throws Failure {
+        Optional<Entry> latest = Optional.empty();
+        for (Optional<Entry> next = lastBegun(fleet.runs(), runs);
+                next.isPresent();
+                next = lastBegun(directory, next.get().resumedBy())) {
+            latest = next;
+        }
+        return latest;
+    }
+
+    private static Optional<Entry> lastBegun(Path parent, List<String> runs) throws Failure {
+        for (String run : runs.reversed()) {
+            Optional<Entry> found = readEntry(parent.resolve(run));
+            if (found.isPresent()) {
+                return found;
+            }
+        }
+        return Optional.empty();
+    }
+
+    public static RunHistory of(StateDirectory state) {
+        return new RunHistory(state.runs());
+    }
+
+    /** Like {@link #named}, but empty for an unknown name. */
+    public Optional<Entry> find(String name) throws Failure {
+        for (Path run : newestFirst()) {
+            Optional<Entry> found = name(run).endsWith(name) ? readEntry(run) : Optional.empty();
+            if (found.isPresent()) {
+                return found;
             }
         }
         return Optional.empty();
@@ -60,14 +128,12 @@ public record RunHistory(Path directory) {
      * @param name the run name or a suffix of it, such as the three-character plan ID
      */
     public Entry named(String name) throws Failure {
-        List<Path> all = newestFirst();
-        for (Path run : all) {
-            Optional<Entry> found = name(run).endsWith(name) ? readEntry(run) : Optional.empty();
-            if (found.isPresent()) {
-                return found.get();
-            }
+        Optional<Entry> found = find(name);
+        if (found.isPresent()) {
+            return found.get();
         }
-        String newest = all.stream().limit(MAX_RECENT).map(RunHistory::name).collect(Collectors.joining(", "));
+        String newest =
+                newestFirst().stream().limit(MAX_RECENT).map(RunHistory::name).collect(Collectors.joining(", "));
         throw Failure.of(Failure.Kind.REFUSED, "unknown run " + name)
                 .why("no journal with that name in " + directory)
                 .help(newest.isEmpty() ? "" : "recent runs: " + newest);
@@ -84,7 +150,7 @@ public record RunHistory(Path directory) {
         return String.valueOf(run.getFileName());
     }
 
-    private List<Path> newestFirst() throws Failure {
+    List<Path> newestFirst() throws Failure {
         if (!Files.exists(directory)) {
             return List.of();
         }

@@ -1,9 +1,13 @@
 package dev.rappel.cli.session;
 
+import dev.rappel.cli.terminal.CommandOutput;
+import dev.rappel.cli.terminal.TerminalQuestions;
 import dev.rappel.engine.run.RunSettings;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.DurationText;
+import java.io.Console;
 import java.time.Duration;
+import java.util.Optional;
 import picocli.CommandLine.Option;
 
 /** Approval and reconnect options, shared by {@code run} and {@code resume}. */
@@ -24,10 +28,24 @@ public final class RunOptions {
         return yes;
     }
 
+    /** Asks whether to run the plan that has been printed, unless it was approved in advance. */
+    public void requireApproval(CommandOutput output) throws Failure, InterruptedException {
+        if (yes) {
+            return;
+        }
+        Optional<Console> console = output.json() ? Optional.empty() : TerminalQuestions.terminal();
+        if (console.isEmpty()) {
+            throw Failure.of(Failure.Kind.REFUSED, "not run: the plan requires approval")
+                    .why("no terminal is available for the prompt; nothing was touched")
+                    .help("approve it in advance with --yes");
+        }
+        if (!TerminalQuestions.confirm(console.get(), "Run it?")) {
+            throw Failure.of(Failure.Kind.REFUSED, "not run: the plan was not approved")
+                    .why("nothing was touched");
+        }
+    }
+
     public Duration reconnect() throws Failure {
-        return DurationText.parse(reconnect)
-                .orElseThrow(() -> Failure.of(Failure.Kind.USAGE, "--reconnect takes a duration")
-                        .why("\"" + reconnect + "\" is not a duration")
-                        .help("include a unit, as in 30s or 10m"));
+        return OptionValues.duration("--reconnect", reconnect);
     }
 }

@@ -1,5 +1,6 @@
 package dev.rappel.cli.session;
 
+import dev.rappel.engine.fleet.ClusterPlans;
 import dev.rappel.engine.plan.Plan;
 import dev.rappel.engine.plan.PlanDifference;
 import dev.rappel.engine.plan.PlanFile;
@@ -21,6 +22,10 @@ public record SavedPlan(Path file, Plan plan) {
     /** Returns the saved plan among the arguments, or empty if they are all playbooks. */
     public static Optional<SavedPlan> among(List<Path> files) throws Failure {
         for (Path file : files) {
+            if (ClusterPlans.isFleetPlan(file)) {
+                throw Failure.of(Failure.Kind.USAGE, file + " is the saved plan of a fleet")
+                        .help("run it alone, without --each: rappel run " + file);
+            }
             Optional<Plan> plan = PlanFile.read(file);
             if (plan.isPresent()) {
                 if (files.size() > 1) {
@@ -78,7 +83,8 @@ public record SavedPlan(Path file, Plan plan) {
                         request.access(),
                         request.ansible(),
                         request.config(),
-                        request.task()),
+                        request.task(),
+                        request.cluster()),
                 given.hosts().access());
     }
 

@@ -4,6 +4,7 @@ import dev.rappel.engine.text.Failure;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -34,6 +35,10 @@ public record StateDirectory(Path directory) {
         return of(System.getenv(), System.getProperty("user.home"));
     }
 
+    public Path fleets() {
+        return directory.resolve("fleets");
+    }
+
     Path runs() {
         return directory.resolve("runs");
     }
@@ -42,7 +47,7 @@ public record StateDirectory(Path directory) {
      * Creates the directory for a run, with a name that sorts by time, such as {@code
      * 20261121-100211-7K3}.
      */
-    Path newRun(Instant now, String plan) throws Failure {
+    public Path newRun(Instant now, String plan) throws Failure {
         return create(runs(), now, plan);
     }
 
@@ -51,12 +56,30 @@ public record StateDirectory(Path directory) {
         return create(directory.resolve("rehearsals"), now, id);
     }
 
+    /** Returns the directory of a fleet run, which it creates unless another shard has. It is a state directory too. */
+    public StateDirectory fleet(String name) throws Failure {
+        return new StateDirectory(create(fleets(), name, true));
+    }
+
+    /** Returns a name that sorts by time. */
+    public static String name(Instant now, String id) {
+        return NAME.format(now) + "-" + id;
+    }
+
     private static Path create(Path parent, Instant now, String id) throws Failure {
-        Path runDirectory = parent.resolve(NAME.format(now) + "-" + id);
+        return create(parent, name(now, id), false);
+    }
+
+    private static Path create(Path parent, String name, boolean mayExist) throws Failure {
+        Path runDirectory = parent.resolve(name);
+        FileAttribute<?> ownerOnly = PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------"));
         try {
             Files.createDirectories(parent);
-            Files.createDirectory(
-                    runDirectory, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+            if (mayExist) {
+                Files.createDirectories(runDirectory, ownerOnly);
+            } else {
+                Files.createDirectory(runDirectory, ownerOnly);
+            }
             return runDirectory;
         } catch (IOException e) {
             throw Failure.of(Failure.Kind.REFUSED, "cannot create " + runDirectory)

@@ -55,7 +55,7 @@ public final class OutputCapabilities {
     }
 
     /** Whether the terminal lacks cursor control. */
-    static boolean isDumb() {
+    public static boolean isDumb() {
         return "dumb".equals(System.getenv("TERM"));
     }
 }

@@ -24,7 +24,8 @@ final class PackageBoundariesTest {
                     + " TemplatedValue TemplatedValueEvaluator UnknownDelegateDiagnostic");
 
     @ArchTest
-    static final ArchRule ssh = boundary("engine.ssh", "HostConnections KeyPassphraseSource SshTarget");
+    static final ArchRule ssh =
+            boundary("engine.ssh", "ConnectionSource HostConnections KeyPassphraseSource SshTarget");
 
     @ArchTest
     static final ArchRule file = boundary(

@@ -49,7 +49,7 @@ public record Command(Path directory) {
     }
 
     /** Runs {@code rappel} with {@code --json} and kills it at the first event that matches. */
-    void killAt(String event, List<String> arguments) throws Failure, InterruptedException {
+    public void killAt(String event, List<String> arguments) throws Failure, InterruptedException {
         Pattern pattern = Pattern.compile(event);
         Pattern process = Pattern.compile("\"process\":([0-9]+)");
         AtomicLong pid = new AtomicLong();

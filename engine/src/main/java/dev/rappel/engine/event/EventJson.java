@@ -7,6 +7,7 @@ import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.text.KnownSecrets;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Serializes each event as a JSON object, with {@code event} and {@code at} first and a fixed field
@@ -172,6 +173,16 @@ public final class EventJson {
                 .commands("next", commands)
                 .node()
                 .path("next");
+    }
+
+    /** Reads the {@code next} field of an object. */
+    public static List<NextCommand> readCommands(JsonNode parent) {
+        return new EventFieldReader(parent).commands("next");
+    }
+
+    /** Reads the {@code failure} field of an object. */
+    public static Optional<Failure> readFailure(JsonNode parent) {
+        return parent.has("failure") ? Optional.of(new EventFieldReader(parent).failure("failure")) : Optional.empty();
     }
 
     /** Serializes a failure outside of an event. */

@@ -57,7 +57,7 @@ public final class NextCommands {
         return repeat(NextCommand.Purpose.PLAN, "plan");
     }
 
-    private NextCommand resume(String run) {
+    public NextCommand resume(String run) {
         List<String> arguments = new ArrayList<>(List.of("resume", run));
         request.extra().stream().filter(this::hasSecret).forEach(extra -> arguments.addAll(List.of("-e", extra)));
         return command(NextCommand.Purpose.RESUME, arguments, List.of());
@@ -118,7 +118,8 @@ public final class NextCommands {
                 // A playbook that a module names as the rollback is a native one.
                 samePlaybooks && request.ansible(),
                 request.config(),
-                request.task().filter(_ -> samePlaybooks));
+                request.task().filter(_ -> samePlaybooks),
+                request.cluster());
     }
 
     private static List<String> arguments(String verb, PlanRequest next) {

@@ -144,6 +144,18 @@ public record RecordedRun(Event.RunStarted start, List<Event> events) {
         return outage ? List.of() : plan().replacements(now.identities());
     }
 
+    /** @throws Failure of kind STALE if the new plan has {@link #replacements} */
+    public void requireSameServices(Plan now) throws Failure {
+        List<String> replacements = replacements(now);
+        if (!replacements.isEmpty()) {
+            throw Failure.of(Failure.Kind.STALE, name() + " cannot be resumed")
+                    .why("the cluster has been replaced since that run; nothing was touched")
+                    .help(
+                            "if that run rebuilt the cluster on purpose, set `allow_outage: true` on the play that did so")
+                    .evidence(replacements);
+        }
+    }
+
     /** Whether the run completed its plan. */
     public boolean isDone() {
         return state() instanceof State.Ended(Optional<Failure> failure) && failure.isEmpty();
@@ -213,12 +225,14 @@ public record RecordedRun(Event.RunStarted start, List<Event> events) {
 
     /**
      * Whether the run's process is alive. Returns false for a zombie, and for a newer process that has reused the
-     * PID.
+     * PID, and for another program that has the PID which the run had in its container.
      */
     private static boolean isAlive(long pid, Instant began) {
         return ProcessHandle.of(pid)
                 .map(ProcessHandle::info)
-                .filter(info -> info.command().isPresent())
+                .filter(info -> info.command()
+                        .filter(command -> command.contains("/java"))
+                        .isPresent())
                 .flatMap(ProcessHandle.Info::startInstant)
                 .filter(started -> !started.isAfter(began))
                 .isPresent();

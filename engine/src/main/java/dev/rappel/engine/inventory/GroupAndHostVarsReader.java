@@ -61,6 +61,7 @@ final class GroupAndHostVarsReader {
 
     private Found read(Path varsPath, Inventory.Members members, DiagnosticCollector problems) {
         Set<String> hosts = new LinkedHashSet<>(members.hosts().keySet());
+        hosts.addAll(members.shared().keySet());
         hosts.addAll(Inventory.LOCALHOST_NAMES);
         return new Found(
                 varsPath,

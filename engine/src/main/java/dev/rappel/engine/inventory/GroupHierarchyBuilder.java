@@ -56,7 +56,7 @@ final class GroupHierarchyBuilder {
             parents(HostGroup.UNGROUPED).add(HostGroup.ALL);
         }
         countDepths(List.copyOf(top.keySet()));
-        return new Inventory.Members(groups(List.copyOf(top.keySet())), hosts());
+        return new Inventory.Members(groups(List.copyOf(top.keySet())), hosts(), Map.of());
     }
 
     private List<String> parents(String group) {

@@ -14,6 +14,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.SequencedSet;
@@ -37,11 +38,20 @@ public final class Inventory {
 
     private static final SourceSpan IMPLICIT_LOCALHOST = new SourceText("implicit localhost", "localhost").all();
 
-    /** The groups and hosts without their variables. */
-    record Members(SequencedMap<String, HostGroup> groups, SequencedMap<String, Host> hosts) {
+    /**
+     * The groups and hosts without their variables.
+     *
+     * @param shared in one cluster's inventory, the hosts that belong to no cluster; they are not in {@code all}
+     */
+    record Members(SequencedMap<String, HostGroup> groups, SequencedMap<String, Host> hosts, Map<String, Host> shared) {
         Members {
             groups = Collections.unmodifiableSequencedMap(groups);
             hosts = Collections.unmodifiableSequencedMap(hosts);
+        }
+
+        @Nullable
+        Host host(String name) {
+            return hosts.getOrDefault(name, shared.get(name));
         }
     }
 
@@ -135,6 +145,16 @@ public final class Inventory {
         return new Inventory(members, defaults, groupVars, merged, inventoryVars, playbookVars);
     }
 
+    /** Returns an inventory of other members, with the same variables. */
+    Inventory withMembers(Members others) {
+        return new Inventory(others, defaults, groupVars, hostVars, inventoryVars, playbookVars);
+    }
+
+    /** Returns the hosts that one cluster of a {@link Fleet} can use without containing them. */
+    public Collection<Host> sharedHosts() {
+        return members.shared().values();
+    }
+
     /** Returns all hosts in declaration order. */
     public Collection<Host> hosts() {
         return members.hosts().values();
@@ -150,7 +170,7 @@ public final class Inventory {
      * the listed localhost, or else the implicit localhost, which is in no group and has a local connection.
      */
     public Optional<Host> host(String name) {
-        Host listed = members.hosts().get(name);
+        Host listed = members.host(name);
         if (listed != null || !LOCALHOST_NAMES.contains(name)) {
             return Optional.ofNullable(listed);
         }
@@ -161,11 +181,13 @@ public final class Inventory {
 
     /** Whether an inventory source lists a host of this name. */
     public boolean lists(String name) {
-        return members.hosts().containsKey(name);
+        return members.host(name) != null;
     }
 
     Optional<Host> listedLocalhost() {
-        return hosts().stream()
+        return Stream.concat(
+                        hosts().stream(),
+                        LOCALHOST_NAMES.stream().map(members.shared()::get).filter(Objects::nonNull))
                 .filter(host -> LOCALHOST_NAMES.contains(host.name()))
                 .findFirst();
     }
@@ -197,7 +219,7 @@ public final class Inventory {
                 }
             }
         }
-        return names.stream().map(members.hosts()::get).toList();
+        return names.stream().map(name -> host(name).orElseThrow()).toList();
     }
 
     /** The variables of a host. */

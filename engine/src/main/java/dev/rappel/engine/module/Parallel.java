@@ -134,7 +134,8 @@ public final class Parallel {
                 all.stream().<Piece<R>>map(item -> () -> work.of(item)).toList());
     }
 
-    private static <R> R result(Future<R> future) throws Failure, InterruptedException {
+    /** Waits for a task, and rethrows what it has thrown. */
+    public static <R> R result(Future<R> future) throws Failure, InterruptedException {
         try {
             return future.get();
         } catch (ExecutionException e) {

@@ -51,6 +51,11 @@ public interface ServiceMember {
      */
     boolean awaitBack(HostAccess host) throws Failure, InterruptedException;
 
+    /** Whether the member is known to be healthy. Used outside of any interruption, to check that a change has held. */
+    default boolean isHealthy(HostAccess host) throws Failure, InterruptedException {
+        return awaitBack(host);
+    }
+
     /** Why a guard is being consulted. */
     enum Purpose {
         /** A plan is being built, so the guard must answer without waiting. */

@@ -53,6 +53,13 @@ public record Plan(
         return outcomes().anyMatch(PlannedOutcome::changes);
     }
 
+    /** Whether a run would only repeat the observations of planning. */
+    public boolean isNoOp() {
+        return outcomes()
+                .allMatch(
+                        outcome -> outcome instanceof PlannedOutcome.Same || outcome instanceof PlannedOutcome.Skipped);
+    }
+
     /** Whether no task can modify a host, whatever state it finds. */
     public boolean isReadOnly() {
         return !changes()

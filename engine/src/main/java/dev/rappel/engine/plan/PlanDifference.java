@@ -25,21 +25,32 @@ public final class PlanDifference {
     private static final Pattern GENERATED_COMMENT = Pattern.compile("(?m)^#.*\\brappel\\b.*\n");
 
     private final boolean legacy;
+    private final boolean allowsLess;
     private final List<String> lines = new ArrayList<>();
 
-    private PlanDifference(boolean legacy) {
+    private PlanDifference(boolean legacy, boolean allowsLess) {
         this.legacy = legacy;
+        this.allowsLess = allowsLess;
     }
 
     /**
      * Returns one line per difference; empty if approving {@code saved} also approves {@code now}.
      */
     public static List<String> of(Plan saved, Plan now, KnownSecrets secrets) {
+        return compare(saved, now, secrets, false);
+    }
+
+    /** Like {@link #of}, but accepts that some approved acts are no longer needed, as after a run on the same hosts. */
+    public static List<String> beyond(Plan approved, Plan now, KnownSecrets secrets) {
+        return compare(approved, now, secrets, true);
+    }
+
+    private static List<String> compare(Plan saved, Plan now, KnownSecrets secrets, boolean allowsLess) {
         // Secrets are not saved, so compare both plans in their serialized form.
         PlanJson json = new PlanJson(secrets);
         Plan before = PlanJson.read(json.write(saved));
         Plan after = PlanJson.read(json.write(now));
-        PlanDifference difference = new PlanDifference(saved.legacy());
+        PlanDifference difference = new PlanDifference(saved.legacy(), allowsLess);
         difference.compareFiles(before, after);
         difference.compareIdentities(saved, now);
         difference.comparePlays(before.plays(), after.plays());
@@ -60,7 +71,9 @@ public final class PlanDifference {
                 lines.add(file.path() + " was not in use when the plan was created");
             }
         }
-        unused.forEach(file -> lines.add(file.path() + " is no longer used"));
+        if (!allowsLess) {
+            unused.forEach(file -> lines.add(file.path() + " is no longer used"));
+        }
     }
 
     /**
@@ -200,6 +213,15 @@ public final class PlanDifference {
     }
 
     private boolean areSame(List<Act> planned, List<Act> needed) {
+        if (allowsLess) {
+            List<Act> left = new ArrayList<>(planned);
+            return needed.stream()
+                    .allMatch(act -> left.stream()
+                            .filter(one -> isSame(one, act))
+                            .findFirst()
+                            .map(left::remove)
+                            .orElse(false));
+        }
         return planned.size() == needed.size()
                 && IntStream.range(0, planned.size()).allMatch(i -> isSame(planned.get(i), needed.get(i)));
     }

@@ -6,7 +6,8 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.text.KnownSecrets;
 import java.io.IOException;
-import java.nio.ByteBuffer;
+import java.io.OutputStream;
+import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
@@ -25,24 +26,32 @@ public final class PlanFile {
 
     private PlanFile() {}
 
+    /** The content of a file. */
+    public interface Content {
+        void writeTo(OutputStream out) throws IOException;
+    }
+
     /** Writes a plan, atomically replacing any existing file. */
     public static void write(Plan plan, Path file, KnownSecrets secrets) throws Failure {
+        write(
+                file,
+                out -> out.write((new ObjectMapper()
+                                        .writerWithDefaultPrettyPrinter()
+                                        .writeValueAsString(new PlanJson(secrets).write(plan))
+                                + "\n")
+                        .getBytes(StandardCharsets.UTF_8)));
+    }
+
+    /** Writes a plan of any kind, atomically replacing any existing file. */
+    public static void write(Path file, Content content) throws Failure {
         Path temp = file.resolveSibling("." + file.getFileName() + ".part");
         try {
-            byte[] bytes = (new ObjectMapper()
-                                    .writerWithDefaultPrettyPrinter()
-                                    .writeValueAsString(new PlanJson(secrets).write(plan))
-                            + "\n")
-                    .getBytes(StandardCharsets.UTF_8);
             Files.deleteIfExists(temp);
             try (FileChannel channel = FileChannel.open(
                     temp,
                     Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE),
                     PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")))) {
-                ByteBuffer buffer = ByteBuffer.wrap(bytes);
-                while (buffer.hasRemaining()) {
-                    channel.write(buffer);
-                }
+                content.writeTo(Channels.newOutputStream(channel));
                 channel.force(true);
             }
             Files.move(temp, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);

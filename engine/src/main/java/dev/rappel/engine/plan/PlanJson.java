@@ -98,6 +98,10 @@ public final class PlanJson {
                         .<ObjectNode>set("pattern", texts.text(task.pattern()))
                         .<ObjectNode>set("module", texts.text(task.module()))
                         .set("arguments", texts.text(task.arguments())));
+        request.cluster()
+                .ifPresent(cluster -> node.putObject("cluster")
+                        .<ObjectNode>set("each", texts.text(cluster.each()))
+                        .set("name", texts.text(cluster.name())));
         return node.put("become", request.become());
     }
 
@@ -248,7 +252,9 @@ public final class PlanJson {
                 readConfig(node),
                 Optional.ofNullable(node.get("task"))
                         .map(task ->
-                                new AdHocTask(text(task, "pattern"), text(task, "module"), text(task, "arguments"))));
+                                new AdHocTask(text(task, "pattern"), text(task, "module"), text(task, "arguments"))),
+                Optional.ofNullable(node.get("cluster"))
+                        .map(cluster -> new ClusterSelection(text(cluster, "each"), text(cluster, "name"))));
     }
 
     private static AnsibleConfig readConfig(JsonNode node) {

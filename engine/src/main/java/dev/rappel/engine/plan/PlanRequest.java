@@ -20,6 +20,7 @@ import java.util.stream.Collectors;
  * @param ansible {@code --ansible}: the playbooks are read as Ansible playbooks
  * @param config the settings that were taken from Ansible's configuration
  * @param task the task that takes the place of the playbooks
+ * @param cluster the part of the inventory that the playbooks see
  */
 public record PlanRequest(
         List<String> playbooks,
@@ -32,7 +33,8 @@ public record PlanRequest(
         AccessSettings access,
         boolean ansible,
         AnsibleConfig config,
-        Optional<AdHocTask> task) {
+        Optional<AdHocTask> task,
+        Optional<ClusterSelection> cluster) {
     public PlanRequest {
         playbooks = List.copyOf(playbooks);
         inventories = List.copyOf(inventories);
@@ -61,13 +63,15 @@ public record PlanRequest(
                 AccessSettings.NONE,
                 false,
                 AnsibleConfig.NONE,
+                Optional.empty(),
                 Optional.empty());
     }
 
     /** Summarizes the playbooks and inventories in one line. */
     public String line() {
         String what = task.map(adHoc -> "exec " + adHoc.module()).orElseGet(() -> String.join(", ", playbooks));
-        return inventories.isEmpty() ? what : what + "   inventory " + String.join(", ", inventories);
+        return (inventories.isEmpty() ? what : what + "   inventory " + String.join(", ", inventories))
+                + cluster.map(selected -> "   cluster " + selected.name()).orElse("");
     }
 
     /**
@@ -87,6 +91,8 @@ public record PlanRequest(
             config.file().ifPresent(file -> arguments.addAll(List.of("--ansible-config", file)));
         }
         inventories.forEach(i -> arguments.addAll(List.of("-i", i)));
+        cluster.ifPresent(
+                selected -> arguments.addAll(List.of("--each", selected.each(), "--cluster", selected.name())));
         limit.ifPresent(l -> arguments.addAll(List.of("-l", l)));
         extra.forEach(e -> arguments.addAll(List.of("-e", e)));
         tags.forEach(t -> arguments.addAll(List.of("-t", t)));

@@ -1,35 +1,23 @@
 package dev.rappel.engine.report;
 
-import com.github.mustachejava.DefaultMustacheFactory;
-import com.github.mustachejava.Mustache;
 import dev.rappel.engine.event.Event;
 import dev.rappel.engine.event.Event.HostStatus;
 import dev.rappel.engine.event.Event.HostSummary;
 import dev.rappel.engine.event.RecordedRun;
 import dev.rappel.engine.module.GuardVerdict;
+import dev.rappel.engine.report.HtmlTemplate.FailurePanel;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.text.KnownSecrets;
 import dev.rappel.engine.text.TerminalCapabilities;
 import dev.rappel.engine.value.ValueText;
-import java.io.InputStreamReader;
-import java.io.Reader;
-import java.io.StringWriter;
-import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.ZoneId;
-import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.stream.Collectors;
 
-/**
- * Renders a run as a self-contained HTML page that can be attached to a ticket. The template,
- * {@code report.html}, escapes all text and refers to the components of the records below by name.
- */
+/** Renders a run as a self-contained HTML page that can be attached to a ticket. */
 public final class HtmlReport {
     private static final String TEMPLATE = "report.html";
 
@@ -79,8 +67,6 @@ public final class HtmlReport {
     /** What a task has verified. */
     private record Check(String task, String text, String at) {}
 
-    private record FailurePanel(String what, List<String> why, List<String> help, List<String> evidence) {}
-
     /**
      * @param timeline empty if no task ran on the host
      */
@@ -93,18 +79,8 @@ public final class HtmlReport {
     private record LogLine(String at, String text) {}
 
     private String html() {
-        try (Reader template = new InputStreamReader(
-                Objects.requireNonNull(HtmlReport.class.getResourceAsStream(TEMPLATE)), StandardCharsets.UTF_8)) {
-            Mustache page = new DefaultMustacheFactory().compile(template, TEMPLATE);
-            StringWriter out = new StringWriter();
-            page.execute(out, new Object[] {
-                        Map.of("rehearsal", rehearsal.stream().toList()), page()
-                    })
-                    .flush();
-            return out.toString();
-        } catch (java.io.IOException e) {
-            throw new java.io.UncheckedIOException(e);
-        }
+        return HtmlTemplate.render(
+                TEMPLATE, Map.of("rehearsal", rehearsal.stream().toList()), page());
     }
 
     private Page page() {
@@ -112,11 +88,10 @@ public final class HtmlReport {
                 run.failure(zone).map(f -> NextCommandText.appendTo(f, rehearsal.isPresent() ? List.of() : run.next()));
         Map<String, TimeAxis.Row> rows = timeline.rows(run.events());
         return new Page(
-                title(),
+                HtmlTemplate.title(run.plan().request()),
                 run.name(),
                 run.plan().request().quotedArguments(),
-                DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss xxx", Locale.ROOT)
-                        .format(run.began().atZone(zone)),
+                HtmlTemplate.timestamp(run.began(), zone),
                 OutputSanitizer.time(run.took()),
                 run.start().by(),
                 run.state() instanceof RecordedRun.State.Running
@@ -124,7 +99,7 @@ public final class HtmlReport {
                         : failure.map(f -> RunSummaryText.verdict(f.kind())).orElse("Done."),
                 run.isDone() ? "good" : "bad",
                 checks(),
-                failure.map(HtmlReport::panel).stream().toList(),
+                failure.map(FailurePanel::of).stream().toList(),
                 run.hosts().stream().map(host -> host(host, rows)).toList(),
                 timeline.ticks(),
                 rows.values().stream()
@@ -137,26 +112,8 @@ public final class HtmlReport {
                 log());
     }
 
-    /**
-     * Returns the playbook names without their paths, which appear in the command below the title.
-     */
-    private String title() {
-        return run.plan().request().playbooks().stream()
-                .map(file -> file.substring(file.lastIndexOf('/') + 1).replaceFirst("\\.ya?ml$", ""))
-                .collect(Collectors.joining(", "));
-    }
-
     private static <T> Optional<List<T>> nonEmpty(List<T> list) {
         return Optional.of(list).filter(l -> !l.isEmpty());
-    }
-
-    private static FailurePanel panel(Failure failure) {
-        return new FailurePanel(
-                failure.what(), text(failure.why()), text(failure.help()), text(String.join("\n", failure.evidence())));
-    }
-
-    private static List<String> text(String text) {
-        return text.isEmpty() ? List.of() : List.of(text);
     }
 
     private static HostRow host(HostSummary host, Map<String, TimeAxis.Row> rows) {

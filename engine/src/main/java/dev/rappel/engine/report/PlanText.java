@@ -50,6 +50,13 @@ public final class PlanText {
     public List<String> lines(Plan plan, Duration observing) {
         List<String> lines = new ArrayList<>();
         lines.addAll(style.wrap(0, style.paint(TextStyle.BOLD, "plan") + "  ", head(plan, observing)));
+        lines.addAll(plays(plan));
+        return lines;
+    }
+
+    /** Returns the plan without its first line and its summary line. */
+    List<String> plays(Plan plan) {
+        List<String> lines = new ArrayList<>();
         List<PlayPlan> idle = new ArrayList<>();
         for (PlayPlan play : plan.plays()) {
             List<String> tasks = play.rolls() ? byHost(play) : byTask(play);

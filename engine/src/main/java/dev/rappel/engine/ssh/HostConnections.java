@@ -29,7 +29,7 @@ public final class HostConnections implements Hosts, AutoCloseable {
     private final UploadPriority uploadPriority = new UploadPriority();
     private final Runnable onClose;
 
-    private HostConnections(List<SshTarget> targets, ConnectionFactory connector, Runnable onClose) {
+    HostConnections(List<SshTarget> targets, ConnectionFactory connector, Runnable onClose) {
         this.onClose = onClose;
         Semaphore connecting = new Semaphore(MAX_CONCURRENT_CONNECTS);
         RunLocks locks = new RunLocks();

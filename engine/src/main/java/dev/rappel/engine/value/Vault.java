@@ -7,7 +7,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import java.util.ServiceLoader;
-import java.util.function.Supplier;
 
 /**
  * The vault passwords of a command. They apply only inside {@link #whileUnlocked}, so YAML that is later read from a
@@ -33,8 +32,8 @@ public final class Vault {
     }
 
     /** Runs a reader of the user's files with these passwords. */
-    public <T> T whileUnlocked(Supplier<T> reader) {
-        return ScopedValue.where(CURRENT, this).call(reader::get);
+    public <T, X extends Exception> T whileUnlocked(ScopedValue.CallableOp<T, X> reader) throws X {
+        return ScopedValue.where(CURRENT, this).call(reader);
     }
 
     public boolean hasPasswords() {

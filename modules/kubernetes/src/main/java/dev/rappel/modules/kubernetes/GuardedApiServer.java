@@ -101,6 +101,11 @@ record GuardedApiServer(String hostName, ApiServerHost server, Readiness before,
     }
 
     @Override
+    public boolean isHealthy(HostAccess host) throws Failure, InterruptedException {
+        return !before.isUnready() && awaitBack(host);
+    }
+
+    @Override
     public boolean awaitBack(HostAccess host) throws Failure, InterruptedException {
         if (before.isUnready()) {
             return true;

@@ -306,6 +306,16 @@ record GuardedMember(
     }
 
     @Override
+    public boolean isHealthy(HostAccess host) throws Failure, InterruptedException {
+        if (status.isEmpty() || !awaitBack(host)) {
+            return false;
+        }
+        try (EtcdClient rpc = MemberConnector.open(host, connections)) {
+            return status.get().learner() || rpc.alarms().isEmpty();
+        }
+    }
+
+    @Override
     public boolean awaitBack(HostAccess host) throws Failure, InterruptedException {
         Countdown time = new Countdown(settings.startDeadline());
 

@@ -62,7 +62,11 @@ final class StatusResult {
                             + " restart_unsafe or unchecked), `members`, `message` and `remedy`."),
             new DeclaredOutput(
                     "error", ValueType.Simple.TEXT, "The problems as one message; empty if the cluster is healthy."),
-            new DeclaredOutput("help", ValueType.Simple.TEXT, "Their remedies as one message.")
+            new DeclaredOutput("help", ValueType.Simple.TEXT, "Their remedies as one message."),
+            new DeclaredOutput(
+                    "overview",
+                    new ValueType.Table(ValueType.Simple.TEXT),
+                    "The cluster's row in the table that `--each` prints, by column. It is meant for display and may change.")
         };
     }
 
@@ -91,6 +95,7 @@ final class StatusResult {
                 .put("warnings", list(warnings, StatusResult::warning))
                 .put("error", ClusterProblem.seen(status.problems(), "\n"))
                 .put("help", ClusterProblem.help(status.problems(), "\n"))
+                .put("overview", StatusText.overview(status, warnings))
                 .fields();
     }
 

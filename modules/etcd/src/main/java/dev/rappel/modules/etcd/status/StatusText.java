@@ -1,9 +1,14 @@
 package dev.rappel.modules.etcd.status;
 
 import dev.rappel.engine.text.QuantityText;
+import dev.rappel.engine.value.Value;
+import dev.rappel.engine.value.VersionNumber;
+import dev.rappel.modules.ResultBuilder;
+import dev.rappel.modules.etcd.space.DatabaseUsage;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -52,6 +57,45 @@ final class StatusText {
         return status.id().map(id -> "cluster " + id).orElse("the cluster")
                 + (status.isHealthy() ? " is healthy: " : " is UNHEALTHY: ")
                 + String.join(", ", parts);
+    }
+
+    /** Returns one row for the whole cluster, with the largest size and the nearest expiry among its members. */
+    static Value.MapValue overview(StatusReport status, List<StatusWarning> warnings) {
+        String kinds =
+                warnings.stream().map(warning -> warning.kind().id()).distinct().collect(Collectors.joining(", "));
+        return new ResultBuilder()
+                .put("state", status.isHealthy() ? "healthy" : "UNHEALTHY")
+                .put("members", status.healthyMembers() + "/" + status.members().size())
+                .put(
+                        "version",
+                        status.versions().stream()
+                                .map(VersionNumber::written)
+                                .reduce((a, b) -> a + ", " + b)
+                                .orElse(UNKNOWN))
+                .put(
+                        "db size",
+                        status.members().stream()
+                                .flatMap(member -> member.live().stream())
+                                .map(live -> live.status().dbSize())
+                                .max(Comparator.naturalOrder())
+                                .map(QuantityText::size)
+                                .orElse(UNKNOWN))
+                .put(
+                        "quota",
+                        status.usages()
+                                .map(DatabaseUsage::percent)
+                                .max(Comparator.naturalOrder())
+                                .map(percent -> percent + "%")
+                                .orElse(UNKNOWN))
+                .put(
+                        "cert",
+                        status.members().stream()
+                                .flatMap(member -> member.certificateExpiry().stream())
+                                .min(Comparator.naturalOrder())
+                                .map(expiry -> remaining(Duration.between(status.observed(), expiry)))
+                                .orElse(UNKNOWN))
+                .put("warnings", kinds)
+                .fields();
     }
 
     /** Lays out the rows. A name that is too long for its column gets a line of its own, as in {@code df}. */

@@ -59,6 +59,11 @@ record UnqueriedMember(String unit, GuardVerdict verdict) implements ServiceMemb
     }
 
     @Override
+    public boolean isHealthy(HostAccess host) {
+        return false;
+    }
+
+    @Override
     public boolean awaitBack(HostAccess host) {
         return true;
     }

@@ -1,0 +1,146 @@
+package dev.rappel.cli.fleet;
+
+import dev.rappel.cli.session.PlanCreation;
+import dev.rappel.cli.session.PlaybookSession;
+import dev.rappel.cli.session.StateDirectory;
+import dev.rappel.engine.event.Event;
+import dev.rappel.engine.event.RecordedRun;
+import dev.rappel.engine.fleet.ClusterPlans;
+import dev.rappel.engine.fleet.ClusterRecord;
+import dev.rappel.engine.fleet.ClusterRecord.State;
+import dev.rappel.engine.fleet.Rollout;
+import dev.rappel.engine.fleet.RunningService;
+import dev.rappel.engine.fleet.ServiceHealth;
+import dev.rappel.engine.plan.FinishedChange;
+import dev.rappel.engine.plan.Plan;
+import dev.rappel.engine.plan.PlannedOutcome;
+import dev.rappel.engine.text.Failure;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Changes and checks single clusters for a {@link Rollout}. A cluster is planned again when its turn comes, and runs
+ * only if that plan matches the approved one.
+ *
+ * @param directory the state directory of the fleet run
+ */
+record ClusterChanges(
+        ClusterSessions sessions,
+        FleetPlanner planner,
+        FleetPlanner.EarlierRuns earlier,
+        ClusterPlans approved,
+        ClusterRunner runner,
+        StateDirectory directory,
+        FleetView view)
+        implements Rollout.Clusters {
+    private static final Logger LOG = LoggerFactory.getLogger(ClusterChanges.class);
+
+    @Override
+    public Set<String> resources(String cluster) {
+        return planner.resources(cluster);
+    }
+
+    @Override
+    public ClusterRecord change(ClusterRecord cluster, Rollout.Gate gate) throws InterruptedException {
+        List<ClusterRecord> states = new ArrayList<>(List.of(cluster));
+        try {
+            Optional<RecordedRun> resumed = earlier.of(cluster);
+            return sessions.plan(cluster.name(), resumed, made -> {
+                ClusterSessions.requireRunnable(made, resumed);
+                if (!cluster.isStarted() && made.plan().outcomes().noneMatch(PlannedOutcome::mayChange)) {
+                    return cluster.unchanged();
+                }
+                sessions.requireApproved(approved.get(cluster.name()), made.plan());
+                List<RunningService> before = cluster.isStarted()
+                        ? cluster.services()
+                        : health(made.session(), List.of()).running();
+                Path run = newRun(made.plan());
+                states.add(cluster.expecting(before).running(String.valueOf(run.getFileName())));
+                return gate.enter(states.getLast()) ? run(states.getLast(), made, run) : cluster;
+            });
+        } catch (Failure failure) {
+            return states.getLast().refused(sessions.secrets().mask(failure));
+        } catch (RuntimeException bug) {
+            LOG.error("internal error on {}", cluster.name(), bug);
+            return states.getLast()
+                    .in(
+                            State.FAILED,
+                            Failure.of(Failure.Kind.STUCK, "internal error")
+                                    .help("please report it with the debug log in " + directory.directory()));
+        }
+    }
+
+    /** Two clusters that start in the same second may have the same plan ID. */
+    private Path newRun(Plan plan) throws Failure {
+        try {
+            return directory.newRun(Instant.now(), plan.id());
+        } catch (Failure taken) {
+            return directory.newRun(Instant.now(), PlanCreation.newId());
+        }
+    }
+
+    private ClusterRecord run(ClusterRecord running, PlanCreation.Result.Created made, Path run)
+            throws Failure, InterruptedException {
+        List<RunningService> units = new CopyOnWriteArrayList<>(running.services());
+        for (FinishedChange change : made.plan().resumed().finished()) {
+            change.acts().forEach(act -> units.addAll(ServiceHealth.unitsOf(change.host(), act)));
+        }
+        Event.RunEnded ended = runner.run(made, run, event -> {
+            view.on(running.name(), event);
+            if (event instanceof Event.ChangeStarted change) {
+                change.acts().forEach(act -> units.addAll(ServiceHealth.unitsOf(change.on(), act)));
+            }
+        });
+        // The run has handled a request to stop, and its result must still be recorded.
+        boolean _ = Thread.interrupted();
+        ClusterRecord after = running.after(ended);
+        if (ended.failure().isPresent()) {
+            return after;
+        } else if (running.runs().size() == 1 && ended.hosts().stream().allMatch(host -> host.changed() == 0)) {
+            return after.unchanged();
+        }
+        try {
+            return after.expecting(health(made.session(), units).expectedAfter(running.services()));
+        } catch (Failure | InterruptedException unknown) {
+            // The members from before the run are still expected, and the wave's check reports a host that is lost.
+            return after;
+        }
+    }
+
+    @Override
+    public ClusterRecord check(ClusterRecord cluster) throws InterruptedException {
+        try {
+            ServiceHealth now = sessions.connect(cluster.name(), session -> health(session, cluster.services()));
+            List<String> problems = now.problems(cluster.services());
+            return problems.isEmpty()
+                    ? cluster.in(State.DONE)
+                    : cluster.expecting(now.recount(cluster.services()))
+                            .in(State.UNHEALTHY, unhealthy(String.join("\n", problems)));
+        } catch (Failure failure) {
+            return cluster.in(State.UNHEALTHY, sessions.secrets().mask(unhealthy(failure.getMessage())));
+        }
+    }
+
+    private static Failure unhealthy(String why) {
+        return Failure.of(Failure.Kind.FAILED, "the cluster has not stayed healthy after its change")
+                .why(why)
+                .help("nothing was rolled back; resuming the fleet checks the cluster again");
+    }
+
+    private static ServiceHealth health(PlaybookSession session, List<RunningService> units)
+            throws Failure, InterruptedException {
+        return ServiceHealth.observe(
+                session.engine(),
+                session.loaded().playbooks().stream()
+                        .flatMap(playbook -> playbook.plays().stream())
+                        .toList(),
+                units);
+    }
+}

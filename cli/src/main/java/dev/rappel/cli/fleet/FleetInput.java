@@ -1,0 +1,71 @@
+package dev.rappel.cli.fleet;
+
+import dev.rappel.cli.session.PlanCreation;
+import dev.rappel.cli.session.PlaybookOptions;
+import dev.rappel.cli.session.SavedPlan;
+import dev.rappel.engine.fleet.FleetRequest;
+import dev.rappel.engine.plan.Plan;
+import dev.rappel.engine.plan.PlanRequest;
+import dev.rappel.engine.text.Failure;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The files and options that a fleet command works with.
+ *
+ * @param each {@code --each}
+ * @param become whether tasks run as root by default, even without {@code --become}
+ */
+public record FleetInput(List<Path> playbooks, PlaybookOptions options, String each, boolean become) {
+    public FleetInput {
+        playbooks = List.copyOf(playbooks);
+    }
+
+    /**
+     * Returns the input of a saved plan or of an earlier run.
+     *
+     * @param given the options on the current command line
+     */
+    public static FleetInput of(Path file, FleetRequest request, PlaybookOptions given) throws Failure {
+        SavedPlan saved = new SavedPlan(file, request.plan());
+        return new FleetInput(
+                saved.playbooks(),
+                saved.options(given),
+                request.each(),
+                request.plan().request().become());
+    }
+
+    PlanRequest request() {
+        return options.toRequest(playbooks, become);
+    }
+
+    /** Returns the request with absolute paths, since it may be continued from another directory. */
+    FleetRequest toRequest(List<String> clusters) {
+        PlanRequest given = request();
+        PlanRequest absolute = new PlanRequest(
+                given.playbooks().stream().map(FleetInput::absolute).toList(),
+                given.inventories().stream().map(FleetInput::absolute).toList(),
+                given.limit().map(limit -> limit.startsWith("@") ? "@" + absolute(limit.substring(1)) : limit),
+                given.extra(),
+                given.tags(),
+                given.skipTags(),
+                given.become(),
+                given.access(),
+                given.ansible(),
+                given.config(),
+                given.task(),
+                Optional.empty());
+        return new FleetRequest(
+                new Plan(PlanCreation.newId(), Instant.now(), absolute, List.of(), List.of()), each, clusters);
+    }
+
+    /** Leaves alone what is not a file, such as a list of hosts. */
+    private static String absolute(String input) {
+        return Files.exists(Path.of(input))
+                ? Path.of(input).toAbsolutePath().normalize().toString()
+                : input;
+    }
+}

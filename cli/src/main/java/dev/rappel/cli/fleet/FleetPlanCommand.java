@@ -1,0 +1,60 @@
+package dev.rappel.cli.fleet;
+
+import dev.rappel.cli.session.ConnectingCommandOptions;
+import dev.rappel.cli.terminal.CommandOutput;
+import dev.rappel.cli.terminal.ExitCode;
+import dev.rappel.engine.fleet.ClusterPlans;
+import dev.rappel.engine.fleet.ClusterRecord;
+import dev.rappel.engine.fleet.FleetPlan;
+import dev.rappel.engine.fleet.FleetRequest;
+import dev.rappel.engine.fleet.FleetState;
+import dev.rappel.engine.fleet.RolloutPolicy;
+import dev.rappel.engine.fleet.Shard;
+import dev.rappel.engine.text.Failure;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+
+/** {@code rappel plan --each}: plans every cluster, and saves the plans that change something in one file. */
+public record FleetPlanCommand(
+        CommandOutput output, ConnectingCommandOptions connectionOptions, ParallelOption parallel) {
+    /** Where to save a plan. */
+    public interface Destination {
+        Optional<Path> of(String id, boolean hasChanges);
+    }
+
+    /** @param detailed whether changes give an exit code of their own */
+    public ExitCode plan(FleetInput input, Shard shard, Destination destination, boolean detailed)
+            throws Failure, InterruptedException {
+        int limit = parallel.or(RolloutPolicy.DEFAULT);
+        Optional<FleetInventory> inventory = FleetInventory.read(input, output);
+        if (inventory.isEmpty()) {
+            return ExitCode.INVALID;
+        }
+        try (FleetView view = FleetView.of(output, connectionOptions.verbose());
+                ClusterSessions sessions =
+                        new ClusterSessions(inventory.get(), connectionOptions, output, view::problems);
+                ClusterPlans plans = ClusterPlans.temporary(output.secrets())) {
+            if (!sessions.isAnyValid()) {
+                return ExitCode.INVALID;
+            }
+            FleetRequest request = input.toRequest(inventory.get().names());
+            List<ClusterRecord> own = inventory.get().share(request, shard).stream()
+                    .map(ClusterRecord::waiting)
+                    .toList();
+            FleetPlan plan = new FleetPlanner(sessions, plans, view).plan(request, own, limit);
+            boolean hasChanges = !plan.groups().isEmpty();
+            view.plan(plan, plans, Optional.empty(), true);
+            Optional<Path> file = destination.of(request.plan().id(), hasChanges);
+            if (file.isPresent()) {
+                plans.save(request, file.get());
+                view.saved(file.get());
+            }
+            return FleetState.outcome(plan.records().stream()
+                            .filter(cluster -> !cluster.needsRun())
+                            .toList())
+                    .map(ExitCode::of)
+                    .orElse(detailed && hasChanges ? ExitCode.CHANGES_PRESENT : ExitCode.DONE);
+        }
+    }
+}

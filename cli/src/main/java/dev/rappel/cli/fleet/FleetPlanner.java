@@ -1,0 +1,205 @@
+package dev.rappel.cli.fleet;
+
+import dev.rappel.cli.session.PlanCreation;
+import dev.rappel.engine.event.Event;
+import dev.rappel.engine.event.RecordedRun;
+import dev.rappel.engine.fleet.ChangeShape;
+import dev.rappel.engine.fleet.ClusterPlans;
+import dev.rappel.engine.fleet.ClusterRecord;
+import dev.rappel.engine.fleet.ClusterRecord.State;
+import dev.rappel.engine.fleet.ClusterScheduler;
+import dev.rappel.engine.fleet.FleetPlan;
+import dev.rappel.engine.fleet.FleetRequest;
+import dev.rappel.engine.module.ModuleCall;
+import dev.rappel.engine.plan.ObservedResult;
+import dev.rappel.engine.plan.Plan;
+import dev.rappel.engine.plan.PlannedOutcome;
+import dev.rappel.engine.run.TimeSource;
+import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.value.Value;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+
+/** Plans the clusters of a fleet. One that cannot be planned or run holds up no other. Thread-safe. */
+final class FleetPlanner {
+    /** The result field in which a module returns its cluster's row of the fleet's table. */
+    private static final String OVERVIEW = "overview";
+
+    /** Finds the run that a cluster's plan resumes. */
+    interface EarlierRuns {
+        Optional<RecordedRun> of(ClusterRecord cluster) throws Failure;
+    }
+
+    private final ClusterSessions sessions;
+    private final ClusterPlans plans;
+    private final FleetView view;
+    private final Map<String, List<String>> foreignHosts = new ConcurrentHashMap<>();
+    private Optional<ClusterRunner> runner = Optional.empty();
+    private Optional<ClusterPlans> saved = Optional.empty();
+    private EarlierRuns earlier = _ -> Optional.empty();
+
+    /** @param plans receives the plans of the clusters that are to be run */
+    FleetPlanner(ClusterSessions sessions, ClusterPlans plans, FleetView view) {
+        this.sessions = sessions;
+        this.plans = plans;
+        this.view = view;
+    }
+
+    /**
+     * Makes this planner part of a run: a plan that changes nothing needs no approval, so its checks run at once.
+     *
+     * @param savedPlans the plans that the clusters must still match, if the run is that of a saved plan
+     */
+    FleetPlanner forRun(ClusterRunner checks, Optional<ClusterPlans> savedPlans, EarlierRuns earlierRuns) {
+        this.runner = Optional.of(checks);
+        this.saved = savedPlans;
+        this.earlier = earlierRuns;
+        return this;
+    }
+
+    FleetPlan plan(FleetRequest request, List<ClusterRecord> clusters, int parallel)
+            throws Failure, InterruptedException {
+        TimeSource.Stopwatch watch = TimeSource.SYSTEM.stopwatch();
+        Map<String, FleetPlan.Cluster> planned = new ConcurrentHashMap<>();
+        clusters.forEach(cluster -> planned.put(cluster.name(), FleetPlan.Cluster.of(cluster)));
+        List<String> names = clusters.stream().map(ClusterRecord::name).toList();
+        view.planning(names.size());
+        // Planning only reads, but a run of checks locks its hosts.
+        new ClusterScheduler(parallel, name -> runner.isPresent() ? resources(name) : Set.of())
+                .run(
+                        names,
+                        name -> planned.put(
+                                name,
+                                plan(Objects.requireNonNull(planned.get(name)).record())));
+        return new FleetPlan(
+                request,
+                names.stream()
+                        .map(name -> Objects.requireNonNull(planned.get(name)))
+                        .toList(),
+                sessions.inventory().sharedHosts(),
+                watch.elapsed());
+    }
+
+    /** Returns what a cluster shares with others: the machines of its neighbors, and the hosts that it delegates to. */
+    Set<String> resources(String cluster) {
+        Set<String> resources = new HashSet<>(foreignHosts.getOrDefault(cluster, List.of()));
+        resources.add("cluster " + sessions.inventory().neighborhood(cluster));
+        return resources;
+    }
+
+    private FleetPlan.Cluster plan(ClusterRecord cluster) throws InterruptedException {
+        try {
+            Optional<RecordedRun> resumed = earlier.of(cluster);
+            return sessions.plan(cluster.name(), resumed, made -> {
+                List<ObservedResult> results = new CopyOnWriteArrayList<>(made.observedResults());
+                ClusterRecord decided = decide(cluster, made, resumed, results);
+                view.planned(decided, Optional.of(made.plan()), results);
+                return summarize(decided, made.plan(), results);
+            });
+        } catch (Failure failure) {
+            ClusterRecord refused = cluster.refused(sessions.secrets().mask(failure));
+            view.planned(refused, Optional.empty(), List.of());
+            return FleetPlan.Cluster.of(refused);
+        }
+    }
+
+    private ClusterRecord decide(
+            ClusterRecord cluster,
+            PlanCreation.Result.Created made,
+            Optional<RecordedRun> resumed,
+            List<ObservedResult> results)
+            throws InterruptedException {
+        Plan plan = made.plan();
+        List<String> foreign =
+                sessions.inventory().foreign(cluster.name(), made.session().hosts());
+        try {
+            ClusterSessions.requireRunnable(made, resumed);
+            if (!cluster.isStarted() && (plan.isReadOnly() || plan.outcomes().noneMatch(PlannedOutcome::mayChange))) {
+                if (runner.isPresent() && !plan.isNoOp()) {
+                    runChecks(runner.get(), made, !foreign.isEmpty(), results);
+                }
+                return cluster.unchanged();
+            }
+            if (saved.isPresent() && !cluster.isStarted()) {
+                sessions.requireApproved(saved.get().get(cluster.name()), plan);
+            }
+            plans.put(plan);
+            foreignHosts.put(cluster.name(), foreign);
+            return cluster.in(cluster.isStarted() && cluster.needsRun() ? State.INTERRUPTED : State.PENDING);
+        } catch (Failure failure) {
+            return cluster.refused(sessions.secrets().mask(failure))
+                    .withRollbackAmong(resumed.map(RecordedRun::next).orElse(List.of()));
+        }
+    }
+
+    /** Runs the plan, and replaces the results of planning with those of the run. */
+    private static void runChecks(
+            ClusterRunner runner,
+            PlanCreation.Result.Created made,
+            boolean usesSharedHosts,
+            List<ObservedResult> results)
+            throws Failure, InterruptedException {
+        List<Event> events = Collections.synchronizedList(new ArrayList<>());
+        Event.RunEnded ended = runner.runChecks(made, usesSharedHosts, events::add);
+        if (Thread.interrupted()) {
+            throw new InterruptedException();
+        }
+        Map<Event.TaskPlace, Value.MapValue> known = new HashMap<>();
+        events.forEach(event -> {
+            if (event instanceof Event.ResultKnown result) {
+                known.put(result.place(), result.result());
+            }
+        });
+        results.clear();
+        events.forEach(event -> {
+            if (event instanceof Event.Message(var _, var at, var text, int verbosity) && verbosity == 0) {
+                results.add(new ObservedResult(
+                        at.play(),
+                        at.task(),
+                        at.iteration(),
+                        at.host(),
+                        text,
+                        known.getOrDefault(at, ModuleCall.nothing())));
+            }
+        });
+        if (ended.failure().isPresent()) {
+            throw ended.failure().get();
+        }
+    }
+
+    private static FleetPlan.Cluster summarize(ClusterRecord cluster, Plan plan, List<ObservedResult> results) {
+        if (cluster.needsRun()) {
+            return new FleetPlan.Cluster(cluster, Optional.of(ChangeShape.of(plan)), new LinkedHashMap<>(), List.of());
+        }
+        SequencedMap<String, String> overview = new LinkedHashMap<>();
+        List<String> messages = new ArrayList<>();
+        for (ObservedResult result : results) {
+            if (result.result().fields().get(OVERVIEW) instanceof Value.MapValue row) {
+                row.fields()
+                        .forEach((column, cell) ->
+                                overview.put(column, cell instanceof Value.Scalar scalar ? scalar.written() : ""));
+            } else {
+                boolean alone = plan.plays()
+                                .get(result.play())
+                                .tasks()
+                                .get(result.task())
+                                .hostPlans()
+                                .size()
+                        == 1;
+                messages.add((alone ? "" : result.host() + ": ") + result.message());
+            }
+        }
+        return new FleetPlan.Cluster(cluster, Optional.empty(), overview, messages);
+    }
+}

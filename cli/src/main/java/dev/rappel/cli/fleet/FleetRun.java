@@ -1,0 +1,281 @@
+package dev.rappel.cli.fleet;
+
+import dev.rappel.cli.session.ConnectingCommandOptions;
+import dev.rappel.cli.session.History;
+import dev.rappel.cli.session.PlaybookOptions;
+import dev.rappel.cli.session.RunExecution;
+import dev.rappel.cli.session.RunHistory;
+import dev.rappel.cli.session.RunOptions;
+import dev.rappel.cli.session.StateDirectory;
+import dev.rappel.cli.terminal.CommandOutput;
+import dev.rappel.cli.terminal.DebugLog;
+import dev.rappel.cli.terminal.ExitCode;
+import dev.rappel.cli.terminal.SignalHandling;
+import dev.rappel.engine.event.RecordedRun;
+import dev.rappel.engine.fleet.ClusterPlans;
+import dev.rappel.engine.fleet.ClusterRecord;
+import dev.rappel.engine.fleet.FleetEntry;
+import dev.rappel.engine.fleet.FleetLog;
+import dev.rappel.engine.fleet.FleetPlan;
+import dev.rappel.engine.fleet.FleetRequest;
+import dev.rappel.engine.fleet.FleetState;
+import dev.rappel.engine.fleet.RecordedFleet;
+import dev.rappel.engine.fleet.Rollout;
+import dev.rappel.engine.fleet.RolloutPolicy;
+import dev.rappel.engine.fleet.Shard;
+import dev.rappel.engine.plan.PlanRequest;
+import dev.rappel.engine.run.TimeSource;
+import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.text.QuantityText;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** {@code rappel run --each} and its {@code resume}: plans the clusters, asks for one approval, and rolls them out. */
+public final class FleetRun {
+    private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,99}");
+
+    private final CommandOutput output;
+    private final ConnectingCommandOptions connectionOptions;
+    private final RunOptions runOptions;
+    private final RolloutOptions rolloutOptions;
+    private final SignalHandling signals;
+    private final History history = History.ofThisUser();
+
+    /**
+     * What to do.
+     *
+     * @param name the run to start, or to continue if it exists; empty for a new run with a generated name
+     * @param saved the saved plan that is being run
+     * @param retriesFailed whether an operator has asked to try the failed and skipped clusters again
+     */
+    private record Job(
+            FleetInput input,
+            Shard shard,
+            Optional<String> name,
+            Optional<ClusterPlans.Saved> saved,
+            boolean retriesFailed) {}
+
+    public FleetRun(
+            CommandOutput output,
+            ConnectingCommandOptions connectionOptions,
+            RunOptions runOptions,
+            RolloutOptions rolloutOptions,
+            SignalHandling signals) {
+        this.output = output;
+        this.connectionOptions = connectionOptions;
+        this.runOptions = runOptions;
+        this.rolloutOptions = rolloutOptions;
+        this.signals = signals;
+    }
+
+    /** Starts a run. If one of that name exists, continues what it has neither finished nor failed. */
+    public ExitCode run(
+            FleetInput input, Optional<Shard> shard, Optional<String> name, Optional<ClusterPlans.Saved> saved)
+            throws Failure, InterruptedException {
+        if (shard.isPresent() && name.isEmpty()) {
+            throw Failure.of(Failure.Kind.USAGE, "--shard requires --name")
+                    .why("the shards of a run find each other by its name, in a shared RAPPEL_STATE")
+                    .help("give all shards the same new name, such as --name patch-3.6.17");
+        } else if (name.filter(NAME.asMatchPredicate().negate()).isPresent()) {
+            throw Failure.of(
+                    Failure.Kind.USAGE, "--name takes up to 100 letters, digits, dots, dashes and underscores");
+        }
+        return execute(new Job(input, shard.orElse(Shard.ALL), name, saved, false));
+    }
+
+    /** Continues all shards of a run in this process, and tries its failed and skipped clusters again. */
+    public ExitCode resume(RecordedFleet fleet, PlaybookOptions given) throws Failure, InterruptedException {
+        FleetInput input = FleetInput.of(FleetLog.file(fleet.directory()), fleet.request(), given);
+        return execute(new Job(input, Shard.ALL, Optional.of(fleet.name()), Optional.empty(), true));
+    }
+
+    private ExitCode execute(Job job) throws Failure, InterruptedException {
+        RolloutPolicy policy = rolloutOptions.applyTo(RolloutPolicy.DEFAULT);
+        Duration firstWaveTimeout = rolloutOptions.firstWaveTimeout();
+        ClusterRunner runner = new ClusterRunner(runOptions.reconnect());
+        FleetInput given = job.input();
+        FleetInput input = new FleetInput(
+                given.playbooks(), given.options(), given.each(), given.become() || connectionOptions.become());
+        Optional<FleetInventory> inventory = FleetInventory.read(input, output);
+        if (inventory.isEmpty()) {
+            return ExitCode.INVALID;
+        }
+        try (FleetView view = FleetView.of(output, connectionOptions.verbose());
+                ClusterSessions sessions =
+                        new ClusterSessions(inventory.get(), connectionOptions, output, view::problems);
+                ClusterPlans plans = ClusterPlans.temporary(output.secrets());
+                Attempt attempt = new Attempt(job, sessions, plans, runner, view)) {
+            if (!sessions.isAnyValid()) {
+                return ExitCode.INVALID;
+            }
+            signals.trackUnfinished(runner::unfinishedChanges);
+            FleetRequest request = input.toRequest(
+                    job.saved().map(saved -> saved.request().clusters()).orElseGet(inventory.get()::names));
+            return attempt.run(
+                    new FleetEntry.Started(
+                            Instant.now(), request, policy, job.shard().count(), RunExecution.operator()),
+                    firstWaveTimeout);
+        }
+    }
+
+    /** One process's part of a fleet run. */
+    private final class Attempt implements AutoCloseable {
+        private final Job job;
+        private final ClusterSessions sessions;
+        private final ClusterPlans plans;
+        private final ClusterRunner runner;
+        private final FleetView view;
+        private @Nullable FleetLog log;
+
+        Attempt(Job job, ClusterSessions sessions, ClusterPlans plans, ClusterRunner runner, FleetView view) {
+            this.job = job;
+            this.sessions = sessions;
+            this.plans = plans;
+            this.runner = runner;
+            this.view = view;
+        }
+
+        ExitCode run(FleetEntry.Started start, Duration firstWaveTimeout) throws Failure, InterruptedException {
+            Optional<FleetState> earlier =
+                    job.name().isPresent() ? log(job.name().get()).state() : Optional.empty();
+            FleetState state = earlier.orElseGet(() -> new FleetState(start));
+            requireSameRun(state, start);
+            RolloutPolicy policy = job.retriesFailed() ? rolloutOptions.applyTo(state.policy()) : state.policy();
+            Set<String> own =
+                    Set.copyOf(sessions.inventory().share(state.start().request(), job.shard()));
+            List<ClusterRecord> records = state.clusters().stream()
+                    .filter(cluster -> own.contains(cluster.name()))
+                    .map(cluster -> cluster.inWave(cluster.wave(), job.shard().index()))
+                    .toList();
+            FleetPlanner planner = new FleetPlanner(sessions, plans, view)
+                    .forRun(runner, job.saved().map(ClusterPlans.Saved::plans), this::earlierRun);
+            FleetPlan plan = planner.plan(
+                    state.start().request(),
+                    records.stream().filter(this::isOpen).toList(),
+                    policy.parallel());
+            if (!plan.clusters().isEmpty()) {
+                view.plan(
+                        plan,
+                        plans,
+                        Optional.of(policy),
+                        earlier.isEmpty() && job.shard().equals(Shard.ALL));
+            }
+            if (!plan.groups().isEmpty()) {
+                runOptions.requireApproval(output);
+            } else if (job.name().isEmpty()) {
+                return exitCode(plan.records());
+            }
+            FleetLog opened = log(job.name()
+                    .orElse(StateDirectory.name(
+                            start.at(), start.request().plan().id())));
+            // Another shard may have started the run in the meantime.
+            requireSameRun(opened.start(start), start);
+            if (job.retriesFailed()) {
+                opened.resume(new FleetEntry.Resumed(Instant.now(), policy));
+            }
+            List<ClusterRecord> _ = opened.update(
+                    Instant.now(),
+                    _ -> Stream.concat(plan.records().stream(), toRecheck(records))
+                            .toList());
+            view.started(
+                    opened.directory(),
+                    plan.groups().stream().mapToInt(List::size).sum());
+            ClusterChanges changes = new ClusterChanges(
+                    sessions, planner, this::earlierRun, plans, runner, new StateDirectory(opened.directory()), view);
+            return rollOut(
+                    new Rollout(opened, job.shard(), own, changes, view, TimeSource.SYSTEM),
+                    opened,
+                    own,
+                    firstWaveTimeout);
+        }
+
+        private ExitCode rollOut(Rollout rollout, FleetLog opened, Set<String> own, Duration firstWaveTimeout)
+                throws Failure {
+            boolean interrupted = false;
+            String debugLog = job.shard().equals(Shard.ALL)
+                    ? "debug.log"
+                    : "debug-" + job.shard().index() + ".log";
+            try (DebugLog _ = DebugLog.open(opened.directory().resolve(debugLog), output.secrets())) {
+                rollout.run(firstWaveTimeout);
+            } catch (InterruptedException stopped) {
+                interrupted = true;
+            }
+            RecordedFleet fleet =
+                    new RecordedFleet(opened.directory(), opened.state().orElseThrow(), Set.of());
+            List<ClusterRecord> result = fleet.clusters().stream()
+                    .filter(cluster -> own.contains(cluster.name()))
+                    .toList();
+            view.ended(fleet, result);
+            return interrupted ? ExitCode.INTERRUPTED : exitCode(result);
+        }
+
+        private boolean isOpen(ClusterRecord cluster) {
+            return switch (cluster.state()) {
+                case WAITING, PENDING, RUNNING, INTERRUPTED -> true;
+                case SKIPPED, FAILED -> job.retriesFailed();
+                case UNCHANGED, CHANGED, UNHEALTHY, DONE -> false;
+            };
+        }
+
+        /** An unhealthy cluster has been changed, so it only has to pass its wave's check. */
+        private Stream<ClusterRecord> toRecheck(List<ClusterRecord> records) {
+            return records.stream()
+                    .filter(cluster -> job.retriesFailed() && cluster.state() == ClusterRecord.State.UNHEALTHY)
+                    .map(cluster -> cluster.in(ClusterRecord.State.CHANGED));
+        }
+
+        private void requireSameRun(FleetState state, FleetEntry.Started wanted) throws Failure {
+            FleetEntry.Started actual = state.start();
+            if (!job.retriesFailed()
+                    && !(arguments(actual).equals(arguments(wanted))
+                            && actual.policy().equals(wanted.policy())
+                            && actual.shards() == wanted.shards())) {
+                throw Failure.of(
+                                Failure.Kind.REFUSED,
+                                "the run " + job.name().orElse("") + " was started with other options")
+                        .why("it is `rappel run " + arguments(actual) + "` in "
+                                + QuantityText.count(actual.shards(), "shard")
+                                + ", and all shards need the same --waves, --parallel, --max-failed and --wave-soak")
+                        .help("choose a new --name for a new run");
+            }
+        }
+
+        private String arguments(FleetEntry.Started start) {
+            return PlanRequest.quote(start.request().arguments().stream()
+                    .map(output.secrets()::mask)
+                    .toList());
+        }
+
+        private Optional<RecordedRun> earlierRun(ClusterRecord cluster) throws Failure {
+            return log == null
+                    ? Optional.empty()
+                    : history.runs()
+                            .latestOf(new StateDirectory(log.directory()), cluster.runs())
+                            .map(RunHistory.Entry::run);
+        }
+
+        private FleetLog log(String name) throws Failure {
+            if (log == null) {
+                log = FleetLog.open(history.state().fleet(name).directory(), job.shard(), output.secrets());
+            }
+            return log;
+        }
+
+        @Override
+        public void close() {
+            if (log != null) {
+                log.close();
+            }
+        }
+    }
+
+    private static ExitCode exitCode(List<ClusterRecord> clusters) {
+        return FleetState.outcome(clusters).map(ExitCode::of).orElse(ExitCode.DONE);
+    }
+}

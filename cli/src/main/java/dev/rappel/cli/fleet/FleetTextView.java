@@ -1,0 +1,201 @@
+package dev.rappel.cli.fleet;
+
+import dev.rappel.cli.terminal.CommandOutput;
+import dev.rappel.cli.terminal.OutputCapabilities;
+import dev.rappel.cli.terminal.TerminalQuestions;
+import dev.rappel.engine.event.Event;
+import dev.rappel.engine.fleet.ClusterPlans;
+import dev.rappel.engine.fleet.ClusterRecord;
+import dev.rappel.engine.fleet.FleetPlan;
+import dev.rappel.engine.fleet.RecordedFleet;
+import dev.rappel.engine.fleet.RolloutPolicy;
+import dev.rappel.engine.module.Threads;
+import dev.rappel.engine.plan.ObservedResult;
+import dev.rappel.engine.plan.Plan;
+import dev.rappel.engine.plan.PlanRequest;
+import dev.rappel.engine.report.EventText;
+import dev.rappel.engine.report.FleetPlanText;
+import dev.rappel.engine.report.FleetText;
+import dev.rappel.engine.report.OutputSanitizer;
+import dev.rappel.engine.run.TimeSource;
+import dev.rappel.engine.text.DiagnosticCollector;
+import dev.rappel.engine.text.Failure;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.ZoneId;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SequencedSet;
+import java.util.Set;
+import java.util.function.Supplier;
+
+/** Logs each cluster's start and end. A terminal also gets a progress bar below the log. */
+final class FleetTextView implements FleetView {
+    private static final Duration TICK = Duration.ofMillis(500);
+    private static final String ERASE_LINE = "\r\033[K";
+
+    private final CommandOutput output;
+    private final boolean verbose;
+    private final OutputSanitizer style;
+    private final FleetText text;
+    private final Optional<Thread> ticker;
+    private final SequencedSet<String> running = new LinkedHashSet<>();
+    private final Map<String, EventText> logs = new HashMap<>();
+    private final Set<String> finished = new HashSet<>();
+
+    /** The caption of the progress bar; empty while no bar is shown. */
+    private Optional<Supplier<String>> caption = Optional.empty();
+
+    private int total;
+
+    FleetTextView(CommandOutput output, boolean verbose) {
+        this.output = output;
+        this.verbose = verbose;
+        this.style = OutputCapabilities.out(output.secrets());
+        this.text = new FleetText(style);
+        boolean live = TerminalQuestions.terminal().isPresent() && !OutputCapabilities.isDumb();
+        this.ticker = live ? Optional.of(Threads.start("progress", this::tick)) : Optional.empty();
+    }
+
+    private void tick() {
+        try {
+            while (true) {
+                Thread.sleep(TICK);
+                drawBar();
+            }
+        } catch (InterruptedException closed) {
+            // The command has ended.
+        }
+    }
+
+    private synchronized void drawBar() {
+        caption.ifPresent(now -> {
+            output.out().print(ERASE_LINE + text.progress(finished.size(), total, now.get()));
+            output.out().flush();
+        });
+    }
+
+    private void eraseBar() {
+        if (ticker.isPresent() && caption.isPresent()) {
+            output.out().print(ERASE_LINE);
+            output.out().flush();
+        }
+    }
+
+    private synchronized void print(List<String> lines) {
+        if (!lines.isEmpty()) {
+            eraseBar();
+            output.text(lines);
+        }
+    }
+
+    private synchronized void hideBar() {
+        eraseBar();
+        caption = Optional.empty();
+    }
+
+    @Override
+    public synchronized void problems(DiagnosticCollector problems) {
+        eraseBar();
+        output.problems(problems);
+    }
+
+    @Override
+    public synchronized void planning(int clusters) {
+        total = clusters;
+    }
+
+    /** The bar appears with the first result, because a passphrase may be asked for before that. */
+    @Override
+    public synchronized void planned(ClusterRecord cluster, Optional<Plan> plan, List<ObservedResult> results) {
+        finished.add(cluster.name());
+        caption = Optional.of(() -> "planning");
+    }
+
+    @Override
+    public void plan(FleetPlan plan, ClusterPlans plans, Optional<RolloutPolicy> policy, boolean firstRun)
+            throws Failure {
+        hideBar();
+        FleetPlanText planText = new FleetPlanText(style, verbose, ZoneId.systemDefault());
+        print(planText.head(plan));
+        for (List<String> group : plan.groups()) {
+            print(planText.group(group, plans.get(group.getFirst()).orElseThrow()));
+        }
+        print(planText.results(plan));
+        print(planText.end(plan, policy, firstRun));
+    }
+
+    @Override
+    public void saved(Path file) {
+        print(List.of("Saved. Run it: rappel run " + style.text(PlanRequest.quote(List.of(file.toString())))));
+    }
+
+    @Override
+    public synchronized void started(Path directory, int clusters) {
+        finished.clear();
+        total = clusters;
+        print(List.of(text.title(directory)));
+    }
+
+    @Override
+    public synchronized void on(String cluster, Event event) {
+        if (verbose && !(event instanceof Event.RunStarted || event instanceof Event.RunEnded)) {
+            String prefix = style.line(cluster) + " | ";
+            print(logs.computeIfAbsent(cluster, _ -> new EventText(style, false)).lines(event).stream()
+                    .filter(line -> !line.isBlank())
+                    .map(prefix::concat)
+                    .toList());
+        }
+    }
+
+    @Override
+    public synchronized void waveStarted(int wave, List<ClusterRecord> clusters) {
+        print(text.wave(wave, clusters));
+        caption = Optional.of(() -> "wave " + wave + (running.isEmpty() ? "" : ": " + String.join(" ", running)));
+    }
+
+    @Override
+    public synchronized void updated(ClusterRecord cluster) {
+        if (cluster.state() == ClusterRecord.State.RUNNING) {
+            running.add(cluster.name());
+        } else if (!cluster.needsRun()) {
+            finished.add(cluster.name());
+        }
+        if (cluster.state() != ClusterRecord.State.RUNNING) {
+            running.remove(cluster.name());
+            logs.remove(cluster.name());
+        }
+        print(text.update(cluster));
+    }
+
+    @Override
+    public synchronized void soaking(int wave, Duration time) {
+        print(text.soak(wave, time));
+        TimeSource.Stopwatch watch = TimeSource.SYSTEM.stopwatch();
+        caption = Optional.of(() -> watch.elapsed().compareTo(time) < 0
+                ? "wave " + wave + " soaks, " + OutputSanitizer.time(time.minus(watch.elapsed())) + " left"
+                : "checking wave " + wave);
+    }
+
+    @Override
+    public synchronized void waitingForFirstWave(List<ClusterRecord> clusters, Duration timeout) {
+        print(text.waiting(clusters, timeout));
+        caption = Optional.of(() -> "waiting for the first wave");
+    }
+
+    @Override
+    public void ended(RecordedFleet fleet, List<ClusterRecord> clusters) {
+        hideBar();
+        print(text.summary(fleet, clusters));
+    }
+
+    @Override
+    public void close() {
+        ticker.ifPresent(Thread::interrupt);
+        hideBar();
+    }
+}

@@ -1,0 +1,35 @@
+package dev.rappel.cli.session;
+
+import dev.rappel.cli.terminal.TerminalQuestions;
+import dev.rappel.engine.inventory.AnsibleConfig;
+import dev.rappel.engine.ssh.ConnectionSource;
+import dev.rappel.engine.ssh.HostConnections;
+import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.text.KnownSecrets;
+import org.jspecify.annotations.Nullable;
+
+/** Connects the sessions of one command, which asks for each password and passphrase only once. Thread-safe. */
+public final class SharedConnections implements AutoCloseable {
+    private final ConnectionSource source = new ConnectionSource(TerminalQuestions.passphrases());
+    private final ConnectingCommandOptions options;
+    private @Nullable EnteredPasswords passwords;
+
+    public SharedConnections(ConnectingCommandOptions options) {
+        this.options = options;
+    }
+
+    /** Prompts for passwords. Call it only after validation, so that the user does not enter one in vain. */
+    synchronized HostConnections open(ConnectionSettingsByHost settings, AnsibleConfig config, KnownSecrets secrets)
+            throws Failure, InterruptedException {
+        if (passwords == null) {
+            passwords = options.passwords(config);
+            passwords.hide(secrets);
+        }
+        return source.open(settings.targets(passwords));
+    }
+
+    @Override
+    public void close() {
+        source.close();
+    }
+}

@@ -1,0 +1,152 @@
+package dev.rappel.e2e.commands;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.rappel.engine.text.SecretMasker;
+import dev.rappel.lab.process.LocalCommand;
+import dev.rappel.testkit.LabTest;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The fleet commands, on three clusters of one host each. */
+@LabTest
+@Tag("commands")
+final class FleetCommandsIT {
+    private static final String SECRET = "hunter2-token";
+
+    @TempDir
+    private static Path directory;
+
+    private static Site site;
+
+    @BeforeAll
+    static void up() throws Exception {
+        site = Site.up("it-fleet-commands", 3, directory);
+        site.write("hosts.yml", site.inventory().replaceAll("host(\\d): \\{", "host$1: {cluster: c$1, "));
+        site.write("site.yml", """
+            - hosts: all
+              secrets: [token]
+              defaults: {token: unused-default}
+              tasks:
+                - {name: Refuse, command: {cmd: "false", removes: "/tmp/{{run}}.refuse"}}
+                - {name: Count, shell: "echo x >> /tmp/{{run}}"}
+                - {name: Hold, wait_for: {path: "/tmp/{{run}}.hold", state: absent, timeout: 60}}
+            """);
+    }
+
+    @AfterAll
+    static void down() throws Exception {
+        site.down();
+    }
+
+    private static String rappel(int status, String arguments) throws Exception {
+        LocalCommand.Result result = site.rappel(arguments.split(" ", -1)).run();
+        assertThat(result.status()).as(result.out() + result.err()).isEqualTo(status);
+        return result.out() + result.err();
+    }
+
+    private static String fleet(String run) {
+        return "site.yml -i hosts.yml --each cluster -e run=" + run;
+    }
+
+    /** Returns how often the playbook's command has run on each host. */
+    private static String counts(String run) throws Exception {
+        StringBuilder counts = new StringBuilder();
+        for (String host : List.of("host1", "host2", "host3")) {
+            counts.append(
+                    site.on(host, "cat /tmp/" + run + " 2>/dev/null | wc -l").strip());
+        }
+        return counts.toString();
+    }
+
+    @Test
+    void a_saved_plan_runs_only_the_clusters_that_still_match_it() throws Exception {
+        assertThat(rappel(0, "plan " + fleet("saved") + " --out plan.json"))
+                .contains("== 3 clusters", "Run it: rappel run plan.json");
+        site.on("host1", "touch /tmp/saved.refuse");
+
+        assertThat(rappel(4, "run plan.json")).contains("requires approval");
+        assertThat(rappel(5, "run plan.json -y")).contains("out of date", "2 done");
+        assertThat(counts("saved")).isEqualTo("011");
+    }
+
+    @Test
+    void the_printed_command_resumes_a_stopped_fleet_and_no_secret_is_stored() throws Exception {
+        site.on("host1", "touch /tmp/canary.refuse");
+        String output = rappel(3, "run " + fleet("canary") + " -y --max-failed 2 -e token=" + SECRET);
+        assertThat(output).contains("c1 failed in the first wave");
+        assertThat(counts("canary")).isEqualTo("000");
+
+        site.on("host1", "rm /tmp/canary.refuse");
+        String resume = output.lines()
+                .filter(line -> line.startsWith("resume:"))
+                .findFirst()
+                .orElseThrow();
+        rappel(0, resume.replaceFirst(".*rappel ", "").replace("'", "").replace(SecretMasker.MASK, SECRET) + " -y");
+
+        assertThat(counts("canary")).isEqualTo("111");
+        assertThat(LocalCommand.of(
+                                "grep",
+                                "-rl",
+                                SECRET,
+                                directory.resolve("state").toString())
+                        .run()
+                        .out())
+                .isEmpty();
+    }
+
+    @Test
+    void a_fleet_does_not_repeat_what_the_resumed_run_of_one_cluster_has_done() throws Exception {
+        site.on("host1", "touch /tmp/alone.refuse");
+        String run =
+                rappel(3, "run " + fleet("alone") + " -y --name alone").replaceFirst("(?s).*c1  run (\\S+).*", "$1");
+        site.on("host1", "rm /tmp/alone.refuse");
+
+        rappel(0, "resume -y " + run);
+        assertThat(counts("alone")).isEqualTo("100");
+        rappel(0, "resume -y alone");
+        assertThat(counts("alone")).isEqualTo("111");
+    }
+
+    @Test
+    void a_terminated_shard_is_continued_by_the_same_command() throws Exception {
+        String shard = "run " + fleet("shards") + " -y --name shards --shard ";
+        site.on("host1", "touch /tmp/shards.hold");
+        Process process = site.started(directory.resolve("shard.log"), (shard + "2/3").split(" ", -1));
+        while (process.isAlive() && !counts("shards").equals("100")) {
+            TimeUnit.MILLISECONDS.sleep(100);
+        }
+        assertThat(rappel(0, "status shards")).containsPattern("c1 +running").contains("2 not planned");
+        assertThat(rappel(6, shard + "2/3")).contains("is still running");
+        process.destroy();
+        assertThat(process.waitFor()).isEqualTo(143);
+        assertThat(rappel(6, shard + "1/3 --first-wave-timeout 1s")).contains("rappel status shards");
+        assertThat(rappel(4, shard + "1/3 --max-failed 1")).contains("other options");
+
+        site.on("host1", "rm /tmp/shards.hold");
+        for (String share : List.of("2/3", "1/3", "3/3", "2/3")) {
+            rappel(0, shard + share);
+        }
+        assertThat(counts("shards")).isEqualTo("111");
+        assertThat(rappel(0, "status shards")).contains("Done. 3 clusters: 3 done.");
+    }
+
+    @Test
+    void a_limit_and_a_single_cluster_select_only_their_hosts() throws Exception {
+        assertThat(site.atTerminal(("run " + fleet("few") + " -y -l !host2 --wave-soak 1s").split(" ", -1))
+                        .expect()
+                        .out())
+                .contains("[##########----------] 1/2");
+        assertThat(counts("few")).isEqualTo("101");
+
+        rappel(0, "run " + fleet("few") + " -y --cluster c2");
+        assertThat(counts("few")).isEqualTo("111");
+        assertThat(rappel(64, "run site.yml -i hosts.yml --waves 1")).contains("--waves applies only to a fleet");
+    }
+}

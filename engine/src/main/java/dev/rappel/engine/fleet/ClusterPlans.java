@@ -1,0 +1,160 @@
+package dev.rappel.engine.fleet;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.rappel.engine.plan.Plan;
+import dev.rappel.engine.plan.PlanFile;
+import dev.rappel.engine.plan.PlanJson;
+import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.text.KnownSecrets;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.RandomAccessFile;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * The plans of a fleet's clusters, kept in a file so that memory does not grow with the fleet. Thread-safe.
+ *
+ * <p>A saved fleet plan has the {@link FleetRequest} in its first line, and one plan in each further line.
+ */
+public final class ClusterPlans implements AutoCloseable {
+    private static final String KIND = "rappel-fleet-plan";
+    private static final String PREFIX = "{\"kind\":\"" + KIND + "\"";
+
+    private record Position(long start, int length) {}
+
+    /** A saved fleet plan. */
+    public record Saved(Path file, FleetRequest request, ClusterPlans plans) {}
+
+    private final ObjectMapper mapper = new ObjectMapper();
+    private final Map<String, Position> positions = new HashMap<>();
+    private final RandomAccessFile file;
+    private final KnownSecrets secrets;
+
+    private ClusterPlans(RandomAccessFile file, KnownSecrets secrets) {
+        this.file = file;
+        this.secrets = secrets;
+    }
+
+    /** Returns an empty store, whose file has no name and so ends with the process. */
+    public static ClusterPlans temporary(KnownSecrets secrets) throws Failure {
+        try {
+            Path path = Files.createTempFile("rappel-plans", null);
+            try {
+                return new ClusterPlans(new RandomAccessFile(path.toFile(), "rw"), secrets);
+            } finally {
+                Files.delete(path);
+            }
+        } catch (IOException e) {
+            throw unusable(e);
+        }
+    }
+
+    /** Reads a saved fleet plan; empty if the file contains something else. */
+    public static Optional<Saved> read(Path path, KnownSecrets secrets) throws Failure {
+        if (!isFleetPlan(path)) {
+            return Optional.empty();
+        }
+        ClusterPlans plans = temporary(secrets);
+        int number = 1;
+        try (BufferedReader lines = Files.newBufferedReader(path)) {
+            FleetRequest request = FleetJson.readRequest(plans.mapper.readTree(lines.readLine()));
+            for (String line = lines.readLine(); line != null; line = lines.readLine()) {
+                number++;
+                if (!line.isBlank()) {
+                    plans.put(PlanJson.read(plans.mapper.readTree(line)));
+                }
+            }
+            return Optional.of(new Saved(path, request, plans));
+        } catch (IOException | IllegalArgumentException e) {
+            plans.close();
+            throw Failure.of(Failure.Kind.INVALID, path + ":" + number + " is not a valid plan")
+                    .why(String.valueOf(e.getMessage()).lines().findFirst().orElse(""))
+                    .help("regenerate the plan with `rappel plan`")
+                    .cause(e);
+        }
+    }
+
+    public static boolean isFleetPlan(Path path) {
+        if (!Files.isRegularFile(path)) {
+            return false;
+        }
+        try (InputStream in = Files.newInputStream(path)) {
+            return new String(in.readNBytes(PREFIX.length()), StandardCharsets.UTF_8).equals(PREFIX);
+        } catch (IOException reportedWhenReadAsPlaybook) {
+            return false;
+        }
+    }
+
+    /** Stores the plan of the cluster that its request selects. */
+    public synchronized void put(Plan plan) throws Failure {
+        String cluster = plan.request()
+                .cluster()
+                .orElseThrow(() -> new IllegalArgumentException("it names no cluster"))
+                .name();
+        byte[] line = (new PlanJson(secrets).write(plan) + "\n").getBytes(StandardCharsets.UTF_8);
+        try {
+            Position position = new Position(file.length(), line.length);
+            file.seek(position.start());
+            file.write(line);
+            positions.put(cluster, position);
+        } catch (IOException e) {
+            throw unusable(e);
+        }
+    }
+
+    public synchronized Optional<Plan> get(String cluster) throws Failure {
+        Position position = positions.get(cluster);
+        try {
+            return position == null ? Optional.empty() : Optional.of(PlanJson.read(mapper.readTree(line(position))));
+        } catch (IOException e) {
+            throw unusable(e);
+        }
+    }
+
+    private byte[] line(Position position) throws IOException {
+        byte[] line = new byte[position.length()];
+        file.seek(position.start());
+        file.readFully(line);
+        return line;
+    }
+
+    /** Saves the plans, atomically replacing any existing file. */
+    public synchronized void save(FleetRequest request, Path destination) throws Failure {
+        ObjectNode header = mapper.createObjectNode().put("kind", KIND).put("format", FleetJson.FORMAT);
+        header.setAll(new FleetJson(secrets).write(request));
+        PlanFile.write(destination, out -> {
+            out.write((header + "\n").getBytes(StandardCharsets.UTF_8));
+            for (String cluster : request.clusters()) {
+                Position position = positions.get(cluster);
+                if (position != null) {
+                    out.write(line(position));
+                }
+            }
+        });
+    }
+
+    private static Failure unusable(IOException e) {
+        return Failure.of(
+                        Failure.Kind.REFUSED,
+                        "cannot keep the clusters' plans in " + System.getProperty("java.io.tmpdir"))
+                .why(e.getClass().getSimpleName() + " " + e.getMessage())
+                .help("free up space there, or choose another directory with RAPPEL_JAVA_OPTS=-Djava.io.tmpdir=DIR")
+                .cause(e);
+    }
+
+    @Override
+    public void close() {
+        try {
+            file.close();
+        } catch (IOException e) {
+            // The file has no name, so nothing is left behind.
+        }
+    }
+}

@@ -1,0 +1,209 @@
+package dev.rappel.engine.fleet;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.text.KnownSecrets;
+import java.io.BufferedInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.FileInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.RandomAccessFile;
+import java.nio.channels.FileLock;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.DateTimeException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+
+/**
+ * The log of a fleet run: {@link FleetEntry} lines that all its shards append to. A shard decides and writes under one
+ * lock, on all entries so far, so the first wave and the failure budget hold across shards. Thread-safe.
+ */
+public final class FleetLog implements AutoCloseable {
+    private static final String FILE = "fleet.jsonl";
+    private static final Duration WRITE_TIMEOUT = Duration.ofMinutes(1);
+
+    private final Path directory;
+    private final FleetLocks locks;
+    private final FleetJson json;
+    private final Reader reader;
+
+    private FleetLog(Path directory, FleetLocks locks, KnownSecrets secrets) {
+        this.directory = directory;
+        this.locks = locks;
+        this.json = new FleetJson(secrets);
+        this.reader = new Reader(file(directory));
+    }
+
+    public static Path file(Path directory) {
+        return directory.resolve(FILE);
+    }
+
+    /**
+     * Opens the log in a directory, for working on one shard.
+     *
+     * @throws Failure of kind LOCKED if another process works on the shard's clusters
+     */
+    public static FleetLog open(Path directory, Shard shard, KnownSecrets secrets) throws Failure {
+        try {
+            FleetLocks locks = FleetLocks.open(directory);
+            if (!locks.claim(shard)) {
+                locks.close();
+                throw Failure.of(Failure.Kind.LOCKED, directory.getFileName() + " is still running")
+                        .help("follow it with: rappel status " + directory.getFileName());
+            }
+            return new FleetLog(directory, locks, secrets);
+        } catch (IOException e) {
+            throw unwritable(directory, e);
+        }
+    }
+
+    /** Reads a run that this process does not work on; empty if it has not started. */
+    public static Optional<RecordedFleet> read(Path directory) throws Failure {
+        try {
+            Reader reader = new Reader(file(directory));
+            Optional<FleetState> state = reader.catchUp();
+            if (state.isEmpty()) {
+                return Optional.empty();
+            }
+            // A shard that ends between the two reads must not look killed.
+            Set<Integer> running =
+                    FleetLocks.runningShards(directory, state.get().start().shards());
+            return Optional.of(new RecordedFleet(directory, reader.catchUp().orElseThrow(), running));
+        } catch (IOException e) {
+            throw Failure.of(Failure.Kind.INVALID, "cannot read " + file(directory))
+                    .why(describe(e))
+                    .cause(e);
+        }
+    }
+
+    public Path directory() {
+        return directory;
+    }
+
+    /** Returns the state after the entries of all shards; empty if the run has not started. */
+    public synchronized Optional<FleetState> state() throws Failure {
+        try {
+            return reader.catchUp();
+        } catch (IOException e) {
+            throw unwritable(directory, e);
+        }
+    }
+
+    /** Writes the first entry, unless another shard has done so. */
+    public FleetState start(FleetEntry.Started started) throws Failure {
+        return append(state -> state.isEmpty() ? Optional.of(started) : Optional.empty());
+    }
+
+    public void resume(FleetEntry.Resumed resumed) throws Failure {
+        var _ = append(_ -> Optional.of(resumed));
+    }
+
+    /** Stores the records that {@code decide} derives from the current state, and returns them. */
+    public List<ClusterRecord> update(Instant at, Function<FleetState, List<ClusterRecord>> decide) throws Failure {
+        List<ClusterRecord> decided = new ArrayList<>();
+        var _ = append(state -> {
+            decided.addAll(decide.apply(state.orElseThrow()));
+            return decided.isEmpty() ? Optional.empty() : Optional.of(new FleetEntry.Updated(at, decided));
+        });
+        return decided;
+    }
+
+    private synchronized FleetState append(Function<Optional<FleetState>, Optional<FleetEntry>> decide) throws Failure {
+        try (FileLock _ = locks.lockForWriting(WRITE_TIMEOUT)) {
+            Optional<FleetEntry> entry = decide.apply(reader.catchUp());
+            if (entry.isPresent()) {
+                // Not a FileChannel, which an interrupt would close.
+                try (RandomAccessFile file =
+                        new RandomAccessFile(file(directory).toFile(), "rw")) {
+                    // Drops the incomplete line of a writer that was killed.
+                    file.setLength(reader.position);
+                    file.seek(reader.position);
+                    file.write((json.write(entry.get()) + "\n").getBytes(StandardCharsets.UTF_8));
+                    file.getFD().sync();
+                }
+            }
+            return reader.catchUp().orElseThrow();
+        } catch (IOException e) {
+            throw unwritable(directory, e);
+        }
+    }
+
+    private static Failure unwritable(Path directory, IOException e) {
+        return Failure.of(Failure.Kind.FAILED, "cannot update " + file(directory))
+                .why(describe(e))
+                .help("check free space and permissions; a shared volume must support file locks")
+                .cause(e);
+    }
+
+    private static String describe(IOException e) {
+        return e.getClass().getSimpleName() + " " + e.getMessage();
+    }
+
+    @Override
+    public void close() {
+        try {
+            locks.close();
+        } catch (IOException e) {
+            // The locks end with the process.
+        }
+    }
+
+    /** Reads the complete lines that were added since its last call. */
+    private static final class Reader {
+        private final ObjectMapper mapper = new ObjectMapper();
+        private final Path file;
+        private Optional<FleetState> state = Optional.empty();
+        private long position;
+        private int lines;
+
+        Reader(Path file) {
+            this.file = file;
+        }
+
+        Optional<FleetState> catchUp() throws IOException, Failure {
+            if (!Files.exists(file)) {
+                return state;
+            }
+            // Opened each time, because NFS shows the writes of other machines only after an open.
+            try (InputStream in = new BufferedInputStream(new FileInputStream(file.toFile()))) {
+                in.skipNBytes(position);
+                ByteArrayOutputStream line = new ByteArrayOutputStream();
+                for (int next = in.read(); next >= 0; next = in.read()) {
+                    line.write(next);
+                    if (next == '\n') {
+                        apply(line.toByteArray());
+                        line.reset();
+                    }
+                }
+            }
+            return state;
+        }
+
+        private void apply(byte[] line) throws Failure {
+            try {
+                FleetEntry entry = FleetJson.read(mapper.readTree(line));
+                if (state.isEmpty() && entry instanceof FleetEntry.Started started) {
+                    state = Optional.of(new FleetState(started));
+                } else {
+                    state.orElseThrow(() -> new IllegalArgumentException("the run has no start"))
+                            .apply(entry);
+                }
+                position += line.length;
+                lines++;
+            } catch (IOException | IllegalArgumentException | DateTimeException e) {
+                throw Failure.of(Failure.Kind.INVALID, file + ":" + (lines + 1) + " is not a valid entry")
+                        .why(String.valueOf(e.getMessage()).lines().findFirst().orElse(""))
+                        .help("start a new run; it observes each cluster before changing it")
+                        .cause(e);
+            }
+        }
+    }
+}

@@ -1,0 +1,55 @@
+package dev.rappel.engine.fleet;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.SequencedMap;
+
+/**
+ * What planning has found on each cluster.
+ *
+ * @param took how long planning took
+ */
+public record FleetPlan(FleetRequest request, List<Cluster> clusters, List<String> sharedHosts, Duration took) {
+    public FleetPlan {
+        clusters = List.copyOf(clusters);
+        sharedHosts = List.copyOf(sharedHosts);
+    }
+
+    /**
+     * @param shape the {@link ChangeShape} of its plan, if it is to be run
+     * @param overview the cluster's row in a table of the fleet, by column; empty if no task returns one
+     * @param messages what its other tasks print
+     */
+    public record Cluster(
+            ClusterRecord record,
+            Optional<String> shape,
+            SequencedMap<String, String> overview,
+            List<String> messages) {
+        public Cluster {
+            overview = Collections.unmodifiableSequencedMap(new LinkedHashMap<>(overview));
+            messages = List.copyOf(messages);
+        }
+
+        /** Returns a cluster for which no plan was created. */
+        public static Cluster of(ClusterRecord record) {
+            return new Cluster(record, Optional.empty(), new LinkedHashMap<>(), List.of());
+        }
+    }
+
+    public List<ClusterRecord> records() {
+        return clusters.stream().map(Cluster::record).toList();
+    }
+
+    /** Returns the names of the clusters to run, grouped by their changes. */
+    public List<List<String>> groups() {
+        SequencedMap<String, List<String>> groups = new LinkedHashMap<>();
+        clusters.forEach(cluster -> cluster.shape()
+                .ifPresent(shape -> groups.computeIfAbsent(shape, _ -> new ArrayList<>())
+                        .add(cluster.record().name())));
+        return List.copyOf(groups.values());
+    }
+}

@@ -1,0 +1,28 @@
+package dev.rappel.engine.ssh;
+
+import dev.rappel.engine.ssh.config.SshTarget;
+import dev.rappel.engine.ssh.keys.KeyPassphraseSource;
+import dev.rappel.engine.ssh.transport.SshConnector;
+import java.util.List;
+
+/**
+ * Opens the connections of several sessions. They share the loaded keys, the {@code known_hosts} files and the
+ * connections to jump hosts, so that a passphrase is asked for once. Thread-safe.
+ */
+public final class ConnectionSource implements AutoCloseable {
+    private final SshConnector connector;
+
+    public ConnectionSource(KeyPassphraseSource passphrases) {
+        this.connector = new SshConnector(passphrases);
+    }
+
+    /** Creates a set of hosts without connecting to any. */
+    public HostConnections open(List<SshTarget> targets) {
+        return new HostConnections(targets, connector, () -> {});
+    }
+
+    @Override
+    public void close() {
+        connector.close();
+    }
+}
