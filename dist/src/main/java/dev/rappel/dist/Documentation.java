@@ -7,7 +7,7 @@ import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** Writes the manual, the man pages, the shell completions and the playbook schema. */
+/** Writes the manual, the man pages, the shell completions, the playbook schema and the Job manifest. */
 final class Documentation {
     private Documentation() {}
 
@@ -27,5 +27,6 @@ final class Documentation {
         Main.commandLine("schema").setOut(new PrintWriter(schema)).execute("schema");
         Path directory = Files.createDirectories(share.resolve("rappel"));
         Files.writeString(directory.resolve("playbook.schema.json"), schema.toString());
+        FileTree.copy(project.resolve("dist/src/main/kubernetes"), directory);
     }
 }

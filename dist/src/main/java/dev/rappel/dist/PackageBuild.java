@@ -1,5 +1,6 @@
 package dev.rappel.dist;
 
+import dev.rappel.engine.text.Failure;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -59,7 +60,8 @@ public final class PackageBuild {
         }
     }
 
-    private static void packages(Path project, Path image, String version, Instant time) throws IOException {
+    private static void packages(Path project, Path image, String version, Instant time)
+            throws IOException, Failure, InterruptedException {
         Path directory = project.resolve("dist/target/packages");
         FileTree.delete(directory);
         Files.createDirectories(directory);
@@ -68,6 +70,7 @@ public final class PackageBuild {
         String name = String.format(Locale.ROOT, "rappel-%s-linux-%s", version, machine);
         List<Path> packages = List.of(
                 TarArchive.write(files, name, directory.resolve(name + ".tar.gz")),
+                ContainerImage.write(image, version, machine, time, directory.resolve(name + ".oci.tar")),
                 DebPackage.write(files, version, machine, directory),
                 RpmPackage.write(files, version, machine, directory),
                 Files.copy(project.resolve("cli/target/sbom.json"), directory.resolve(name + ".cdx.json")));

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Method;
+import java.nio.CharBuffer;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -45,7 +46,7 @@ final class CallSiteCompilerTest {
                 .hasSize(1);
         Method describe = compiled.getMethod("describe", Object.class);
         for (Object value :
-                Arrays.asList(null, "", " ", "x", 1, 2, new StringBuilder(), new int[0], Optional.empty())) {
+                Arrays.asList(null, "", " ", "x", 1, 2, CharBuffer.allocate(0), new int[0], Optional.empty())) {
             assertThat(describe.invoke(null, value)).isEqualTo(Switches.describe(value));
         }
     }

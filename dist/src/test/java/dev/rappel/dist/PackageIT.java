@@ -2,7 +2,10 @@ package dev.rappel.dist;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rappel.lab.host.DockerCli;
+import dev.rappel.lab.process.CacheDirectory;
 import dev.rappel.lab.process.LocalCommand;
+import dev.rappel.lab.process.ProgressListener;
 import dev.rappel.testkit.LabTest;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -146,6 +149,39 @@ final class PackageIT {
                 .expect();
         try (Stream<Path> left = Files.walk(prefix)) {
             assertThat(left.filter(Files::isRegularFile)).isEmpty();
+        }
+    }
+
+    @Test
+    @LabTest
+    void the_container_image_is_the_one_that_the_job_names_and_runs() throws Exception {
+        var _ = DockerCli.ready(CacheDirectory.ofThisUser(), ProgressListener.NO_OP);
+        String loaded = LocalCommand.of(
+                        "docker", "load", "-q", "-i", made(".oci.tar").toString())
+                .within(Duration.ofMinutes(5))
+                .expect()
+                .out()
+                .strip();
+        String image = loaded.substring(loaded.lastIndexOf(' ') + 1);
+        try {
+            assertThat(rappel.resolve("../../share/rappel/fleet-job.yml").normalize())
+                    .content()
+                    .contains("image: " + image + "\n");
+            assertThat(LocalCommand.of(
+                                    "docker",
+                                    "run",
+                                    "--rm",
+                                    "--network=none",
+                                    "--read-only",
+                                    "-e",
+                                    "RAPPEL_JAVA_OPTS=-XX:AOTMode=on",
+                                    image,
+                                    "playbooks")
+                            .expect()
+                            .out())
+                    .contains("etcd-patch");
+        } finally {
+            LocalCommand.of("docker", "rmi", image).run();
         }
     }
 
