@@ -65,6 +65,7 @@ with_peers() {
     if [ -n "${OTHER:-}" ]; then all="$all ${1}_other"; fi
     if declare -F "${1}_ssh" >/dev/null; then all="$all ${1}_ssh"; fi
     if has ansible-playbook && declare -F "${1}_ansible" >/dev/null; then all="$all ${1}_ansible"; fi
+    if [ -n "${ANSIBLE_RS:-}" ] && declare -F "${1}_rs" >/dev/null; then all="$all ${1}_rs"; fi
     if has pyinfra && declare -F "${1}_pyinfra" >/dev/null; then all="$all ${1}_pyinfra"; fi
     echo "$all"
 }
@@ -168,27 +169,29 @@ many_hosts() { # N
     chmod 644 "$many/four/c.conf" "$many/four/l.conf"
     : >"$many/hosts"
     for i in $(seq "$1"); do echo "127.1.$((i / 250)).$((i % 250 + 1))"; done >"$many/hosts"
+    awk '{ print $1, "cluster=c" int((NR - 1) / 5) }' "$many/hosts" >"$many/lines"
     sed "s|.*|[&]:2299 $(cut -d' ' -f1,2 "$many/host.pub")|" "$many/hosts" >"$many/known_hosts"
-    { echo '[all]'; cat "$many/hosts"; printf '[all:vars]\nansible_ssh_common_args=-F %s\nansible_python_interpreter=/usr/bin/python3\nfolder=%s/four\n' "$many/ssh_config" "$many"; } >"$many/hosts.ini"
+    { echo '[all]'; cat "$many/lines"; printf '[all:vars]\nansible_user=root\nansible_port=2299\nansible_ssh_private_key_file=%s/key\nansible_ssh_common_args=-F %s\nansible_python_interpreter=/usr/bin/python3\nfolder=%s/four\n' "$many" "$many/ssh_config" "$many"; } >"$many/hosts.ini"
     export BENCH_SSH_CONFIG=$many/ssh_config BENCH_HOSTS FOLDER=$many/four
     BENCH_HOSTS=$(tr '\n' ' ' <"$many/hosts")
 }
 many_rappel() { "$rappel" run --yes "$work/four.yml" -i "$many/hosts.ini"; }
 many_ansible() { ansible-playbook "$work/four.yml" -i "$many/hosts.ini"; }
+many_rs() { "$ANSIBLE_RS" playbook "$work/four.yml" -i "$many/hosts.ini" -f 50; }
 many_pyinfra() { pyinfra -y --parallel 50 "$bench/peers/inventory.py" "$bench/peers/four.py"; }
 many_ssh() {
     xargs -P 50 -I{} ssh -F "$many/ssh_config" -o KexAlgorithms=curve25519-sha256 -n {} \
         "b=$many/four; [ \"\$(stat -c %a \$b)\" = 750 ] && [ \"\$(cat \$b/c.conf)\" = 'setting = value' ] && [ \"\$(cat \$b/l.conf)\" = 'limit 4096' ] && [ -e \$b/done ]" <"$many/hosts"
 }
 facts_rappel() { "$rappel" facts all -i "$many/hosts.ini"; }
+# The sshd listens on every address, so a scenario runs in a network namespace that has only a loopback.
+in_namespace() { # SCENARIO
+    [ "$(id -u)" = 0 ] || { echo "$1 needs root, for an sshd of its own" >&2; exit 1; }
+    "$rappel" --version >/dev/null # builds it while there is a network
+    BENCH_IN_NAMESPACE=1 unshare --net "$bench/run.sh" "$1"
+}
 scenario_many() {
-    # The sshd listens on every address, so the scenario runs in a network namespace that has only a loopback.
-    if [ -z "${BENCH_IN_NAMESPACE:-}" ]; then
-        [ "$(id -u)" = 0 ] || { echo "many needs root, for an sshd of its own" >&2; exit 1; }
-        "$rappel" --version >/dev/null # builds it while there is a network
-        BENCH_IN_NAMESPACE=1 unshare --net "$bench/run.sh" many
-        return
-    fi
+    [ -n "${BENCH_IN_NAMESPACE:-}" ] || { in_namespace many; return; }
     many_up
     for n in ${HOSTS:-50 100 200}; do
         many_hosts "$n"
@@ -196,5 +199,16 @@ scenario_many() {
         compare "Four tasks that change nothing, $n hosts" $(with_peers many)
         compare "rappel facts, $n hosts" $(with_peers facts)
         printf '  largest in memory: %s MB\n' "$(/usr/bin/time -f %M "$rappel" facts all -i "$many/hosts.ini" 2>&1 >/dev/null | awk 'END { print int($1 / 1024) }')"
+    done
+}
+
+# --- The same tasks on a fleet of clusters of five hosts --------------------------------------------------------------
+scenario_fleet() {
+    [ -n "${BENCH_IN_NAMESPACE:-}" ] || { in_namespace fleet; return; }
+    many_up
+    for n in ${HOSTS:-1000 10000}; do
+        many_hosts "$n"
+        /usr/bin/time -o "$here/time" -f '%e %M' "$rappel" run --yes "$work/four.yml" -i "$many/hosts.ini" --each cluster | tail -n 1
+        awk -v n="$n" '{ printf "  %d hosts: %.1f s, %.1f ms per host, %d MB\n", n, $1, $1 * 1000 / n, $2 / 1024 }' "$here/time"
     done
 }

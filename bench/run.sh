@@ -2,11 +2,12 @@
 # Whole commands, measured side by side and in turn: rappel, the same work as one script over plain ssh, and the peers
 # that are on the PATH (ansible-playbook, pyinfra). Prints medians and what each takes in proportion to rappel.
 #
-#   bench/run.sh [idle] [more] [push] [roll] [many]      all but `many` without words      RUNS=5 by default
+#   bench/run.sh [idle] [more] [push] [roll] [many] [fleet]   the first four without words   RUNS=5 by default
+#   ANSIBLE_RS=FILE bench/run.sh many                    also measures this `ansible` of ansible-core-rs
 #   OTHER=DIR bench/run.sh …                             the rappel of a second checkout is measured in turn with this one
 #
 # Hosts are a lab's (`rappel lab up --name bench --hosts-only 3`, python3 is installed there for the peers); for `many`
-# they are addresses 127.1.* of an sshd in its own network namespace (needs root, iproute2 and openssh-server).
+# and `fleet` they are addresses 127.1.* of an sshd in its own network namespace (needs root, iproute2 and openssh-server).
 set -euo pipefail
 bench=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 # shellcheck source=lib.sh
