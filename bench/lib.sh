@@ -155,6 +155,7 @@ many_up() {
     ssh-keygen -q -t ed25519 -N '' -f "$many/key"
     printf 'Port 2299\nListenAddress 0.0.0.0\nHostKey %s\nPidFile %s\nAuthorizedKeysFile %s\nUsePAM no\nStrictModes no\nPermitRootLogin prohibit-password\nMaxStartups 1000\nMaxSessions 1000\nLogLevel ERROR\nUseDNS no\n' \
         "$many/host" "$many/pid" "$many/key.pub" >"$many/sshd_config"
+    echo "SetEnv HOME=$many" >>"$many/sshd_config" # root's own shell start-up files are not what is measured
     "$(command -v sshd || echo /usr/sbin/sshd)" -f "$many/sshd_config"
     ending='kill "$(cat "$many/pid")"'
     printf 'Host 127.1.*\n  Port 2299\n  User root\n  IdentityFile %s\n  IdentitiesOnly yes\n  UserKnownHostsFile %s\n  StrictHostKeyChecking yes\n  LogLevel ERROR\n' \
