@@ -37,6 +37,7 @@ final class ClusterSessions implements AutoCloseable {
     private final CommandOutput output;
     private final CommandOutput silent;
     private final Consumer<DiagnosticCollector> printer;
+    private final HeapTrimmer heap = new HeapTrimmer();
     private final Set<String> printed = ConcurrentHashMap.newKeySet();
 
     ClusterSessions(
@@ -105,6 +106,7 @@ final class ClusterSessions implements AutoCloseable {
     }
 
     private PlanCreation creation(Optional<RecordedRun> resumed) {
+        heap.trim();
         return PlanCreation.sharing(
                 connections, silent, connectionOptions, inventory.input().become(), resumed);
     }
