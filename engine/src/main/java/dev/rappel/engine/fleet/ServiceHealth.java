@@ -101,7 +101,9 @@ public record ServiceHealth(List<RunningService> running, List<RunningService> s
         Host host = session.inventory().host(name).orElseThrow();
         RunAs root = RunAs.of("root");
         RunAs privileges = own.stream()
-                        .anyMatch(play -> session.calls().privileges(play, host).contains(root))
+                        .anyMatch(play -> session.calls()
+                                .privileges(play, host, _ -> true)
+                                .contains(root))
                 ? root
                 : RunAs.LOGIN;
         Play play = own.stream()

@@ -33,6 +33,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 
@@ -403,9 +404,14 @@ public final class CallResolver {
      * and {@code run_once} tasks are ignored.
      */
     public Set<RunAs> privileges(Play play, Host host) {
+        return privileges(play, host, task -> task.conditions().isEmpty() && !task.runOnce());
+    }
+
+    /** Returns the users that the selected tasks would run as on a host, as far as that is known in advance. */
+    public Set<RunAs> privileges(Play play, Host host, Predicate<Task> selected) {
         Set<RunAs> all = new LinkedHashSet<>();
         for (Task task : play.tasks()) {
-            if (task.conditions().isEmpty() && task.delegateTo().isEmpty() && !task.runOnce()) {
+            if (selected.test(task) && task.delegateTo().isEmpty()) {
                 NameBindings names = task.scope().bindings(host, _ -> new NameBindings.Unknown());
                 if (task.become().user().stream()
                         .allMatch(user ->
