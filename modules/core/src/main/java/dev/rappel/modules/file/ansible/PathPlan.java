@@ -117,26 +117,35 @@ final class PathPlan {
         }
         boolean inherits = state.above().inheritedGroup().isPresent();
         PathEntry.Owned initial = createdInPlace(query, permissions, true);
-        for (HostPath directory : missing) {
+        // Directories that inherit together are one act: after an interruption between them, the next run would let
+        // the inner ones inherit from the outer ones' final permissions.
+        for (List<HostPath> directories :
+                stepwise ? missing.stream().map(List::of).toList() : List.of(missing)) {
             PathEntry.Owned owned =
                     resolve(permissions, initial.mode(initial.mode() | (inherits ? SETGID : 0)), true, state);
-            add(
-                    Act.quiet(
-                                    Act.Kind.CREATE,
-                                    directory.text(),
-                                    "new directory, " + FileOwnership.describe(owned),
-                                    PathChangeSteps.directory(directory, owned))
-                            .withEffects(List.of(new FileEffect.DirectoryCreated(directory, owned)))
-                            .withDetails(Map.of("permissions", FileOwnership.summary(owned))),
-                    new Undo.Steps(List.of(PathChangeSteps.run(PathChangeSteps.REMOVE_DIRECTORIES, directory.text()))));
-            if (stepwise) {
-                inherits = NearestParent.isSetgid(owned);
-                initial = owned(
-                        state.own(initial.mode()),
-                        inherits ? owned.gid() : state.me().gid(),
-                        inherits ? owned.group() : state.me().group());
-            }
+            addDirectories(directories, owned);
+            inherits = NearestParent.isSetgid(owned);
+            initial = owned(
+                    state.own(initial.mode()),
+                    inherits ? owned.gid() : state.me().gid(),
+                    inherits ? owned.group() : state.me().group());
         }
+    }
+
+    /** Adds the act that creates nested directories, which are given outermost first. */
+    private void addDirectories(List<HostPath> directories, PathEntry.Owned owned) {
+        HostPath deepest = directories.getLast();
+        String[] deepestFirst =
+                directories.reversed().stream().map(HostPath::text).toArray(String[]::new);
+        add(
+                Act.quiet(
+                                Act.Kind.CREATE,
+                                deepest.text(),
+                                "new directory, " + FileOwnership.describe(owned),
+                                PathChangeSteps.directory(deepest, owned))
+                        .withEffects(List.of(new FileEffect.DirectoryCreated(deepest, owned)))
+                        .withDetails(Map.of("permissions", FileOwnership.summary(owned))),
+                new Undo.Steps(List.of(PathChangeSteps.run(PathChangeSteps.REMOVE_DIRECTORIES, deepestFirst))));
     }
 
     /**

@@ -10,6 +10,8 @@ import dev.rappel.engine.value.Value;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class AnsibleCopyModuleTest extends FileModulesFixture {
     private final AnsibleCopyModule copy = new AnsibleCopyModule();
@@ -37,6 +39,21 @@ class AnsibleCopyModuleTest extends FileModulesFixture {
         sh("echo x >a; mkdir s; chmod 2755 s");
         apply(copy, "src: @/a, dest: @/s/n/m/, directory_mode: o-rx");
         assertThat(modes("s")).isEqualTo("n/m/a:f644 n/m:d2750 n:d2750");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "src: @/t/a, dest: @/s/n/m/, directory_mode: '0750'",
+                "src: @/t, dest: @/s/n/m, directory_mode: '0750'",
+                "src: @/t, dest: @/s/n/m/, remote_src: true",
+                "src: @/t/, dest: @/s/n, remote_src: true"
+            })
+    void resumes_below_a_setgid_directory_with_the_same_result(String arguments) throws Exception {
+        assertResumable(
+                copy,
+                arguments,
+                "mkdir -p s t/d/e t/empty; echo 1 >t/a; echo 2 >t/d/e/b; [ $(id -u) != 0 ] || chgrp 1 s; chmod 2755 s");
     }
 
     @Test

@@ -53,6 +53,21 @@ abstract class FileModulesFixture {
         return run(module, yaml).result();
     }
 
+    /** Checks that a task which is interrupted after any of its acts and then run again leaves the same files. */
+    <A extends Record, S> void assertResumable(Module<A, S> module, String yaml, String setUp) throws Exception {
+        sh(setUp);
+        List<Act> acts = run(module, yaml).acts();
+        String uninterrupted = listing();
+        for (int done = 1; done < acts.size(); done++) {
+            sh("rm -rf ./*; " + setUp);
+            for (Act act : acts.subList(0, done)) {
+                var _ = module.act(host(), call(module, yaml), act);
+            }
+            run(module, yaml);
+            assertThat(listing()).as("after %s", acts.get(done - 1).line()).isEqualTo(uninterrupted);
+        }
+    }
+
     <A extends Record, S> Change<S> plan(Module<A, S> module, String yaml, List<Act> earlier) throws Exception {
         ModuleCall<A> call = call(module, yaml);
         return module.diff(module.predict(Rounds.observe(host(), module, call), call, earlier), call);
