@@ -144,12 +144,7 @@ final class PlanAndRun {
             output.text(List.of(text.end(plan, Optional.empty())));
         }
         if (plan.blocked()) {
-            Failure refusal = refusal(made, resultsOnly, style);
-            throw made.isBlockedByUnreachableHost()
-                    ? Failure.of(Failure.Kind.UNREACHABLE, refusal.what())
-                            .why(refusal.why())
-                            .help(refusal.help())
-                    : refusal;
+            throw made.classify(refusal(made, resultsOnly, style));
         }
         if (noOp && !printsResults && !output.json()) {
             return ExitCode.DONE; // a run would only repeat the same checks

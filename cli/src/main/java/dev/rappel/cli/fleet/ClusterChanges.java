@@ -17,7 +17,6 @@ import dev.rappel.engine.plan.PlannedOutcome;
 import dev.rappel.engine.text.Failure;
 import java.nio.file.Path;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -49,31 +48,45 @@ record ClusterChanges(
 
     @Override
     public ClusterRecord change(ClusterRecord cluster, Rollout.Gate gate) throws InterruptedException {
-        List<ClusterRecord> states = new ArrayList<>(List.of(cluster));
-        try {
+        return recordingFailures(cluster, () -> {
             Optional<RecordedRun> resumed = earlier.of(cluster);
             return sessions.plan(cluster.name(), resumed, made -> {
                 ClusterSessions.requireRunnable(made, resumed);
-                if (!cluster.isStarted() && made.plan().outcomes().noneMatch(PlannedOutcome::mayChange)) {
-                    return cluster.unchanged();
-                }
-                sessions.requireApproved(approved.get(cluster.name()), made.plan());
-                List<RunningService> before = cluster.isStarted()
-                        ? cluster.services()
-                        : health(made.session(), List.of()).running();
-                Path run = newRun(made.plan());
-                states.add(cluster.expecting(before).running(String.valueOf(run.getFileName())));
-                return gate.enter(states.getLast()) ? run(states.getLast(), made, run) : cluster;
+                return change(cluster, made, gate);
             });
+        });
+    }
+
+    private ClusterRecord change(ClusterRecord cluster, PlanCreation.Result.Created made, Rollout.Gate gate)
+            throws Failure, InterruptedException {
+        if (!cluster.isStarted() && made.plan().outcomes().noneMatch(PlannedOutcome::mayChange)) {
+            return cluster.unchanged();
+        }
+        sessions.requireApproved(approved.get(cluster.name()), made.plan());
+        List<RunningService> before = cluster.isStarted()
+                ? cluster.services()
+                : health(made.session(), List.of()).running();
+        Path run = newRun(made.plan());
+        ClusterRecord running = cluster.expecting(before).running(String.valueOf(run.getFileName()));
+        return recordingFailures(running, () -> gate.enter(running) ? run(running, made, run) : cluster);
+    }
+
+    private interface Transition {
+        ClusterRecord run() throws Failure, InterruptedException;
+    }
+
+    /** Returns the result of the transition, or the cluster's current record with the failure. */
+    private ClusterRecord recordingFailures(ClusterRecord current, Transition transition) throws InterruptedException {
+        try {
+            return transition.run();
         } catch (Failure failure) {
-            return states.getLast().refused(sessions.secrets().mask(failure));
+            return current.refused(sessions.secrets().mask(failure));
         } catch (RuntimeException bug) {
-            LOG.error("internal error on {}", cluster.name(), bug);
-            return states.getLast()
-                    .in(
-                            State.FAILED,
-                            Failure.of(Failure.Kind.STUCK, "internal error")
-                                    .help("please report it with the debug log in " + directory.directory()));
+            LOG.error("internal error on {}", current.name(), bug);
+            return current.in(
+                    State.FAILED,
+                    Failure.of(Failure.Kind.STUCK, "internal error")
+                            .help("please report it with the debug log in " + directory.directory()));
         }
     }
 

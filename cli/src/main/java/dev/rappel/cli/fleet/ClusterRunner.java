@@ -6,14 +6,22 @@ import dev.rappel.cli.session.RunExecution;
 import dev.rappel.engine.event.Event;
 import dev.rappel.engine.event.EventListener;
 import dev.rappel.engine.event.Journal;
+import dev.rappel.engine.module.ModuleCall;
+import dev.rappel.engine.plan.ObservedResult;
 import dev.rappel.engine.run.PlanRunner;
 import dev.rappel.engine.run.Prompter;
 import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.value.Value;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.ReentrantLock;
@@ -52,8 +60,38 @@ final class ClusterRunner {
         }
     }
 
+    /** What a run of checks has printed, and why it has failed. */
+    record Checks(List<ObservedResult> results, Optional<Failure> failure) {}
+
     /** Runs a plan that changes nothing, such as one of checks, and keeps no journal. */
-    Event.RunEnded runChecks(PlanCreation.Result.Created made, boolean usesSharedHosts, EventListener listener)
+    Checks runChecks(PlanCreation.Result.Created made, boolean usesSharedHosts) throws Failure, InterruptedException {
+        List<Event> events = Collections.synchronizedList(new ArrayList<>());
+        Event.RunEnded ended = runWithoutJournal(made, usesSharedHosts, events::add);
+        if (Thread.interrupted()) {
+            throw new InterruptedException();
+        }
+        return new Checks(printedResults(events), ended.failure());
+    }
+
+    private static List<ObservedResult> printedResults(List<Event> events) {
+        Map<Event.TaskPlace, Value.MapValue> known = new HashMap<>();
+        for (Event event : events) {
+            if (event instanceof Event.ResultKnown result) {
+                known.put(result.place(), result.result());
+            }
+        }
+        List<ObservedResult> results = new ArrayList<>();
+        for (Event event : events) {
+            if (event instanceof Event.Message(var _, var at, var text, int verbosity) && verbosity == 0) {
+                Value.MapValue result = known.getOrDefault(at, ModuleCall.nothing());
+                results.add(new ObservedResult(at.play(), at.task(), at.iteration(), at.host(), text, result));
+            }
+        }
+        return results;
+    }
+
+    private Event.RunEnded runWithoutJournal(
+            PlanCreation.Result.Created made, boolean usesSharedHosts, EventListener listener)
             throws Failure, InterruptedException {
         ReentrantLock turn = usesSharedHosts ? sharedHosts : new ReentrantLock();
         turn.lockInterruptibly();

@@ -15,8 +15,6 @@ import dev.rappel.engine.text.DiagnosticCollector;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.text.KnownSecrets;
 import dev.rappel.engine.text.SourceSpan;
-import java.io.PrintWriter;
-import java.io.Writer;
 import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
@@ -35,7 +33,6 @@ final class ClusterSessions implements AutoCloseable {
     private final ConnectingCommandOptions connectionOptions;
     private final SharedConnections connections;
     private final CommandOutput output;
-    private final CommandOutput silent;
     private final Consumer<DiagnosticCollector> printer;
     private final HeapTrimmer heap = new HeapTrimmer();
     private final Set<String> printed = ConcurrentHashMap.newKeySet();
@@ -50,8 +47,6 @@ final class ClusterSessions implements AutoCloseable {
         this.connections = new SharedConnections(connectionOptions);
         this.output = output;
         this.printer = printer;
-        PrintWriter discarded = new PrintWriter(Writer.nullWriter());
-        this.silent = new CommandOutput(discarded, discarded, true, output.secrets());
     }
 
     FleetInventory inventory() {
@@ -108,7 +103,11 @@ final class ClusterSessions implements AutoCloseable {
     private PlanCreation creation(Optional<RecordedRun> resumed) {
         heap.trim();
         return PlanCreation.sharing(
-                connections, silent, connectionOptions, inventory.input().become(), resumed);
+                connections,
+                output.silent(),
+                connectionOptions,
+                inventory.input().become(),
+                resumed);
     }
 
     private Optional<PlaybookSession> open(PlanCreation planning, PlaybookOptions options)
@@ -147,12 +146,7 @@ final class ClusterSessions implements AutoCloseable {
     /** Refuses a plan that is blocked, or whose cluster is no longer the one that the resumed run has changed. */
     static void requireRunnable(PlanCreation.Result.Created made, Optional<RecordedRun> resumed) throws Failure {
         if (made.plan().blocked()) {
-            Failure blocked = new BlockedPlanText(made.plan()).failure();
-            throw made.isBlockedByUnreachableHost()
-                    ? Failure.of(Failure.Kind.UNREACHABLE, blocked.what())
-                            .why(blocked.why())
-                            .help(blocked.help())
-                    : blocked;
+            throw made.classify(new BlockedPlanText(made.plan()).failure());
         }
         if (resumed.isPresent()) {
             resumed.get().requireSameServices(made.plan());

@@ -1,7 +1,6 @@
 package dev.rappel.cli.fleet;
 
 import dev.rappel.cli.session.PlanCreation;
-import dev.rappel.engine.event.Event;
 import dev.rappel.engine.event.RecordedRun;
 import dev.rappel.engine.fleet.ChangeShape;
 import dev.rappel.engine.fleet.ClusterPlans;
@@ -10,7 +9,6 @@ import dev.rappel.engine.fleet.ClusterRecord.State;
 import dev.rappel.engine.fleet.ClusterScheduler;
 import dev.rappel.engine.fleet.FleetPlan;
 import dev.rappel.engine.fleet.FleetRequest;
-import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.plan.ObservedResult;
 import dev.rappel.engine.plan.Plan;
 import dev.rappel.engine.plan.PlannedOutcome;
@@ -18,8 +16,6 @@ import dev.rappel.engine.run.TimeSource;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
 import java.util.ArrayList;
-import java.util.Collections;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -29,7 +25,6 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.CopyOnWriteArrayList;
 
 /** Plans the clusters of a fleet. One that cannot be planned or run holds up no other. Thread-safe. */
 final class FleetPlanner {
@@ -102,10 +97,9 @@ final class FleetPlanner {
         try {
             Optional<RecordedRun> resumed = earlier.of(cluster);
             return sessions.plan(cluster.name(), resumed, made -> {
-                List<ObservedResult> results = new CopyOnWriteArrayList<>(made.observedResults());
-                ClusterRecord decided = decide(cluster, made, resumed, results);
-                view.planned(decided, Optional.of(made.plan()), results);
-                return summarize(decided, made.plan(), results);
+                Decision decision = decide(cluster, made, resumed);
+                view.planned(decision.cluster(), Optional.of(made.plan()), decision.results());
+                return summarize(decision.cluster(), made.plan(), decision.results());
             });
         } catch (Failure failure) {
             ClusterRecord refused = cluster.refused(sessions.secrets().mask(failure));
@@ -114,67 +108,39 @@ final class FleetPlanner {
         }
     }
 
-    private ClusterRecord decide(
-            ClusterRecord cluster,
-            PlanCreation.Result.Created made,
-            Optional<RecordedRun> resumed,
-            List<ObservedResult> results)
+    /** A cluster's state after planning, and the results that its tasks have printed. */
+    private record Decision(ClusterRecord cluster, List<ObservedResult> results) {}
+
+    private Decision decide(ClusterRecord cluster, PlanCreation.Result.Created made, Optional<RecordedRun> resumed)
             throws InterruptedException {
         Plan plan = made.plan();
         List<String> foreign =
                 sessions.inventory().foreign(cluster.name(), made.session().hosts());
+        List<ObservedResult> results = made.observedResults();
         try {
             ClusterSessions.requireRunnable(made, resumed);
             if (!cluster.isStarted() && (plan.isReadOnly() || plan.outcomes().noneMatch(PlannedOutcome::mayChange))) {
                 if (runner.isPresent() && !plan.isNoOp()) {
-                    runChecks(runner.get(), made, !foreign.isEmpty(), results);
+                    ClusterRunner.Checks checks = runner.get().runChecks(made, !foreign.isEmpty());
+                    results = checks.results();
+                    if (checks.failure().isPresent()) {
+                        throw checks.failure().get();
+                    }
                 }
-                return cluster.unchanged();
+                return new Decision(cluster.unchanged(), results);
             }
             if (saved.isPresent() && !cluster.isStarted()) {
                 sessions.requireApproved(saved.get().get(cluster.name()), plan);
             }
             plans.put(plan);
             foreignHosts.put(cluster.name(), foreign);
-            return cluster.in(cluster.isStarted() && cluster.needsRun() ? State.INTERRUPTED : State.PENDING);
+            return new Decision(
+                    cluster.in(cluster.isStarted() && cluster.needsRun() ? State.INTERRUPTED : State.PENDING), results);
         } catch (Failure failure) {
-            return cluster.refused(sessions.secrets().mask(failure))
-                    .withRollbackAmong(resumed.map(RecordedRun::next).orElse(List.of()));
-        }
-    }
-
-    /** Runs the plan, and replaces the results of planning with those of the run. */
-    private static void runChecks(
-            ClusterRunner runner,
-            PlanCreation.Result.Created made,
-            boolean usesSharedHosts,
-            List<ObservedResult> results)
-            throws Failure, InterruptedException {
-        List<Event> events = Collections.synchronizedList(new ArrayList<>());
-        Event.RunEnded ended = runner.runChecks(made, usesSharedHosts, events::add);
-        if (Thread.interrupted()) {
-            throw new InterruptedException();
-        }
-        Map<Event.TaskPlace, Value.MapValue> known = new HashMap<>();
-        events.forEach(event -> {
-            if (event instanceof Event.ResultKnown result) {
-                known.put(result.place(), result.result());
-            }
-        });
-        results.clear();
-        events.forEach(event -> {
-            if (event instanceof Event.Message(var _, var at, var text, int verbosity) && verbosity == 0) {
-                results.add(new ObservedResult(
-                        at.play(),
-                        at.task(),
-                        at.iteration(),
-                        at.host(),
-                        text,
-                        known.getOrDefault(at, ModuleCall.nothing())));
-            }
-        });
-        if (ended.failure().isPresent()) {
-            throw ended.failure().get();
+            return new Decision(
+                    cluster.refused(sessions.secrets().mask(failure))
+                            .withRollbackAmong(resumed.map(RecordedRun::next).orElse(List.of())),
+                    results);
         }
     }
 

@@ -17,8 +17,6 @@ import dev.rappel.engine.report.PlanText;
 import dev.rappel.engine.run.RunSettings;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
-import java.io.PrintWriter;
-import java.io.Writer;
 import java.nio.file.Path;
 import java.time.ZoneId;
 import java.util.List;
@@ -44,8 +42,7 @@ record TwinRuns(
      * the same data.
      */
     Path snapshot(MemberHosts members) throws Failure, InterruptedException {
-        PrintWriter discarded = new PrintWriter(Writer.nullWriter());
-        CommandOutput silent = new CommandOutput(discarded, discarded, true, output.secrets());
+        CommandOutput silent = output.silent();
         try (PlanCreation planning = PlanCreation.in(sandbox, silent, connectionOptions)) {
             RunOutcome outcome =
                     run("comparison", "snapshot", planning.planReachable(members.loaded(), members.request()), silent);

@@ -62,6 +62,15 @@ public final class PlanCreation implements AutoCloseable {
                 boolean coversAllHosts)
                 implements Result {
 
+            /** Returns the refusal of this blocked plan, as a failure to reach a host if that is the cause. */
+            public Failure classify(Failure refusal) {
+                return isBlockedByUnreachableHost()
+                        ? Failure.of(Failure.Kind.UNREACHABLE, refusal.what())
+                                .why(refusal.why())
+                                .help(refusal.help())
+                        : refusal;
+            }
+
             /** Whether the plan is blocked because it reports a host as unreachable. */
             public boolean isBlockedByUnreachableHost() {
                 return plan.blocked()

@@ -14,6 +14,7 @@ import dev.rappel.engine.text.DiagnosticJson;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.text.KnownSecrets;
 import java.io.PrintWriter;
+import java.io.Writer;
 import java.time.Instant;
 import java.util.List;
 import java.util.SequencedMap;
@@ -27,6 +28,12 @@ import java.util.function.Supplier;
  * @param secrets the values to mask
  */
 public record CommandOutput(PrintWriter out, PrintWriter err, boolean json, KnownSecrets secrets) {
+
+    /** Returns an output that discards everything but learns the same secrets. */
+    public CommandOutput silent() {
+        PrintWriter discarded = new PrintWriter(Writer.nullWriter());
+        return new CommandOutput(discarded, discarded, true, secrets);
+    }
 
     public void problems(DiagnosticCollector problems) {
         if (json) {

@@ -138,6 +138,21 @@ final class FleetCommandsIT {
     }
 
     @Test
+    void an_invalid_cluster_holds_up_no_other_and_its_remedy_shows_the_error() throws Exception {
+        site.write(
+                "partial.yml",
+                site.inventory()
+                        .replaceAll("host([13]): \\{", "host$1: {run: partial, cluster: c$1, ")
+                        .replace("host2: {", "host2: {cluster: c2, "));
+        String arguments = "site.yml -i partial.yml --each cluster";
+
+        assertThat(rappel(65, "run " + arguments + " -y")).contains("`rappel plan` with --cluster NAME");
+
+        assertThat(counts("partial")).isEqualTo("101");
+        assertThat(rappel(65, "plan " + arguments + " --cluster c2")).contains("site.yml:5:", "`run`");
+    }
+
+    @Test
     void a_limit_and_a_single_cluster_select_only_their_hosts() throws Exception {
         assertThat(site.atTerminal(("run " + fleet("few") + " -y -l !host2 --wave-soak 1s").split(" ", -1))
                         .expect()

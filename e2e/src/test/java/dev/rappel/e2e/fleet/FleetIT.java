@@ -50,6 +50,7 @@ final class FleetIT {
             Files.writeString(
                     directory.resolve("fleet.yml"), inventory.replace("cluster: c6", "cluster: c6, ansible_port: 1"));
             fleet.startLoad();
+            mixedUpClustersAreBlocked(site, inventory);
 
             String plan = rappel(
                     7,
@@ -119,6 +120,29 @@ final class FleetIT {
         } finally {
             site.down();
         }
+    }
+
+    private void mixedUpClustersAreBlocked(TestSite site, String inventory) throws Exception {
+        Files.writeString(
+                directory.resolve("mixed.yml"),
+                inventory
+                        .replace("c1-etcd1: {", "c1-etcd1: {cluster: c3, ")
+                        .replace("c3-etcd1: {", "c3-etcd1: {cluster: c1, "));
+        String archive = "etcd_archive=" + site.release(TestFleet.TO).archive();
+        assertThat(rappel(
+                        4,
+                        "run",
+                        "etcd-patch",
+                        "-y",
+                        "-i",
+                        "mixed.yml",
+                        "--each",
+                        "cluster",
+                        "-l",
+                        "c1,c3",
+                        "-e",
+                        archive))
+                .contains("2 blocked");
     }
 
     private void aMemberThatHangsDuringTheSoakStopsTheFleet(TestSite site) throws Exception {

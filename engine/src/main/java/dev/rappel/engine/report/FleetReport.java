@@ -15,19 +15,7 @@ import java.util.stream.Stream;
 public final class FleetReport {
     private FleetReport() {}
 
-    private record Page(
-            String title,
-            String run,
-            String asked,
-            String began,
-            String took,
-            String by,
-            String result,
-            String tone,
-            List<String> stopReason,
-            List<String> next,
-            List<Row> rows,
-            List<Problem> problems) {}
+    private record Page(List<String> stopReason, List<String> next, List<Row> rows, List<Problem> problems) {}
 
     private record Row(String name, String state, String wave, String took, String run, String tone) {}
 
@@ -38,7 +26,7 @@ public final class FleetReport {
         List<ClusterRecord> clusters = fleet.clusters();
         return HtmlTemplate.render(
                 "fleet.html",
-                new Page(
+                new HtmlTemplate.Header(
                         HtmlTemplate.title(fleet.request().plan().request()) + " on "
                                 + QuantityText.count(clusters.size(), "cluster"),
                         fleet.name(),
@@ -48,7 +36,8 @@ public final class FleetReport {
                                 Duration.between(start.at(), fleet.state().last())),
                         start.by(),
                         FleetText.verdict(fleet, clusters) + " " + FleetText.counts(clusters) + ".",
-                        fleet.isDone() ? "good" : fleet.isRunning() ? "" : "bad",
+                        fleet.isDone() ? "good" : fleet.isRunning() ? "" : "bad"),
+                new Page(
                         fleet.state().stopReason().stream().toList(),
                         fleet.next().stream().map(NextCommand::line).toList(),
                         clusters.stream().map(FleetReport::row).toList(),

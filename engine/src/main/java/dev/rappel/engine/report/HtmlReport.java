@@ -46,14 +46,6 @@ public final class HtmlReport {
     }
 
     private record Page(
-            String title,
-            String run,
-            String asked,
-            String began,
-            String took,
-            String by,
-            String result,
-            String tone,
             List<Check> checks,
             List<FailurePanel> failure,
             List<HostRow> hosts,
@@ -79,15 +71,14 @@ public final class HtmlReport {
     private record LogLine(String at, String text) {}
 
     private String html() {
-        return HtmlTemplate.render(
-                TEMPLATE, Map.of("rehearsal", rehearsal.stream().toList()), page());
-    }
-
-    private Page page() {
         Optional<Failure> failure =
                 run.failure(zone).map(f -> NextCommandText.appendTo(f, rehearsal.isPresent() ? List.of() : run.next()));
-        Map<String, TimeAxis.Row> rows = timeline.rows(run.events());
-        return new Page(
+        return HtmlTemplate.render(
+                TEMPLATE, Map.of("rehearsal", rehearsal.stream().toList()), header(failure), page(failure));
+    }
+
+    private HtmlTemplate.Header header(Optional<Failure> failure) {
+        return new HtmlTemplate.Header(
                 HtmlTemplate.title(run.plan().request()),
                 run.name(),
                 run.plan().request().quotedArguments(),
@@ -97,7 +88,12 @@ public final class HtmlReport {
                 run.state() instanceof RecordedRun.State.Running
                         ? "Still running."
                         : failure.map(f -> RunSummaryText.verdict(f.kind())).orElse("Done."),
-                run.isDone() ? "good" : "bad",
+                run.isDone() ? "good" : "bad");
+    }
+
+    private Page page(Optional<Failure> failure) {
+        Map<String, TimeAxis.Row> rows = timeline.rows(run.events());
+        return new Page(
                 checks(),
                 failure.map(FailurePanel::of).stream().toList(),
                 run.hosts().stream().map(host -> host(host, rows)).toList(),

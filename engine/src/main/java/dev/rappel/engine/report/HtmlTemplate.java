@@ -18,6 +18,15 @@ import java.util.stream.Collectors;
 final class HtmlTemplate {
     private HtmlTemplate() {}
 
+    /**
+     * The top of a page.
+     *
+     * @param asked the arguments of the command
+     * @param tone the CSS class of the result
+     */
+    record Header(
+            String title, String run, String asked, String began, String took, String by, String result, String tone) {}
+
     /** A failure, with each part as a list that is empty if the part is. */
     record FailurePanel(String what, List<String> why, List<String> help, List<String> evidence) {
         static FailurePanel of(Failure failure) {
