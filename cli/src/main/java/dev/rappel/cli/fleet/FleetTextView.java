@@ -42,6 +42,7 @@ final class FleetTextView implements FleetView {
     private final boolean verbose;
     private final OutputSanitizer style;
     private final FleetText text;
+    private final boolean live;
     private final Optional<Thread> ticker;
     private final SequencedSet<String> running = new LinkedHashSet<>();
     private final Map<String, EventText> logs = new HashMap<>();
@@ -57,7 +58,7 @@ final class FleetTextView implements FleetView {
         this.verbose = verbose;
         this.style = OutputCapabilities.out(output.secrets());
         this.text = new FleetText(style);
-        boolean live = TerminalQuestions.terminal().isPresent() && !OutputCapabilities.isDumb();
+        this.live = TerminalQuestions.terminal().isPresent() && !OutputCapabilities.isDumb();
         this.ticker = live ? Optional.of(Threads.start("progress", this::tick)) : Optional.empty();
     }
 
@@ -73,14 +74,14 @@ final class FleetTextView implements FleetView {
     }
 
     private synchronized void drawBar() {
-        caption.ifPresent(now -> {
+        caption.filter(_ -> live).ifPresent(now -> {
             output.out().print(ERASE_LINE + text.progress(finished.size(), total, now.get()));
             output.out().flush();
         });
     }
 
     private void eraseBar() {
-        if (ticker.isPresent() && caption.isPresent()) {
+        if (live && caption.isPresent()) {
             output.out().print(ERASE_LINE);
             output.out().flush();
         }
@@ -90,6 +91,7 @@ final class FleetTextView implements FleetView {
         if (!lines.isEmpty()) {
             eraseBar();
             output.text(lines);
+            drawBar();
         }
     }
 
