@@ -4,18 +4,15 @@ import dev.rappel.engine.module.Threads;
 import dev.rappel.engine.text.Failure;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 
 /**
  * Resolves a host's ssh configuration by running {@code ssh -G}, because only OpenSSH interprets
@@ -24,7 +21,6 @@ import java.util.stream.Stream;
  */
 public final class SshConfigQuery {
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
-    private static final List<String> HARMLESS = List.of("sendenv", "hashknownhosts", "gssapiauthentication");
 
     /**
      * An option that makes ssh print the value of the {@code %C} token. {@code ssh -G} expands tokens only in {@code
@@ -50,13 +46,15 @@ public final class SshConfigQuery {
     }
 
     private final LocalUserAndHost local;
-    private final Path systemDirectory;
+    private final SshConfigFiles files;
+    private final SharedSshOutput shared;
     private final ConcurrentHashMap<Query, SshSettings> cache = new ConcurrentHashMap<>();
     private volatile boolean unread;
 
     public SshConfigQuery(LocalUserAndHost local, Path systemDirectory) {
         this.local = local;
-        this.systemDirectory = systemDirectory;
+        this.files = new SshConfigFiles(local.home(), systemDirectory);
+        this.shared = new SharedSshOutput(files);
     }
 
     public SshSettings read(Query question) throws Failure, InterruptedException {
@@ -64,10 +62,11 @@ public final class SshConfigQuery {
         if (known != null) {
             return known;
         }
-        Optional<String> output = Optional.empty();
-        if (configured() || !question.arguments.isEmpty()) {
+        Optional<String> output = shared.find(question);
+        if (output.isEmpty() && (!question.arguments.isEmpty() || files.hasSettings())) {
             output = runSsh(question);
-            unread |= output.isEmpty() && (configured() || question.arguments.contains("-F"));
+            output.ifPresent(text -> shared.learn(question, text));
+            unread |= output.isEmpty() && (files.hasSettings() || question.arguments.contains("-F"));
         }
         SshSettings settings =
                 new SshConfigOutputParser(question.address, output.orElseGet(() -> own(question)), local).settings();
@@ -99,35 +98,6 @@ public final class SshConfigQuery {
             }
         }
         return text.toString();
-    }
-
-    /** Whether any ssh configuration exists that could affect a host. */
-    private boolean configured() {
-        if (Files.exists(local.home().resolve(".ssh/config"))) {
-            return true;
-        }
-        Path includeDirectory = systemDirectory.resolve("ssh_config.d");
-        try (Stream<Path> files = Files.isDirectory(includeDirectory) ? Files.list(includeDirectory) : Stream.empty()) {
-            if (files.anyMatch(f -> f.toString().endsWith(".conf"))) {
-                return true;
-            }
-        } catch (IOException e) {
-            return true;
-        }
-        Path system = systemDirectory.resolve("ssh_config");
-        try {
-            return Files.exists(system)
-                    && Files.readAllLines(system, StandardCharsets.ISO_8859_1).stream()
-                            .map(String::strip)
-                            .filter(l -> !l.isEmpty() && !l.startsWith("#"))
-                            .map(l -> l.toLowerCase(java.util.Locale.ROOT).split("[ \t=]+", -1))
-                            .anyMatch(w -> !HARMLESS.contains(w[0])
-                                    && !Arrays.equals(w, new String[] {"host", "*"})
-                                    // Already checked above.
-                                    && !Arrays.equals(w, new String[] {"include", "/etc/ssh/ssh_config.d/*.conf"}));
-        } catch (IOException e) {
-            return true;
-        }
     }
 
     /** Runs {@code ssh -G}; returns empty if ssh is not installed. */

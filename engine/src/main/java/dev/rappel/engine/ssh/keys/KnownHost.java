@@ -9,7 +9,6 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
@@ -75,26 +74,14 @@ public record KnownHost(Path file, int line, Marker marker, String hosts, String
         for (String pattern : hosts.toLowerCase(Locale.ROOT).split(",", -1)) {
             if (pattern.startsWith("!")) {
                 // A negated pattern wins regardless of its position.
-                if (matches(pattern.substring(1), name)) {
+                if (NamePattern.matches(pattern.substring(1), name)) {
                     return false;
                 }
             } else {
-                matched |= matches(pattern, name);
+                matched |= NamePattern.matches(pattern, name);
             }
         }
         return matched;
-    }
-
-    private static boolean matches(String pattern, String name) {
-        if (pattern.indexOf('*') < 0 && pattern.indexOf('?') < 0) {
-            return pattern.equals(name);
-        }
-        StringBuilder regex = new StringBuilder();
-        for (int i = 0; i < pattern.length(); i++) {
-            char c = pattern.charAt(i);
-            regex.append(c == '*' ? ".*" : c == '?' ? "." : Pattern.quote(String.valueOf(c)));
-        }
-        return Pattern.matches(regex.toString(), name);
     }
 
     private boolean isHashOf(String name) {
