@@ -65,6 +65,7 @@ final class HostConnection {
     private final Semaphore data = new Semaphore(2);
     private final ReentrantLock mutex = new ReentrantLock();
     private final Map<RunAs, ArrayDeque<RemoteShell>> idle = new HashMap<>();
+    private final Map<RunAs, RemoteShell> newest = new ConcurrentHashMap<>();
     private final Map<RunAs, ConnectionCache> caches = new ConcurrentHashMap<>();
     private final ObservationCache observations = new ObservationCache();
     private final ShellReaper reaper = new ShellReaper();
@@ -266,11 +267,15 @@ final class HostConnection {
     }
 
     /**
-     * Ensures that a shell for the given user is open.
+     * Ensures that a shell for the given user is open, whether idle or in use.
      *
      * @param connecting the connect timeout, used if the host is not connected yet
      */
     void ready(RunAs privileges, Duration connecting) throws Failure, InterruptedException {
+        RemoteShell existing = newest.get(effectiveUser(connection(connecting), privileges));
+        if (existing != null && existing.isOpen()) {
+            return;
+        }
         shells.acquire();
         try {
             returnToPool(shell(privileges, connecting));
@@ -324,6 +329,7 @@ final class HostConnection {
         if (target.isLocal()) {
             reaper.watch(shell);
         }
+        newest.put(user, shell);
         return shell;
     }
 

@@ -1,6 +1,7 @@
 package dev.rappel.engine.ssh;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import dev.rappel.engine.module.FileContent;
@@ -628,6 +629,18 @@ final class HostConnectionsIT {
         } finally {
             HostFaults.undo(host, new HostFault.Pause());
         }
+    }
+
+    @Test
+    void access_to_a_host_whose_shell_is_busy_opens_no_second_session() throws Exception {
+        HostAccess host = links.to("plain", RunAs.LOGIN);
+        Script sessions = Script.of("pgrep -c -P $PPID", Duration.ofMinutes(1));
+
+        host.observeAll(
+                List.of(sessions),
+                _ -> assertThatCode(() -> links.to("plain", RunAs.LOGIN)).doesNotThrowAnyException());
+
+        assertThat(host.run(sessions).out()).isEqualTo("1\n");
     }
 
     @Test

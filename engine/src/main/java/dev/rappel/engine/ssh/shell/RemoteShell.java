@@ -128,7 +128,12 @@ public final class RemoteShell {
 
     /** Whether this shell can run another script. */
     public boolean usable() {
-        return usable && connection.isAlive() && !exec.ended();
+        return usable && isOpen();
+    }
+
+    /** Whether the shell's process is still there. May be called while another thread runs a script. */
+    public boolean isOpen() {
+        return connection.isAlive() && !exec.ended();
     }
 
     ShellProcessId process() {
