@@ -30,6 +30,7 @@ import io.etcd.jetcd.api.SnapshotResponse;
 import io.etcd.jetcd.api.StatusRequest;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.Iterator;
 import java.util.List;
@@ -421,11 +422,22 @@ public final class EtcdClient implements AutoCloseable {
     public long snapshot(OutputStream to, Duration deadline) throws Failure, InterruptedException, IOException {
         Iterator<SnapshotResponse> parts = callMaintenance(
                 "start a snapshot", deadline, stub -> stub.snapshot(SnapshotRequest.getDefaultInstance()));
+        try {
+            return connection.call("finish sending the snapshot", () -> copy(parts, to));
+        } catch (UncheckedIOException e) {
+            throw e.getCause();
+        }
+    }
+
+    private static long copy(Iterator<SnapshotResponse> parts, OutputStream to) {
         long size = 0;
-        while (connection.call("finish sending the snapshot", parts::hasNext)) {
-            ByteString blob =
-                    connection.call("finish sending the snapshot", parts::next).getBlob();
-            blob.writeTo(to);
+        while (parts.hasNext()) {
+            ByteString blob = parts.next().getBlob();
+            try {
+                blob.writeTo(to);
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
             size += blob.size();
         }
         return size;

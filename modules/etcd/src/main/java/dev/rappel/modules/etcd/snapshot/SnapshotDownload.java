@@ -17,7 +17,6 @@ import dev.rappel.modules.etcd.rpc.TimeLimitHelp;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -112,7 +111,7 @@ final class SnapshotDownload {
                 part,
                 Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE),
                 PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")))) {
-            OutputStream out = new BufferedOutputStream(Channels.newOutputStream(channel), 1 << 18);
+            OutputStream out = new BufferedOutputStream(new SyncingOutput(channel), 1 << 18);
             try {
                 rpc.snapshot(out, args.timeout());
             } catch (Failure failure) {
