@@ -14,7 +14,6 @@ import dev.rappel.engine.text.KnownSecrets;
 import dev.rappel.engine.text.QuantityText;
 import dev.rappel.lab.load.LoadClient;
 import dev.rappel.lab.load.LoadReport;
-import dev.rappel.lab.load.LoadSnapshot;
 import dev.rappel.lab.process.ProgressListener;
 import dev.rappel.lab.twin.Bundle;
 import dev.rappel.lab.twin.Twin;
@@ -42,14 +41,11 @@ record Rehearsal(Bundle bundle, Twin twin, PlaybookInputs inputs, TwinRuns runs,
     /** Enough to notice a gap of a few milliseconds, without taking the twin's CPU. */
     private static final int REQUESTS_PER_SECOND = 100;
 
-    private static final Duration WARM_UP_INTERVAL = Duration.ofSeconds(1);
-    private static final int MAX_WARM_UP_INTERVALS = 30;
-
     RehearsalResult run() throws Failure, InterruptedException {
         SequencedMap<Stage, RunOutcome> outcomes = new LinkedHashMap<>();
         LoadReport clients;
         try (LoadClient load = LoadClient.start(twin.loadSpec().perSecond(REQUESTS_PER_SECOND))) {
-            warmUp(load);
+            load.warmUp();
             RunOutcome playbook = run(Stage.PLAYBOOK, new Request(inputs.playbooks(), inputs.options()), load);
             outcomes.put(Stage.PLAYBOOK, playbook);
             Optional<Request> rollback =
@@ -73,22 +69,6 @@ record Rehearsal(Bundle bundle, Twin twin, PlaybookInputs inputs, TwinRuns runs,
                 compareData(),
                 runs.sandbox().skipped(),
                 notes);
-    }
-
-    /**
-     * Waits for one interval in which every member answers, so that the client's first connections do not count as
-     * downtime. Writes are not awaited, because a cluster with a NOSPACE alarm rejects them.
-     */
-    private static void warmUp(LoadClient load) throws InterruptedException {
-        for (int i = 0; i < MAX_WARM_UP_INTERVALS; i++) {
-            LoadSnapshot before = load.snapshot();
-            Thread.sleep(WARM_UP_INTERVAL);
-            if (load.takeDowntime().isEmpty()
-                    && before.reads() > 0
-                    && load.snapshot().readsFailed() == before.readsFailed()) {
-                return;
-            }
-        }
     }
 
     private record Request(List<Path> playbooks, PlaybookOptions options) {}

@@ -66,6 +66,7 @@ final class LargeRehearsalIT {
         Measured large = rehearse(roll);
 
         try (LoadClient load = LoadClient.start(roll.load("real/").perSecond(100))) {
+            load.warmUp();
             assertThat(roll.rappel("run", Command.PLAYBOOKS.resolve(TestRoll.DOWN), "-y")
                             .status())
                     .isZero();

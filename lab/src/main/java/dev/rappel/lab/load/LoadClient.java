@@ -30,6 +30,8 @@ import org.jspecify.annotations.Nullable;
 public final class LoadClient implements AutoCloseable {
     private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
     private static final Duration POLL_TIMEOUT = Duration.ofSeconds(1);
+    private static final Duration WARM_UP_INTERVAL = Duration.ofSeconds(1);
+    private static final int MAX_WARM_UP_INTERVALS = 30;
 
     private final LoadRunContext run;
     private final ClusterChannel cluster;
@@ -136,6 +138,20 @@ public final class LoadClient implements AutoCloseable {
     /** Returns the current statistics. */
     public LoadSnapshot snapshot() {
         return run.snapshot();
+    }
+
+    /**
+     * Waits for one interval in which every member answers, so that the client's first connections do not count as
+     * downtime. Writes are not awaited, because a cluster with a NOSPACE alarm rejects them.
+     */
+    public void warmUp() throws InterruptedException {
+        for (int i = 0; i < MAX_WARM_UP_INTERVALS; i++) {
+            LoadSnapshot before = snapshot();
+            Thread.sleep(WARM_UP_INTERVAL);
+            if (takeDowntime().isEmpty() && before.reads() > 0 && snapshot().readsFailed() == before.readsFailed()) {
+                return;
+            }
+        }
     }
 
     /** Returns how long endpoints have not answered since the previous call, to within the poll interval. */
