@@ -5,6 +5,7 @@ import dev.rappel.engine.inventory.Host;
 import dev.rappel.engine.inventory.Inventory;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.RunAs;
+import dev.rappel.engine.plan.HostAccessWithPeers;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.text.QuantityText;
 import dev.rappel.lab.process.ProgressListener;
@@ -54,10 +55,11 @@ final class BundleCapture {
     /** @param session the open connections to the members' hosts */
     static BundleCapture open(MemberHosts members, PlaybookSession session, PortableInventory portable)
             throws Failure, InterruptedException {
-        List<HostAccess> hosts = new ArrayList<>();
+        // A learner cannot authenticate a user, so its connection needs access to the voters.
+        List<HostAccess> hosts =
+                HostAccessWithPeers.partitionHosts(session.connections(), members.names(), RunAs.of("root"));
         Map<String, MemberAccess> access = new HashMap<>();
         for (String host : members.names()) {
-            hosts.add(session.connections().to(host, RunAs.of("root")));
             access.put(host, members.access(host, session.secrets()));
         }
         ClusterCapture cluster = ClusterCapture.open(hosts, host -> Objects.requireNonNull(access.get(host.name())));

@@ -209,6 +209,22 @@ final class RehearsalIT {
     }
 
     @Test
+    void a_cluster_with_a_learner_and_authentication_is_copied() throws Exception {
+        TestRoll roll = production(ClusterSpec.of(1, OLD).withLearner());
+
+        LocalCommand.Result result = rehearse(
+                roll,
+                "etcd-health",
+                "--members",
+                "etcd1,etcd2",
+                "-i",
+                roll.inventory().toString());
+
+        assertThat(result.status()).isZero();
+        assertThat(result.out()).contains("Rehearsal passed").containsPattern("etcd2 .* learner");
+    }
+
+    @Test
     void a_memory_limit_that_the_old_version_exceeds_fails_the_rehearsal() throws Exception {
         TestRoll roll = production(ClusterSpec.of(3, OLD).style(ConfigStyle.DROPIN));
         for (LabHost host : site.hosts()) {
