@@ -116,11 +116,11 @@ public record DataComparison(List<ClusterProblem> findings, long revision, long 
             ClusterState cluster,
             Duration deadline)
             throws Failure, InterruptedException {
-        // A member applies no writes while hashing, which takes seconds for a few gigabytes. Hash
-        // one member
-        // at a time, so that the others keep serving.
+        // A member applies no writes while hashing, which takes seconds for a few gigabytes. Hash one member at a
+        // time, so that the others keep serving.
         List<DataHash> hashes = new ArrayList<>();
         for (HostAccess member : all) {
+            DatabasePrefetch.run(member, connections, cluster, deadline);
             Optional<DataHash> hash = hash(member, connections, revision, deadline);
             if (revision != NEWEST
                     && hash.filter(h -> h.compactRevision() < revision).isEmpty()) {
