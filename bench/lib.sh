@@ -65,7 +65,7 @@ with_peers() {
     if [ -n "${OTHER:-}" ]; then all="$all ${1}_other"; fi
     if declare -F "${1}_ssh" >/dev/null; then all="$all ${1}_ssh"; fi
     if has ansible-playbook && declare -F "${1}_ansible" >/dev/null; then all="$all ${1}_ansible"; fi
-    if [ -n "${ANSIBLE_RS:-}" ] && declare -F "${1}_rs" >/dev/null; then all="$all ${1}_rs"; fi
+    if [ -n "${ANSIBLE_RS:-}" ] && declare -F "${1}_rs" >/dev/null; then all="$all ${1}_rs ${1}_rscold"; fi
     if has pyinfra && declare -F "${1}_pyinfra" >/dev/null; then all="$all ${1}_pyinfra"; fi
     echo "$all"
 }
@@ -179,6 +179,8 @@ many_hosts() { # N
 many_rappel() { "$rappel" run --yes "$work/four.yml" -i "$many/hosts.ini"; }
 many_ansible() { ansible-playbook "$work/four.yml" -i "$many/hosts.ini"; }
 many_rs() { "$ANSIBLE_RS" playbook "$work/four.yml" -i "$many/hosts.ini" -f 50; }
+# It keeps its SSH connections in ~/.ansible for a minute, so only with a new home does it log in, as the others do.
+many_rscold() { HOME=$(mktemp -d -p "$here") many_rs; }
 many_pyinfra() { pyinfra -y --parallel 50 "$bench/peers/inventory.py" "$bench/peers/four.py"; }
 many_ssh() {
     xargs -P 50 -I{} ssh -F "$many/ssh_config" -o KexAlgorithms=curve25519-sha256 -n {} \
