@@ -120,7 +120,8 @@ public record DataComparison(List<ClusterProblem> findings, long revision, long 
         // time, so that the others keep serving.
         List<DataHash> hashes = new ArrayList<>();
         for (HostAccess member : all) {
-            DatabasePrefetch.run(member, connections, cluster, deadline);
+            long size = cluster.on(member.name()).orElseThrow().status().dbSize();
+            DatabasePrefetch.run(member, connections, size, deadline);
             Optional<DataHash> hash = hash(member, connections, revision, deadline);
             if (revision != NEWEST
                     && hash.filter(h -> h.compactRevision() < revision).isEmpty()) {

@@ -4,7 +4,6 @@ import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.Script;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
-import dev.rappel.modules.etcd.cluster.ClusterState;
 import dev.rappel.modules.etcd.cluster.MemberAccessByHost;
 import dev.rappel.modules.etcd.cluster.MemberConnector;
 import java.time.Duration;
@@ -29,11 +28,9 @@ final class DatabasePrefetch {
     private DatabasePrefetch() {}
 
     /** A failure, such as a missing permission, only makes the hash slower. */
-    static void run(HostAccess member, MemberAccessByHost connections, ClusterState cluster, Duration deadline)
+    static void run(HostAccess member, MemberAccessByHost connections, long databaseBytes, Duration deadline)
             throws InterruptedException {
-        if (cluster.on(member.name())
-                .filter(report -> report.status().dbSize() >= MIN_BYTES)
-                .isEmpty()) {
+        if (databaseBytes < MIN_BYTES) {
             return;
         }
         try {
