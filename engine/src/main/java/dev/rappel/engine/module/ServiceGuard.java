@@ -1,7 +1,9 @@
 package dev.rappel.engine.module;
 
 import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.value.Value;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Protects one clustered service from disruptions by any module. Implementations are discovered
@@ -36,4 +38,38 @@ public interface ServiceGuard {
      */
     default void requireDataSurvives(HostAccess host, List<Disruption.Target> targets, GuardSettings settings)
             throws Failure, InterruptedException {}
+
+    /**
+     * Records what a rollback would return this service's members on the host to, such as their version and data
+     * directory. Called before a play's first change on every host, so it must be cheap where the service is absent.
+     *
+     * @return the value to journal for {@link #canRevertTo}; empty if the host has no member
+     */
+    default Optional<Value.MapValue> checkpoint(HostAccess host, GuardSettings settings)
+            throws Failure, InterruptedException {
+        return Optional.empty();
+    }
+
+    /**
+     * Checks whether the members could still serve their current data if the host returned to a {@link #checkpoint}.
+     * Called before a rollback or an undo restores anything, even in a play that allows an outage. Read-only.
+     */
+    default GuardVerdict canRevertTo(HostAccess host, Value.MapValue checkpoint, GuardSettings settings)
+            throws Failure, InterruptedException {
+        return GuardVerdict.UNCONDITIONAL;
+    }
+
+    /**
+     * Returns the member that an earlier run has interrupted, even if it is down or still starting. Its {@link
+     * ServiceMember#awaitBack} must wait until it serves. If this returns empty, the member counts as serving only
+     * once {@link #affectedMembers} finds it.
+     *
+     * @param unit the member's {@link ServiceMember#unit}
+     * @param clusterId its {@link ServiceMember#clusterId} before the interruption
+     */
+    default Optional<ServiceMember> findMember(
+            HostAccess host, String unit, Optional<String> clusterId, GuardSettings settings)
+            throws Failure, InterruptedException {
+        return Optional.empty();
+    }
 }

@@ -149,6 +149,9 @@ public final class PlanJson {
         if (task.readOnly()) {
             node.put("read_only", true);
         }
+        if (task.onFailure()) {
+            node.put("on_failure", true);
+        }
         if (!task.follows().isEmpty()) {
             ArrayNode follows = node.putArray("follows");
             task.follows()
@@ -301,6 +304,7 @@ public final class PlanJson {
                 text(node, "module"),
                 text(node, "where"),
                 node.path("read_only").asBoolean(),
+                node.path("on_failure").asBoolean(),
                 each(
                         node.path("follows"),
                         f -> new TaskPlan.Followed(

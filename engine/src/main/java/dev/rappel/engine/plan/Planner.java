@@ -226,6 +226,7 @@ public final class Planner {
                 task.module().name(),
                 task.span().at(),
                 hostIterations.stream().noneMatch(HostIterations::mayChangeHost),
+                task.isRescue(),
                 FollowUps.followedBy(plays, number),
                 executors.stream()
                         .filter(host -> calls.isChangedEarlier(task, host))

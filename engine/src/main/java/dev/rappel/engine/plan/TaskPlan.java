@@ -12,6 +12,7 @@ import java.util.Optional;
  * @param module the module's name
  * @param where {@code file:line:column}
  * @param readOnly whether the task cannot modify any host, whatever state it finds
+ * @param onFailure whether the task runs only to rescue a failure
  * @param follows the earlier tasks whose {@code changed} result this task tests
  * @param changedEarlier the hosts that it changed in the run being resumed
  * @param hostPlans the outcomes on each host that runs it, in the play's order
@@ -22,6 +23,7 @@ public record TaskPlan(
         String module,
         String where,
         boolean readOnly,
+        boolean onFailure,
         List<Followed> follows,
         List<String> changedEarlier,
         List<HostPlan> hostPlans) {
@@ -36,7 +38,7 @@ public record TaskPlan(
 
     /** Creates a plan for a task that does not depend on another task's changes. */
     public TaskPlan(int number, String title, String module, String where, List<HostPlan> hostPlans) {
-        this(number, title, module, where, false, List.of(), List.of(), hostPlans);
+        this(number, title, module, where, false, false, List.of(), List.of(), hostPlans);
     }
 
     /**
@@ -66,7 +68,7 @@ public record TaskPlan(
     }
 
     TaskPlan withHostPlans(List<HostPlan> others) {
-        return new TaskPlan(number, title, module, where, readOnly, follows, changedEarlier, others);
+        return new TaskPlan(number, title, module, where, readOnly, onFailure, follows, changedEarlier, others);
     }
 
     /** The outcomes on a host; none if the task was not planned there. */

@@ -27,6 +27,7 @@ final class PlanTextTest {
                 "module",
                 "p.yml:1:1",
                 readOnly,
+                false,
                 List.of(),
                 List.of(),
                 HOSTS.stream()

@@ -20,6 +20,7 @@ import java.util.stream.Stream;
  * @param name the title, which may be a template
  * @param arguments values by argument name, including all required ones
  * @param includes the enclosing conditional includes, outermost first
+ * @param sections the enclosing blocks that have {@code rescue} or {@code always}, outermost first
  * @param when further conditions, which must all be true
  * @param register the variable that stores the result
  * @param retry the retry settings, if the task has {@code until}
@@ -39,6 +40,7 @@ public record Task(
         ModuleSpec<?> module,
         SequencedMap<String, TemplatedValue> arguments,
         List<ConditionalInclude> includes,
+        List<BlockSection> sections,
         List<Expression> when,
         Optional<String> register,
         Optional<RetrySettings> retry,
@@ -56,6 +58,7 @@ public record Task(
     public Task {
         arguments = Collections.unmodifiableSequencedMap(new LinkedHashMap<>(arguments));
         includes = List.copyOf(includes);
+        sections = List.copyOf(sections);
         when = List.copyOf(when);
         notified = List.copyOf(notified);
         tags = Set.copyOf(tags);
@@ -79,6 +82,7 @@ public record Task(
                 module,
                 arguments,
                 all,
+                sections,
                 when,
                 register,
                 retry,
@@ -118,5 +122,10 @@ public record Task(
         arguments.forEach(
                 (argument, value) -> sources.put(argument, value.span().text()));
         return sources;
+    }
+
+    /** Whether the task runs only after another one has failed. */
+    public boolean isRescue() {
+        return sections.stream().anyMatch(section -> section.part() == BlockSection.Part.RESCUE);
     }
 }

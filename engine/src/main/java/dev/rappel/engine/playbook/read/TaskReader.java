@@ -115,6 +115,7 @@ final class TaskReader {
                     module.spec(),
                     parts.arguments(),
                     parts.includes(),
+                    List.of(),
                     parts.when(),
                     node.entry("register").flatMap(e -> registered(e.value())),
                     parts.retry(),
