@@ -21,4 +21,9 @@ public enum JinjaErrorCode implements DiagnosticCode {
     public String id() {
         return id;
     }
+
+    @Override
+    public boolean isRescuable() {
+        return this != UNSUPPORTED && this != LIMIT;
+    }
 }

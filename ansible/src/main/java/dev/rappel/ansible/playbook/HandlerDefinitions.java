@@ -40,7 +40,7 @@ final class HandlerDefinitions {
         }
 
         @Override
-        public void flush(List<ConditionalInclude> conditions, SourceSpan span) throws Refusal {
+        public void flush(TaskContext context, SourceSpan span) throws Refusal {
             throw Refusal.malformed("a handler cannot flush handlers", span);
         }
 

@@ -36,7 +36,7 @@ final class MetaTasks {
             throw Refusal.unsupported("`meta: " + name + "` in a handler", node.span());
         }
         switch (name) {
-            case "noop", "clear_host_errors" -> {} // A run does not continue after a host has failed.
+            case "noop", "clear_host_errors" -> {} // A run does not continue after a failure that is not rescued.
             case "flush_handlers" -> flush(task);
             case "end_host" -> {
                 String key = mark(task, false);
@@ -73,7 +73,7 @@ final class MetaTasks {
 
     /** Runs the pending handlers on the hosts that reach this place. */
     void flush(Place place, SourceSpan span) throws Refusal {
-        place.output().flush(place.context().within(notEnded(place)).includes(), span);
+        place.output().flush(place.context().within(notEnded(place)), span);
     }
 
     private static ConditionalInclude exit(String name, String key, Invocation task) {

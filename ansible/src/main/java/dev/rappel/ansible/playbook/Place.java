@@ -30,7 +30,7 @@ record Place(TaskContext context, List<RoleUse> roles, List<Path> files, boolean
     interface Output {
         void add(Task task);
 
-        void flush(List<ConditionalInclude> conditions, SourceSpan span) throws Refusal;
+        void flush(TaskContext context, SourceSpan span) throws Refusal;
 
         boolean isHandler();
     }

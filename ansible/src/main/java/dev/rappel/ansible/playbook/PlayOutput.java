@@ -1,10 +1,9 @@
 package dev.rappel.ansible.playbook;
 
-import dev.rappel.engine.playbook.model.ConditionalInclude;
+import dev.rappel.ansible.task.TaskContext;
 import dev.rappel.engine.playbook.model.Task;
 import dev.rappel.engine.playbook.model.TaskSequence;
 import dev.rappel.engine.text.SourceSpan;
-import java.util.List;
 
 /** Sends expanded tasks to a play's sequence. */
 record PlayOutput(TaskSequence sequence) implements Place.Output {
@@ -15,8 +14,8 @@ record PlayOutput(TaskSequence sequence) implements Place.Output {
     }
 
     @Override
-    public void flush(List<ConditionalInclude> conditions, SourceSpan span) {
-        sequence.flush(conditions);
+    public void flush(TaskContext context, SourceSpan span) {
+        sequence.flush(context.includes(), context.sections());
     }
 
     @Override

@@ -213,7 +213,9 @@ final class RoleExpander {
         if (expander.playbook().taskCount() == before || use.allowsDuplicates()) {
             return;
         }
-        if (conditions.isEmpty() && place.context().includes().isEmpty()) {
+        if (conditions.isEmpty()
+                && place.context().includes().isEmpty()
+                && place.context().sections().isEmpty()) {
             alreadyRun.add(use.identity());
         } else {
             markRun(use, place, span);

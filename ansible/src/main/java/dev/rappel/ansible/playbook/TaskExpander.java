@@ -12,6 +12,7 @@ import dev.rappel.ansible.task.TaskContext;
 import dev.rappel.ansible.vars.AnsibleErrorCode;
 import dev.rappel.ansible.vars.Evaluable;
 import dev.rappel.ansible.vars.JinjaExpression;
+import dev.rappel.engine.playbook.model.BlockSection;
 import dev.rappel.engine.playbook.model.TagSelection;
 import dev.rappel.engine.playbook.model.Task;
 import dev.rappel.engine.playbook.model.TemplatedValue;
@@ -40,6 +41,9 @@ final class TaskExpander {
     private final TaskIncludes taskIncludes;
     private final VariableIncludes variableIncludes;
     private final RoleExpander roles;
+
+    /** The blocks with {@code rescue} or {@code always} so far. */
+    private int blockCount;
 
     /** @param rolls whether the play runs in batches */
     TaskExpander(PlaybookState playbook, StaticValues statics, Path playbookDirectory, boolean rolls) {
@@ -138,7 +142,11 @@ final class TaskExpander {
                 case "import_role" -> roles.importRole(task);
                 default -> {
                     if (isSelected(place)) {
+                        int before = playbook.taskCount();
                         expandSelected(task);
+                        if (playbook.taskCount() == before && place.context().isRescue()) {
+                            addPlaceholder(task);
+                        }
                     }
                 }
             }
@@ -147,16 +155,41 @@ final class TaskExpander {
 
     private void expandBlock(YamlNode.Mapping node, Place place) throws Refusal {
         Keywords.check(node, Keywords.OF_BLOCKS, "a block");
-        int before = playbook.taskCount();
-        expand(YamlFiles.list(Nodes.get(node, "block"), "tasks"), place);
-        for (String keyword : List.of("rescue", "always")) {
-            if (!Nodes.elements(node, keyword).isEmpty() && (playbook.taskCount() > before || isSelected(place))) {
-                throw Refusal.unsupported(
-                                "`" + keyword + "`",
-                                node.entry(keyword).orElseThrow().key().span())
-                        .help("a plan cannot show it, and a host that fails is rolled back instead");
-            }
+        List<YamlNode> body = YamlFiles.list(Nodes.get(node, "block"), "tasks");
+        Optional<YamlNode.Scalar> failureKey = Stream.of("rescue", "always")
+                .filter(keyword -> !Nodes.elements(node, keyword).isEmpty())
+                .map(keyword -> node.entry(keyword).orElseThrow().key())
+                .findFirst();
+        if (failureKey.isEmpty()) {
+            expand(body, place);
+            return;
         }
+        if (body.isEmpty()) {
+            throw Refusal.malformed(
+                            "`" + failureKey.get() + "` cannot be used without `block`",
+                            failureKey.get().span())
+                    .help("list the tasks that may fail under `block`");
+        }
+        String id = "Ansible block " + ++blockCount;
+        for (BlockSection.Part part : BlockSection.Part.values()) {
+            List<YamlNode> tasks = YamlFiles.list(Nodes.get(node, part.keyword()), "tasks");
+            if (part == BlockSection.Part.RESCUE && !tasks.isEmpty()) {
+                playbook.variables().addAssigned(BlockSection.FAILURE_VARIABLES);
+            }
+            expand(tasks, place.with(place.context().within(new BlockSection(id, part))));
+        }
+    }
+
+    /** Adds a task without effect. A rescue that expands to no tasks, as {@code meta: noop} does, would not rescue. */
+    private void addPlaceholder(Invocation task) {
+        store(
+                new TaskCompiler.Assignment(
+                        playbook.newKey(task.action().span()),
+                        Evaluable.of(new Value.Bool(true)),
+                        TaskCompiler.title(task.node(), task.action())),
+                List.of(),
+                false,
+                task.place());
     }
 
     private void expandSelected(Invocation task) throws Refusal {

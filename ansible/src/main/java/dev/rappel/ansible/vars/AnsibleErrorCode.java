@@ -25,4 +25,9 @@ public enum AnsibleErrorCode implements DiagnosticCode {
     public static Diagnostic unsupported(String what, SourceSpan span) {
         return Diagnostic.error(UNSUPPORTED, what + " is not supported", span);
     }
+
+    @Override
+    public boolean isRescuable() {
+        return this == NO_SUCH_ROLE || this == ROLE_ARGUMENT;
+    }
 }

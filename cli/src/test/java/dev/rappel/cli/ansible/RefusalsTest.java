@@ -27,8 +27,13 @@ final class RefusalsTest {
         {frobnicate: {}, loop: "{{ later.stdout_lines }}"}            # the module `frobnicate` is not supported
         {debug: {msg: "{{ later.stdout | frobnicate }}"}}             # frobnicate
         {debug: {colour: red}, when: later.stdout == 'x'}             # the argument `colour`
-        {block: [{debug: {}}], rescue: [{debug: {}}]}                 # `rescue` is not supported
-        {block: [{debug: {}}], always: [{debug: {}}]}                 # `always` is not supported
+        {rescue: [{debug: {}}]}                                       # `rescue` cannot be used without `block`
+        {block: [], always: [{debug: {}}]}                            # `always` cannot be used without `block`
+        {block: [{frobnicate: {}}], rescue: [{debug: {}}]}            # the module `frobnicate` is not supported
+        {block: [{debug: {}}], rescue: [{frobnicate: {}}]}            # the module `frobnicate` is not supported
+        {block: [{fail: {}}, {debug: {colour: red}}], rescue: [{debug: {}}]} # the argument `colour`
+        {block: [{debug: {}, whne: x}], rescue: [{debug: {}}]}        # `whne` is not a task keyword
+        {block: [{debug: {}}], rescue: [{debug: {msg: "{{ ansible_failed_task | frobnicate }}"}}]} # frobnicate
         {command: "true", async: 5}                                   # `async` is not supported
         {command: "true", check_mode: true}                           # `check_mode`
         {command: "true", become_method: su}                          # `become_method`

@@ -36,4 +36,9 @@ public enum ExpressionErrorCode implements DiagnosticCode {
     public String id() {
         return id;
     }
+
+    @Override
+    public boolean isRescuable() {
+        return true;
+    }
 }

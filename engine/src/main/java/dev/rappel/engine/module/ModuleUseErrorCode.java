@@ -26,4 +26,9 @@ public enum ModuleUseErrorCode implements DiagnosticCode {
     public String id() {
         return id;
     }
+
+    @Override
+    public boolean isRescuable() {
+        return this == LOCAL_FILE;
+    }
 }

@@ -1,5 +1,6 @@
 package dev.rappel.engine.plan;
 
+import dev.rappel.engine.playbook.model.BlockSection;
 import dev.rappel.engine.playbook.model.Play;
 import dev.rappel.engine.playbook.model.Task;
 import dev.rappel.engine.value.NameBindings;
@@ -23,6 +24,9 @@ final class AssignedVariables {
         for (Task task : play.tasks()) {
             Set<String> names = new HashSet<>(task.assignedNames());
             task.register().ifPresent(names::add);
+            if (task.isRescue()) {
+                names.addAll(BlockSection.FAILURE_VARIABLES);
+            }
             task.includes().forEach(include -> include.notification().ifPresent(n -> names.add(n.variable())));
             names.forEach(n -> hosts.computeIfAbsent(n, _ -> new HashSet<>()).addAll(play.hosts()));
             if (task.results().delegateFacts()) {

@@ -104,6 +104,7 @@ final class DisruptionPlanner {
             PlayPlan plan,
             MemberFinder finder,
             HostPartitions partitions,
+            FailurePaths paths,
             Map<String, List<Call>> calls,
             Access access,
             Order order)
@@ -111,7 +112,7 @@ final class DisruptionPlanner {
         if (calls.isEmpty() && stoppedByHost.isEmpty()) {
             return plan;
         }
-        return new PlaySimulation(plan, finder, partitions, calls, access).run(order);
+        return new PlaySimulation(plan, finder, partitions, paths, calls, access).run(order);
     }
 
     private List<Stop> stopsOn(String host) {
@@ -134,6 +135,7 @@ final class DisruptionPlanner {
         private final MemberFinder finder;
         private final Play play;
         private final HostPartitions partitions;
+        private final FailurePaths paths;
         private final Map<String, List<Call>> calls;
         private final Access access;
         private final Map<Place, List<Finding>> findings = new ConcurrentHashMap<>();
@@ -150,12 +152,14 @@ final class DisruptionPlanner {
                 PlayPlan plan,
                 MemberFinder finder,
                 HostPartitions partitions,
+                FailurePaths paths,
                 Map<String, List<Call>> calls,
                 Access access) {
             this.plan = plan;
             this.finder = finder;
             this.play = finder.play();
             this.partitions = partitions;
+            this.paths = paths;
             this.calls = calls;
             this.access = access;
             this.outcomes = plan.tasks().stream()
@@ -255,6 +259,9 @@ final class DisruptionPlanner {
             calls.getOrDefault(host, List.of())
                     .forEach(call -> own.put(new Place(host, call.task(), call.iteration()), call));
             for (int task = 0; task < outcomes.size(); task++) {
+                if (paths.isOffPath(play.tasks().get(task), host)) {
+                    continue; // A start in a rescue does not end a stop.
+                }
                 List<PlannedOutcome> iterations = outcomes.get(task).getOrDefault(host, List.of());
                 for (int iteration = 0; iteration < iterations.size(); iteration++) {
                     Place place = new Place(host, task, iteration);

@@ -6,6 +6,7 @@ import dev.rappel.engine.playbook.model.Play;
 import dev.rappel.engine.playbook.model.Task;
 import dev.rappel.engine.value.NameBindings;
 import dev.rappel.engine.value.Value;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SequencedSet;
@@ -22,11 +23,7 @@ public final class IncludeConditionEvaluator {
 
     /** Evaluates, for one host, the includes that start at the given task. */
     public static void enter(Play play, int task, Host host, LearnedValues values) {
-        List<String> enclosing = task == 0
-                ? List.of()
-                : play.tasks().get(task - 1).includes().stream()
-                        .map(ConditionalInclude::id)
-                        .toList();
+        List<String> enclosing = enteredBefore(play.tasks(), task);
         NameBindings seen = values.bindings(host.name());
         boolean entered = false;
         for (ConditionalInclude include : play.tasks().get(task).includes()) {
@@ -40,6 +37,31 @@ public final class IncludeConditionEvaluator {
                 return;
             }
         }
+    }
+
+    /**
+     * Returns the ids of the includes that a host has entered, however it reaches the task. It may have skipped any
+     * number of tasks of a block's part that ends there.
+     */
+    private static List<String> enteredBefore(List<Task> tasks, int task) {
+        if (task == 0) {
+            return List.of();
+        }
+        Task previous = tasks.get(task - 1);
+        List<String> ids = new ArrayList<>(includeIds(previous));
+        previous.sections().stream()
+                .filter(section -> !tasks.get(task).sections().contains(section))
+                .findFirst()
+                .flatMap(ended -> tasks.stream()
+                        .filter(other -> other.sections().stream()
+                                .anyMatch(section -> section.block().equals(ended.block())))
+                        .findFirst())
+                .ifPresent(firstOfBlock -> ids.retainAll(includeIds(firstOfBlock)));
+        return ids;
+    }
+
+    private static List<String> includeIds(Task task) {
+        return task.includes().stream().map(ConditionalInclude::id).toList();
     }
 
     private static void decide(ConditionalInclude include, Host host, LearnedValues values) {

@@ -44,7 +44,9 @@ public final class MissingLocalFileCheck {
         for (Playbook playbook : playbooks) {
             for (Play play : playbook.plays()) {
                 check.assigned.addPlay(play);
-                play.tasks().forEach(task -> check.task(play, task));
+                play.tasks().stream()
+                        .filter(task -> play.rescuingBlock(task).isEmpty())
+                        .forEach(task -> check.task(play, task));
             }
         }
         List<Diagnostic> all = new ArrayList<>();

@@ -106,6 +106,8 @@ public final class OfflineTaskCheck {
                 .filter(CallResolution.Invalid.class::isInstance)
                 .map(invalid -> ((CallResolution.Invalid) invalid).diagnostic())
                 .filter(diagnostic -> diagnostic.code() != ModuleUseErrorCode.LOCAL_FILE)
+                .filter(diagnostic -> !diagnostic.code().isRescuable()
+                        || (!task.isRescue() && play.rescuingBlock(task).isEmpty()))
                 // These diagnostics are printed unmasked; the plan reports this one instead.
                 .filter(d -> !secrets.occurIn(d.title()))
                 .findFirst()

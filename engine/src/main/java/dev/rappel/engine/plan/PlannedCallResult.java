@@ -39,6 +39,12 @@ record PlannedCallResult(
                 new PlannedOutcome.Later(because), Optional.empty(), Optional.empty(), Optional.empty(), false);
     }
 
+    /** A call that fails now, in a block whose rescue handles that. The run attempts it all the same. */
+    static PlannedCallResult rescued(PlannedOutcome.Blocked failure) {
+        return later("known to fail, which the block rescues: "
+                + failure.why().lines().findFirst().orElse(failure.what()));
+    }
+
     static PlannedCallResult of(PlannedOutcome outcome) {
         return new PlannedCallResult(outcome, Optional.empty(), Optional.of(Map.of()), Optional.of(false), false);
     }

@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 
 /**
  * Builds a plan by observing every host for every task, without changing anything. Each task sees
@@ -111,12 +112,16 @@ public final class Planner {
             }
         }
         List<TaskPlan> tasks = new ArrayList<>();
+        FailurePaths paths = new FailurePaths(play, hosts(order), values);
         while (tasks.size() < play.tasks().size()) {
             int end = Math.min(tasks.size() + TaskPrefetch.TASKS, play.tasks().size());
             List<Task> next = play.tasks().subList(tasks.size(), end);
             try (TaskPrefetch prefetch = new TaskPrefetch(hosts(order), play, next, calls, values, hosts, forks)) {
                 for (Task task : next) {
-                    tasks.add(plan(play, task, tasks.size(), order, partitions, prefetch));
+                    int index = tasks.size();
+                    paths.enter(index);
+                    tasks.add(plan(play, task, index, order, partitions, prefetch, paths));
+                    paths.leave(index);
                 }
             }
         }
@@ -133,6 +138,7 @@ public final class Planner {
                 plan,
                 new MemberFinder(calls, play, values),
                 partitions,
+                paths,
                 disruptingCalls,
                 (host, privileges) -> PrefetchedHost.empty(hosts(List.of(host)).getFirst())
                         .wrap(
@@ -174,9 +180,14 @@ public final class Planner {
     }
 
     private TaskPlan plan(
-            Play play, Task task, int number, List<String> hosts, HostPartitions partitions, TaskPrefetch prefetch)
+            Play play,
+            Task task,
+            int number,
+            List<String> hosts,
+            HostPartitions partitions,
+            TaskPrefetch prefetch,
+            FailurePaths paths)
             throws Failure, InterruptedException {
-        hosts(hosts).forEach(host -> IncludeConditionEvaluator.enter(play, number, host, values));
         List<List<String>> groups = groups(play, task, hosts, partitions);
         List<String> executors = groups.stream()
                 .map(g -> calls.runOnceHost(play, task, hosts(g), values).name())
@@ -187,7 +198,7 @@ public final class Planner {
                 .map(host -> new TaskEvaluation(play, task, host, values.bindings(host.name())).withFixedItems())
                 .toList();
         List<HostIterations> hostIterations = parallel.map(
-                executors, host -> planIterations(play, task, number, host, partitions, prefetch, afterChanges));
+                executors, host -> planIterations(play, task, number, host, partitions, prefetch, paths, afterChanges));
         // Merge only after all hosts are done, so that the plan does not depend on timing.
         hostIterations.forEach(host -> host.acts()
                 .forEach((on, acts) ->
@@ -206,20 +217,26 @@ public final class Planner {
             List<Value.MapValue> results =
                     own.stream().flatMap(t -> t.result().stream()).toList();
             boolean kept = new TaskEvaluation(play, task, executor, values.bindings(executor.name())).keepsRegistered();
+            // A rescue that does not run registers nothing, not even that it was skipped.
+            boolean complete = results.size() == own.size() && !paths.isDeferred(task, executor.name());
+            if (!paths.isOffPath(task, executor.name())) {
+                unpredictable |= own.stream().anyMatch(call -> call.outcome().isUnpredictable());
+            }
+            if (hostIterations.get(i).fails()) {
+                groups.get(i).forEach(host -> paths.predictFailure(task, host));
+                changes = true;
+            }
             for (Host host : hosts(groups.get(i))) {
                 if (!host.name().equals(executor.name())) { // the executor was updated per iteration
                     own.forEach(call -> recordResult(task, host.name(), call));
                 }
                 if (!kept) {
-                    new TaskEvaluation(play, task, host, started.get(i).learned())
-                            .register(values, results, results.size() == own.size());
+                    new TaskEvaluation(play, task, host, started.get(i).learned()).register(values, results, complete);
                 }
             }
         }
         printsMessages |= iterations.stream().flatMap(List::stream).anyMatch(PlannedCallResult::printsMessage);
         changes |= hostPlans.stream().flatMap(o -> o.iterations().stream()).anyMatch(PlannedOutcome::changes);
-        unpredictable |=
-                hostPlans.stream().flatMap(o -> o.iterations().stream()).anyMatch(PlannedOutcome::isUnpredictable);
         return new TaskPlan(
                 number,
                 title(task, executors),
@@ -303,9 +320,13 @@ public final class Planner {
      *
      * @param acts the acts, by the host that they run on
      * @param mayChangeHost whether any iteration is of a kind that can modify a host
+     * @param fails whether an iteration fails during planning, and is rescued
      */
     private record HostIterations(
-            List<PlannedCallResult> iterations, Map<String, List<PrecedingAct>> acts, boolean mayChangeHost) {}
+            List<PlannedCallResult> iterations,
+            Map<String, List<PrecedingAct>> acts,
+            boolean mayChangeHost,
+            boolean fails) {}
 
     private HostIterations planIterations(
             Play play,
@@ -314,12 +335,15 @@ public final class Planner {
             String name,
             HostPartitions partitions,
             TaskPrefetch prefetch,
+            FailurePaths paths,
             boolean afterChanges)
             throws Failure, InterruptedException {
         Host host = inventory.host(name).orElseThrow(() -> new IllegalStateException("no host " + name));
         List<PlannedCallResult> results = new ArrayList<>();
         Map<String, List<PrecedingAct>> acts = new HashMap<>();
         boolean mayChangeHost = false;
+        boolean fails = false;
+        boolean deferred = paths.isDeferred(task, name);
         PrefetchedHost prefetched = prefetch.at(host);
         for (CallResolver.Iteration iteration : prefetched.iterations(play, task, calls)) {
             NameBindings learned = results.isEmpty()
@@ -329,11 +353,15 @@ public final class Planner {
             CallResolution resolved = iteration.prepare(learned);
             TaskEvaluation evaluation = new TaskEvaluation(play, task, host, iteration.bind(learned));
             PlannedCallResult call = switch (resolved) {
+                case CallResolution.Skipped(String condition) -> PlannedCallResult.skipped(condition);
+                case CallResolution.Invalid(var diagnostic)
+                when deferred && !diagnostic.code().isRescuable() -> PlannedCallResult.of(blocked(task, diagnostic));
+                case CallResolution _
+                when deferred -> later(evaluation, task.isRescue() ? "a failure" : PlannedCallResult.EARLIER);
                 case CallResolution.Ready<?, ?> ready
                 when localWrites.affects(ready) -> PlannedCallResult.later(PlannedCallResult.EARLIER);
                 case CallResolution.Ready<?, ?> ready ->
                     ready(ready, evaluation, partitions, prefetched, afterChanges, acts);
-                case CallResolution.Skipped(String condition) -> PlannedCallResult.skipped(condition);
                 case CallResolution.Later(var names) -> later(evaluation, String.join(", ", names));
                 case CallResolution.Invalid(var diagnostic) ->
                     // No change on a host can create a missing local file.
@@ -343,6 +371,10 @@ public final class Planner {
                             ? later(evaluation, diagnostic.title())
                             : PlannedCallResult.of(blocked(task, diagnostic));
             };
+            if (call.outcome() instanceof PlannedOutcome.Blocked failure && isRescued(evaluation, resolved)) {
+                call = PlannedCallResult.rescued(failure);
+                fails |= !deferred;
+            }
             if (resolved instanceof CallResolution.Ready<?, ?> ready
                     && call.outcome() instanceof PlannedOutcome.Acts outcome
                     && DisruptionPlanner.Call.isRelevant(outcome.acts())) {
@@ -350,16 +382,28 @@ public final class Planner {
                         .computeIfAbsent(name, _ -> new ArrayList<>())
                         .add(new DisruptionPlanner.Call(number, results.size(), ready, outcome.acts()));
             }
-            if (call.outcome() instanceof PlannedOutcome.Later && makesLaterTasksUnknown(task, resolved)) {
-                acts.computeIfAbsent(name, _ -> new ArrayList<>())
-                        .add(new PrecedingAct(name, plays.size() - 1, UNKNOWN_CHANGE));
+            if (!paths.isOffPath(task, name)) {
+                if (call.outcome() instanceof PlannedOutcome.Later
+                        && (fails || makesLaterTasksUnknown(task, resolved))) {
+                    acts.computeIfAbsent(name, _ -> new ArrayList<>())
+                            .add(new PrecedingAct(name, plays.size() - 1, UNKNOWN_CHANGE));
+                }
+                recordLocalWrites(evaluation, resolved, call.outcome());
             }
-            recordLocalWrites(evaluation, resolved, call.outcome());
             recordResult(task, name, call);
             results.add(call);
             mayChangeHost |= mayChangeHost(task, resolved);
         }
-        return new HostIterations(results, acts, mayChangeHost);
+        return new HostIterations(results, acts, mayChangeHost, fails);
+    }
+
+    /** Whether a rescue handles the failure of a call. It does not if the call needs something unsupported. */
+    private static boolean isRescued(TaskEvaluation call, CallResolution resolved) {
+        Optional<Diagnostic> invalid =
+                resolved instanceof CallResolution.Invalid(Diagnostic error) ? Optional.of(error) : Optional.empty();
+        return call.play().rescuingBlock(call.task()).isPresent()
+                && Stream.concat(invalid.stream(), call.task().scope().findUnsupported(call.names()).stream())
+                        .allMatch(error -> error.code().isRescuable());
     }
 
     private void recordLocalWrites(TaskEvaluation evaluation, CallResolution call, PlannedOutcome outcome) {

@@ -40,8 +40,10 @@ final class TaskPrefetch implements AutoCloseable {
             LearnedValues values,
             Hosts access,
             int forks) {
-        // Skip run_once tasks, which would otherwise be observed on every host.
-        List<Task> perHost = tasks.stream().filter(t -> !t.runOnce()).toList();
+        // Skip run_once tasks, which would otherwise be observed on every host, and rescue tasks, which are not
+        // observed.
+        List<Task> perHost =
+                tasks.stream().filter(t -> !t.runOnce() && !t.isRescue()).toList();
         if (perHost.size() > 1) {
             hosts.forEach(host -> this.hosts.put(host.name(), new PrefetchedHost(host, values)));
         }

@@ -1,6 +1,7 @@
 package dev.rappel.engine.plan;
 
 import dev.rappel.engine.inventory.Host;
+import dev.rappel.engine.playbook.model.BlockSection;
 import dev.rappel.engine.playbook.model.Play;
 import dev.rappel.engine.playbook.model.Playbook;
 import dev.rappel.engine.playbook.model.Task;
@@ -45,12 +46,17 @@ public final class UnsupportedFeatureCheck {
 
     private Optional<Diagnostic> find(Play play, Task task, Host host) {
         task.includes().forEach(include -> include.notification().ifPresent(one -> pending.add(one.variable())));
+        if (task.isRescue()) {
+            pending.addAll(BlockSection.FAILURE_VARIABLES);
+        }
         List<TaskEvaluation> reached = new TaskEvaluation(play, task, host, learned)
                 .iterations()
                 .filter(iteration -> iteration.skipped().isEmpty())
                 .toList();
         Optional<Diagnostic> found = reached.stream()
                 .flatMap(iteration -> task.scope().findUnsupported(iteration.names()).stream())
+                .filter(error ->
+                        !error.code().isRescuable() || play.rescuingBlock(task).isEmpty())
                 .findFirst()
                 .map(error -> isCertain(play, task, host, error)
                         ? error

@@ -30,4 +30,9 @@ public enum TemplateErrorCode implements DiagnosticCode {
     public String id() {
         return id;
     }
+
+    @Override
+    public boolean isRescuable() {
+        return true;
+    }
 }

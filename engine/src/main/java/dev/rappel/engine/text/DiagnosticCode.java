@@ -7,4 +7,12 @@ package dev.rappel.engine.text;
 public interface DiagnosticCode {
     /** The code as printed: {@code R} and four digits. Never reused for another meaning. */
     String id();
+
+    /**
+     * Whether a {@code rescue} may handle the error. That holds for a missing or wrong value or file, but not for
+     * something that Rappel does not support: a rescue would hide that the task never ran.
+     */
+    default boolean isRescuable() {
+        return false;
+    }
 }

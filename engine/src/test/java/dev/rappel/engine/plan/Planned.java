@@ -22,10 +22,10 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /** Plans a playbook for the hosts h1, h2 and h3. */
-final class Planned {
+public final class Planned {
     private Planned() {}
 
-    static List<PlayPlan> plays(String playbook, Modules modules, Hosts hosts, KnownSecrets secrets)
+    public static List<PlayPlan> plays(String playbook, Modules modules, Hosts hosts, KnownSecrets secrets)
             throws Failure, InterruptedException {
         DiagnosticCollector problems = new DiagnosticCollector();
         Inventory inventory = InventoryReader.read(List.of("h1,h2,h3"), problems);

@@ -20,24 +20,24 @@ public final class AnsibleKeywords {
         fact_path force_handlers gather_subset gather_timeout max_fail_percentage order post_tasks pre_tasks
         vars_prompt""");
     private static final Set<String> OF_TASKS = words(COMMON + """
-        action always args async changed_when delegate_facts failed_when import_role include_role include_vars
-        local_action loop_control poll rescue""");
+        action args async changed_when delegate_facts failed_when import_role include_role include_vars
+        local_action loop_control poll""");
 
     /** The keywords that are also refused with {@code --ansible}. */
-    private static final Set<String> NEVER_SUPPORTED = words("always async fact_path poll rescue");
+    private static final Set<String> NEVER_SUPPORTED = words("async fact_path poll");
 
-    private static final String FAILURE_STOPS = "the first failure stops the run and rolls back the change in progress";
     private static final String ROLES = "list the role under the play's `roles`";
     private static final String DEADLINE = "set `deadline` on the module";
     private static final Map<String, String> REPLACEMENTS = Map.ofEntries(
-            Map.entry("always", "remove it: " + FAILURE_STOPS),
-            Map.entry("any_errors_fatal", "remove it: " + FAILURE_STOPS),
+            Map.entry(
+                    "any_errors_fatal",
+                    "remove it: the first failure stops the run and rolls back the change in progress"),
             Map.entry("async", DEADLINE),
             Map.entry("changed_when", "write `command: {cmd: …, read_only: true}`, or use `unless` or `creates`"),
             Map.entry("environment", "pass it to the module: `command: {environment: …}`"),
             Map.entry(
                     "failed_when", "add an `assert` task, or list the accepted exit statuses: `command: {ok: [0, 3]}`"),
-            Map.entry("ignore_errors", "remove it: " + FAILURE_STOPS),
+            Map.entry("ignore_errors", "put the task in a `block` with a `rescue`"),
             Map.entry("import_role", ROLES),
             Map.entry("include_role", ROLES),
             Map.entry("include_vars", "write `vars_files` on the play"),
@@ -45,7 +45,6 @@ public final class AnsibleKeywords {
             Map.entry("order", "write `strategy: {order: EXPRESSION}`"),
             Map.entry("post_tasks", "put these tasks at the end of `tasks`, or in a later play"),
             Map.entry("pre_tasks", "put these tasks at the start of `tasks`, or in an earlier play"),
-            Map.entry("rescue", "remove it: " + FAILURE_STOPS),
             Map.entry("throttle", "write `strategy: {serial: N}` on the play"),
             Map.entry("timeout", DEADLINE));
 

@@ -5,6 +5,7 @@ import dev.rappel.engine.inventory.InventoryVariable;
 import dev.rappel.engine.inventory.VariableLayers;
 import dev.rappel.engine.playbook.check.NameUses.Settled;
 import dev.rappel.engine.playbook.check.NameUses.Use;
+import dev.rappel.engine.playbook.model.BlockSection;
 import dev.rappel.engine.playbook.model.BuiltInNames;
 import dev.rappel.engine.playbook.model.DiagnosticPhrases;
 import dev.rappel.engine.playbook.model.PlayNames;
@@ -185,10 +186,12 @@ public final class NameUseCheck {
     }
 
     private static Diagnostic tooEarly(Use use, VariablesSetByTasks.Set set) {
-        return Diagnostic.error(PlaybookErrorCode.USED_TOO_EARLY, "`" + use.name() + "` has no value yet", use.place())
-                .label("used before it is set")
-                .related(set.place(), "set by this task")
-                .help("move this task after the one that sets it");
+        Diagnostic error = Diagnostic.error(
+                        PlaybookErrorCode.USED_TOO_EARLY, "`" + use.name() + "` has no value yet", use.place())
+                .label("used before it is set");
+        return BlockSection.FAILURE_VARIABLES.contains(use.name())
+                ? error.help("use it under `rescue`")
+                : error.related(set.place(), "set by this task").help("move this task after the one that sets it");
     }
 
     private Diagnostic notEverywhere(Use use, List<String> undefinedOn, Defined known) {

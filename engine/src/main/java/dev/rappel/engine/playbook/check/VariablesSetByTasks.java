@@ -2,6 +2,7 @@ package dev.rappel.engine.playbook.check;
 
 import dev.rappel.engine.module.ModuleSpec;
 import dev.rappel.engine.module.Modules;
+import dev.rappel.engine.playbook.model.BlockSection;
 import dev.rappel.engine.playbook.model.BuiltInNames;
 import dev.rappel.engine.playbook.model.PlaybookErrorCode;
 import dev.rappel.engine.playbook.model.TaskKeywords;
@@ -58,6 +59,20 @@ public final class VariablesSetByTasks {
                 name,
                 new Set(set.type(), BEFORE, set.place()),
                 (own, before) -> new Set(TypeInference.join(own.type(), before.type()), BEFORE, own.place())));
+    }
+
+    /**
+     * Declares the variables that describe a rescued failure.
+     *
+     * @param rescue the index of the play's first {@code rescue} task
+     */
+    public void addFailureVariables(int rescue, SourceSpan place) {
+        var task = new LinkedHashMap<String, ValueType>();
+        task.put("name", ValueType.Simple.TEXT);
+        task.put("action", ValueType.Simple.TEXT);
+        names.put(BlockSection.FAILED_TASK, new Set(new ValueType.Fields(task, false), rescue - 1, place));
+        // Any task of the block may fail, so the result may be that of any module.
+        names.put(BlockSection.FAILED_RESULT, new Set(ValueType.Simple.ANY, rescue - 1, place));
     }
 
     private void add(YamlNode.Mapping task, int number) {

@@ -79,6 +79,21 @@ public record Play(
         return addresses;
     }
 
+    /** Returns the innermost block whose {@code rescue} handles a failure of the task. */
+    public Optional<String> rescuingBlock(Task task) {
+        return task.sections().reversed().stream()
+                .filter(section -> section.part() == BlockSection.Part.BODY)
+                .map(BlockSection::block)
+                .filter(this::hasRescue)
+                .findFirst();
+    }
+
+    /** Whether a block has {@code rescue} tasks that the tags select. */
+    public boolean hasRescue(String block) {
+        BlockSection rescue = new BlockSection(block, BlockSection.Part.RESCUE);
+        return tasks.stream().anyMatch(task -> task.sections().contains(rescue));
+    }
+
     /** Returns the play's name, or its host pattern if the play is unnamed. */
     public String title() {
         return name.orElse(pattern);

@@ -61,4 +61,9 @@ public enum PlaybookErrorCode implements DiagnosticCode {
     public String id() {
         return id;
     }
+
+    @Override
+    public boolean isRescuable() {
+        return this == NO_SUCH_FILE;
+    }
 }

@@ -73,8 +73,14 @@ public record Task(
         return span.hashCode();
     }
 
-    /** Returns a copy that is also enclosed by these includes. */
-    Task within(List<ConditionalInclude> outer) {
+    /**
+     * Returns a copy that is also enclosed by these includes and blocks.
+     *
+     * @param copy distinguishes the task's own blocks from those of other copies
+     */
+    Task within(List<ConditionalInclude> outer, List<BlockSection> outerSections, String copy) {
+        Stream<BlockSection> own =
+                sections.stream().map(section -> new BlockSection(section.block() + " in " + copy, section.part()));
         List<ConditionalInclude> all =
                 Stream.concat(outer.stream(), includes.stream()).toList();
         return new Task(
@@ -82,7 +88,7 @@ public record Task(
                 module,
                 arguments,
                 all,
-                sections,
+                Stream.concat(outerSections.stream(), own).toList(),
                 when,
                 register,
                 retry,

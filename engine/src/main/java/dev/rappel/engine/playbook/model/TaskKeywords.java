@@ -23,6 +23,8 @@ public final class TaskKeywords {
             "listen",
             "meta",
             "block",
+            "rescue",
+            "always",
             "include_tasks",
             "import_tasks");
 

@@ -42,7 +42,7 @@ public final class TaskSequence {
 
     private record Run(Task task) implements Step {}
 
-    private record Flush(List<ConditionalInclude> includes) implements Step {}
+    private record Flush(List<ConditionalInclude> includes, List<BlockSection> sections) implements Step {}
 
     private final SourceSpan play;
     private final List<Step> steps = new ArrayList<>();
@@ -56,8 +56,8 @@ public final class TaskSequence {
     }
 
     /** Runs the pending handlers at this point, unless one of the enclosing includes is skipped. */
-    public void flush(List<ConditionalInclude> includes) {
-        steps.add(new Flush(List.copyOf(includes)));
+    public void flush(List<ConditionalInclude> includes, List<BlockSection> sections) {
+        steps.add(new Flush(List.copyOf(includes), List.copyOf(sections)));
     }
 
     public Built build(List<Handler> handlers) {
@@ -65,7 +65,7 @@ public final class TaskSequence {
         for (Step step : steps) {
             switch (step) {
                 case Run(Task task) -> expansion.add(task);
-                case Flush(var includes) -> expansion.flush(includes);
+                case Flush(var includes, var sections) -> expansion.flush(includes, sections);
             }
         }
         Map<String, List<String>> listeners = new HashMap<>();
@@ -101,17 +101,19 @@ public final class TaskSequence {
             tasks.add(task);
         }
 
-        void flush(List<ConditionalInclude> includes) {
+        void flush(List<ConditionalInclude> includes, List<BlockSection> sections) {
+            // A host may skip a rescue, or leave a body early, with its notifications still pending.
+            boolean certain = includes.isEmpty()
+                    && sections.stream().allMatch(section -> section.part() == BlockSection.Part.ALWAYS);
             for (int i = 0; i < handlers.size(); i++) {
-                List<Integer> pending = includes.isEmpty() ? notifiers.remove(i) : notifiers.get(i);
+                List<Integer> pending = certain ? notifiers.remove(i) : notifiers.get(i);
                 if (pending != null) {
                     Handler handler = handlers.get(i);
                     List<ConditionalInclude> conditions = new ArrayList<>(includes);
+                    String copy = variable(i) + " at task " + tasks.size();
                     conditions.add(new ConditionalInclude(
-                            variable(i) + " at task " + tasks.size(),
-                            List.of(new Notification(variable(i), pending, handler.span())),
-                            TaskScope.LEARNED));
-                    handler.tasks().get().forEach(task -> add(task.within(conditions)));
+                            copy, List.of(new Notification(variable(i), pending, handler.span())), TaskScope.LEARNED));
+                    handler.tasks().get().forEach(task -> add(task.within(conditions, sections, copy)));
                 }
             }
         }

@@ -13,7 +13,20 @@ import java.util.List;
 /** The keywords of a {@code block}. */
 final class Blocks {
     static final List<String> KEYWORDS = List.of(
-            "block", "name", "when", "vars", "become", "become_user", "tags", "notify", "delegate_to", "run_once");
+            "block",
+            "rescue",
+            "always",
+            "name",
+            "when",
+            "vars",
+            "become",
+            "become_user",
+            "tags",
+            "notify",
+            "delegate_to",
+            "run_once");
+
+    static final List<String> FAILURE_KEYWORDS = List.of("rescue", "always");
 
     /** The keywords that are copied to a task that lacks them. The others are read as those of an import are. */
     private static final List<String> COPIED = List.of("become_user", "notify", "delegate_to", "run_once");
@@ -22,6 +35,20 @@ final class Blocks {
 
     static boolean isBlock(YamlNode.Mapping element) {
         return element.entry("block").isPresent();
+    }
+
+    /** Returns the keys {@code rescue} and {@code always} of an element. */
+    static List<YamlNode.Scalar> failureKeys(YamlNode.Mapping element) {
+        return element.entries().stream()
+                .map(YamlNode.Entry::key)
+                .filter(key -> FAILURE_KEYWORDS.contains(key.text()))
+                .toList();
+    }
+
+    static Diagnostic withoutBlock(YamlNode.Scalar key) {
+        return Diagnostic.error(
+                        PlaybookErrorCode.INCLUDE_WORD, "`" + key + "` cannot be used without `block`", key.span())
+                .help("list the tasks that may fail under `block`, at the same indentation as `" + key + "`");
     }
 
     static void checkKeywords(YamlNode.Mapping block, DiagnosticCollector problems) {
@@ -55,6 +82,7 @@ final class Blocks {
                     .flatMap(block -> block.entry(keyword))
                     .ifPresent(entries::add);
         }
-        return new TaskDraft(new YamlNode.Mapping(entries, task.node().span()), task.directory(), task.includes());
+        return new TaskDraft(
+                new YamlNode.Mapping(entries, task.node().span()), task.directory(), task.includes(), task.sections());
     }
 }

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 
 /**
  * Numbers the tasks of a play in the order in which they can first run, for checking that variables are set before
@@ -38,6 +39,10 @@ final class ExecutionOrder {
 
     List<YamlNode.Mapping> nodes() {
         return tasks.stream().map(TaskDraft::node).toList();
+    }
+
+    Optional<TaskDraft> firstRescue() {
+        return tasks.stream().filter(TaskDraft::isRescue).findFirst();
     }
 
     int numberOf(TaskDraft task) {

@@ -81,6 +81,18 @@ final class HandlerReader {
                                 "`meta` cannot be used in a handler or a `guard`",
                                 entry.key().span())
                         .help("move it under `tasks`")));
+        // Each task of a block under `handlers` is a handler of its own.
+        play.handlers().stream()
+                .flatMap(handler -> handler.tasks().getFirst().includes().stream()
+                        .takeWhile(element -> !element.equals(handler.node())))
+                .flatMap(element -> Blocks.failureKeys(element).stream())
+                .forEach(key -> problems.add(error("`" + key + "` cannot be used in a block of handlers", key.span())
+                        .help("move the block to a file, and write one handler with `include_tasks`")));
+        play.guard().stream()
+                .flatMap(task -> task.includes().stream())
+                .flatMap(element -> Blocks.failureKeys(element).stream())
+                .forEach(key -> problems.add(error("`" + key + "` cannot be used in a `guard`", key.span())
+                        .help("remove it: a guard's refusal cannot be rescued")));
         play.guard().stream()
                 .flatMap(task -> task.node().entry("notify").stream())
                 .forEach(entry -> problems.add(error(

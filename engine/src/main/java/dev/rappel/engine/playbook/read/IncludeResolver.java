@@ -1,5 +1,6 @@
 package dev.rappel.engine.playbook.read;
 
+import dev.rappel.engine.playbook.model.BlockSection;
 import dev.rappel.engine.playbook.model.DiagnosticPhrases;
 import dev.rappel.engine.playbook.model.PlaybookErrorCode;
 import dev.rappel.engine.playbook.read.PlaybookDraft.HandlerDraft;
@@ -12,6 +13,7 @@ import dev.rappel.engine.value.YamlNode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Loads a playbook and expands its imports, includes and blocks. */
 final class IncludeResolver {
@@ -32,13 +34,20 @@ final class IncludeResolver {
     private final DiagnosticCollector problems;
     private int taskCount;
 
+    /** The blocks with {@code rescue} or {@code always} in the current play so far. */
+    private int blockCount;
+
     IncludeResolver(PlaybookFileLoader files, DiagnosticCollector problems) {
         this.files = files;
         this.problems = problems;
     }
 
     /** A file and the chain of includes that leads to it. */
-    private record Trail(PlaybookFileLoader.Opened file, List<YamlNode.Mapping> elements, List<Step> steps) {
+    private record Trail(
+            PlaybookFileLoader.Opened file,
+            List<YamlNode.Mapping> elements,
+            List<BlockSection> sections,
+            List<Step> steps) {
         record Step(PlaybookFileLoader.Opened file, SourceSpan place) {}
 
         Trail into(PlaybookFileLoader.Opened next, YamlNode.Mapping element, SourceSpan place) {
@@ -46,7 +55,15 @@ final class IncludeResolver {
             longer.add(element);
             List<Step> further = new ArrayList<>(steps);
             further.add(new Step(file, place));
-            return new Trail(next, longer, further);
+            return new Trail(next, longer, sections, further);
+        }
+
+        Trail inBlock(YamlNode.Mapping block, Optional<BlockSection> section) {
+            return new Trail(
+                    file,
+                    Stream.concat(elements.stream(), Stream.of(block)).toList(),
+                    Stream.concat(sections.stream(), section.stream()).toList(),
+                    steps);
         }
 
         boolean contains(PlaybookFileLoader.Opened other) {
@@ -57,7 +74,7 @@ final class IncludeResolver {
 
     List<PlayDraft> plays(PlaybookFileLoader.Opened file) {
         List<PlayDraft> plays = new ArrayList<>();
-        file.root().ifPresent(root -> plays(root, new Trail(file, List.of(), List.of()), plays));
+        file.root().ifPresent(root -> plays(root, new Trail(file, List.of(), List.of(), List.of()), plays));
         return plays;
     }
 
@@ -81,6 +98,7 @@ final class IncludeResolver {
                 enter(imported.get(), play, trail)
                         .ifPresent(next -> next.file().root().ifPresent(r -> plays(r, next, plays)));
             } else {
+                blockCount = 0;
                 plays.add(new PlayDraft(
                         play,
                         trail.file().directory(),
@@ -101,8 +119,11 @@ final class IncludeResolver {
 
     private List<TaskDraft> tasks(Optional<YamlNode.Entry> list, Trail trail) {
         List<TaskDraft> tasks = new ArrayList<>();
-        list.ifPresent(entry ->
-                tasks(entry.value(), entry.key().span(), new Trail(trail.file(), List.of(), trail.steps()), tasks));
+        list.ifPresent(entry -> tasks(
+                entry.value(),
+                entry.key().span(),
+                new Trail(trail.file(), List.of(), List.of(), trail.steps()),
+                tasks));
         return tasks;
     }
 
@@ -132,11 +153,20 @@ final class IncludeResolver {
                 block(task, trail, tasks);
                 continue;
             }
+            List<YamlNode.Scalar> misplaced = Blocks.failureKeys(task);
+            misplaced.forEach(key -> problems.add(Blocks.withoutBlock(key)));
+            if (!misplaced.isEmpty()
+                    && task.entries().stream()
+                            .allMatch(entry ->
+                                    Blocks.KEYWORDS.contains(entry.key().text()))) {
+                continue; // It has no module either, which needs no second error.
+            }
             Optional<YamlNode.Entry> include = include(task);
             if (include.isPresent()) {
                 enter(include.get(), task, trail).ifPresent(next -> included(include.get(), next, tasks));
             } else if (++taskCount <= MAX_TASKS) {
-                tasks.add(Blocks.inherit(new TaskDraft(task, trail.file().directory(), trail.elements())));
+                tasks.add(Blocks.inherit(
+                        new TaskDraft(task, trail.file().directory(), trail.elements(), trail.sections())));
             } else if (taskCount == MAX_TASKS + 1) {
                 problems.add(Diagnostic.error(
                                 PlaybookErrorCode.TOO_DEEP, "there are more than " + MAX_TASKS + " tasks", begin(task))
@@ -145,25 +175,26 @@ final class IncludeResolver {
         }
     }
 
-    /** Adds the tasks of a block. Those under the refused {@code rescue} and {@code always} are checked too. */
+    /** Adds the tasks of a block's parts in the order in which they run, whatever the order of their keys. */
     private void block(YamlNode.Mapping block, Trail trail, List<TaskDraft> tasks) {
         Blocks.checkKeywords(block, problems);
-        List<YamlNode.Mapping> longer = new ArrayList<>(trail.elements());
-        longer.add(block);
-        Trail inside = new Trail(trail.file(), longer, trail.steps());
-        for (YamlNode.Entry entry : block.entries()) {
-            boolean empty = entry.value() instanceof YamlNode.Sequence list
-                    ? list.items().isEmpty()
-                    : DiagnosticPhrases.isNothing(entry.value());
-            if (!empty
-                    && List.of("block", "rescue", "always").contains(entry.key().text())) {
-                tasks(entry.value(), entry.key().span(), inside, tasks);
-            } else if (entry.key().text().equals("block")) {
-                problems.add(Diagnostic.warning(
-                        PlaybookErrorCode.NOTHING_TO_DO,
-                        "this block has no tasks",
-                        entry.key().span()));
-            }
+        Optional<String> id =
+                Blocks.failureKeys(block).isEmpty() ? Optional.empty() : Optional.of("block " + ++blockCount);
+        for (BlockSection.Part part : BlockSection.Part.values()) {
+            block.entry(part.keyword()).ifPresent(entry -> {
+                boolean empty = entry.value() instanceof YamlNode.Sequence list
+                        ? list.items().isEmpty()
+                        : DiagnosticPhrases.isNothing(entry.value());
+                if (!empty) {
+                    Trail inside = trail.inBlock(block, id.map(name -> new BlockSection(name, part)));
+                    tasks(entry.value(), entry.key().span(), inside, tasks);
+                } else if (part == BlockSection.Part.BODY) {
+                    problems.add(Diagnostic.warning(
+                            PlaybookErrorCode.NOTHING_TO_DO,
+                            "this block has no tasks",
+                            entry.key().span()));
+                }
+            });
         }
     }
 
@@ -219,7 +250,8 @@ final class IncludeResolver {
             String other = entry.key().text();
             // HandlerReader checks that only handlers listen.
             boolean listens = other.equals("listen") && word.equals(INCLUDE);
-            if (!other.equals(include.key().text()) && !allowed.contains(other) && !listens) {
+            boolean reported = Blocks.FAILURE_KEYWORDS.contains(other) && !word.equals(IMPORT);
+            if (!other.equals(include.key().text()) && !allowed.contains(other) && !listens && !reported) {
                 problems.add(Diagnostic.error(
                                 PlaybookErrorCode.INCLUDE_WORD,
                                 "`" + entry.key() + "` cannot be used with `" + word + "`",

@@ -123,6 +123,9 @@ final class PlayReader {
         List<HandlerReader.Named> handlers = new HandlerReader(words, problems).read(draft);
         ExecutionOrder order = new ExecutionOrder(draft, handlers);
         VariablesSetByTasks setByTasks = VariablesSetByTasks.of(order.nodes(), request.modules(), problems);
+        order.firstRescue()
+                .ifPresent(task ->
+                        setByTasks.addFailureVariables(order.numberOf(task), DiagnosticPhrases.begin(task.node())));
         setByTasks.checkAgainst(namespaces());
         earlier.ifPresent(setByTasks::startWith);
         earlier = Optional.of(setByTasks);
@@ -246,7 +249,7 @@ final class PlayReader {
         // As in Ansible, facts are gathered whichever tags are selected.
         YamlNode.Mapping facts =
                 new YamlNode.Mapping(List.of(entry("facts", "", place), entry("tags", "always", place)), place);
-        tasks.add(new TaskDraft(facts, draft.directory(), List.of()));
+        tasks.add(new TaskDraft(facts, draft.directory(), List.of(), List.of()));
         tasks.addAll(draft.tasks());
         return new PlayDraft(draft.node(), draft.directory(), draft.imports(), tasks, draft.handlers(), draft.guard());
     }

@@ -62,7 +62,11 @@ final class PlayTasksReader {
                 TaskReader.Flush flush = reader.readFlush(draft, become, playTags, order.numberOf(draft));
                 flushTags.addAll(flush.tags());
                 if (selection.selects(flush.tags())) {
-                    sequence.flush(flush.conditions());
+                    if (draft.isRescue()) {
+                        // A rescue without tasks would not rescue.
+                        reader.placeholder(draft).ifPresent(sequence::add);
+                    }
+                    sequence.flush(flush.conditions(), draft.sections());
                 }
             } else {
                 read(draft).filter(task -> selection.selects(task.tags())).ifPresent(task -> {
@@ -85,10 +89,10 @@ final class PlayTasksReader {
             Optional<List<TaskSequence.Handler>> ofRoles,
             boolean hasRoles) {
         List<TaskSequence.Handler> own = handlers.stream().map(this::handler).toList();
-        sequence.flush(List.of());
+        sequence.flush(List.of(), List.of());
         if (hasRoles) {
             // The handlers of roles come first, so one that another handler notifies may still be pending.
-            sequence.flush(List.of());
+            sequence.flush(List.of(), List.of());
         }
         TaskSequence.Built built = sequence.build(
                 Stream.concat(ofRoles.orElse(List.of()).stream(), own.stream()).toList());

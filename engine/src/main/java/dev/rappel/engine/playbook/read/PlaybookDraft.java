@@ -1,6 +1,7 @@
 package dev.rappel.engine.playbook.read;
 
 import dev.rappel.engine.module.Modules;
+import dev.rappel.engine.playbook.model.BlockSection;
 import dev.rappel.engine.playbook.model.DiagnosticPhrases;
 import dev.rappel.engine.value.YamlNode;
 import java.nio.file.Path;
@@ -54,10 +55,17 @@ final class PlaybookDraft {
      * An unvalidated task.
      *
      * @param includes the enclosing blocks, includes and imports, outermost first
+     * @param sections the enclosing blocks that have {@code rescue} or {@code always}, outermost first
      */
-    record TaskDraft(YamlNode.Mapping node, Path directory, List<YamlNode.Mapping> includes) {
+    record TaskDraft(
+            YamlNode.Mapping node, Path directory, List<YamlNode.Mapping> includes, List<BlockSection> sections) {
         TaskDraft {
             includes = List.copyOf(includes);
+            sections = List.copyOf(sections);
+        }
+
+        boolean isRescue() {
+            return sections.stream().anyMatch(section -> section.part() == BlockSection.Part.RESCUE);
         }
 
         /** Returns the enclosing elements, outermost first, and then the task itself. */

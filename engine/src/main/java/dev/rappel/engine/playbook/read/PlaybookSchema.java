@@ -84,6 +84,8 @@ public final class PlaybookSchema {
             Map.entry("listen", new Keyword(TEXTS, "Further names that notify this handler.")),
             Map.entry("meta", new Keyword(TEXT, "`flush_handlers` runs the notified handlers now.")),
             Map.entry("block", new Keyword(LIST, "Tasks that inherit the keywords next to `block`.")),
+            Map.entry("rescue", new Keyword(LIST, "Tasks that run if a task of the `block` fails.")),
+            Map.entry("always", new Keyword(LIST, "Tasks that run after the `block`, whether or not it fails.")),
             Map.entry("include_tasks", new Keyword(TEXT, "A task file to include; `when` is evaluated once.")),
             Map.entry("import_tasks", new Keyword(TEXT, "A task file to import; `when` is evaluated for each task.")));
 
@@ -112,6 +114,11 @@ public final class PlaybookSchema {
         definitions.set("play", play);
         ObjectNode task = words(TaskKeywords.ALL, TASK);
         listsTasks(task, "block");
+        ObjectNode dependencies = task.putObject("dependencies");
+        for (String part : Blocks.FAILURE_KEYWORDS) {
+            listsTasks(task, part);
+            dependencies.putArray(part).add("block");
+        }
         ObjectNode properties = (ObjectNode) task.get("properties");
         ((ObjectNode) properties.get("meta")).putArray("enum").add("flush_handlers");
         ObjectNode ansible = task.putObject("patternProperties");

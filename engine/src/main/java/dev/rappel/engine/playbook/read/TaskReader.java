@@ -22,6 +22,7 @@ import dev.rappel.engine.playbook.model.ResultRules;
 import dev.rappel.engine.playbook.model.RetrySettings;
 import dev.rappel.engine.playbook.model.Task;
 import dev.rappel.engine.playbook.model.TaskKeywords;
+import dev.rappel.engine.playbook.model.TaskScope;
 import dev.rappel.engine.playbook.model.TemplatedValue;
 import dev.rappel.engine.playbook.model.TemplatedValueReader;
 import dev.rappel.engine.playbook.model.TemplatedVariables;
@@ -40,6 +41,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.SequencedMap;
@@ -115,7 +117,7 @@ final class TaskReader {
                     module.spec(),
                     parts.arguments(),
                     parts.includes(),
-                    List.of(),
+                    draft.sections(),
                     parts.when(),
                     node.entry("register").flatMap(e -> registered(e.value())),
                     parts.retry(),
@@ -232,6 +234,32 @@ final class TaskReader {
             conditions.add(new ConditionalInclude(id, parts.when(), playNames.scopeWith(parts.layers())));
         }
         return new Flush(conditions, parts.around().tags());
+    }
+
+    /** Returns a task without effect that stands for a flush, which has no tasks if no handler can be pending. */
+    Optional<Task> placeholder(TaskDraft flush) {
+        SourceSpan span = DiagnosticPhrases.begin(flush.node());
+        return modules.find("set_fact")
+                .map(setFact -> new Task(
+                        Optional.of(new TemplatedValue.Known(new Value.Text("flush_handlers"), span)),
+                        setFact,
+                        new LinkedHashMap<>(
+                                Map.of("handlers flushed", new TemplatedValue.Known(new Value.Bool(true), span))),
+                        List.of(),
+                        flush.sections(),
+                        List.of(),
+                        Optional.empty(),
+                        Optional.empty(),
+                        Optional.empty(),
+                        false,
+                        Optional.empty(),
+                        new BecomeSettings(Optional.of(false), Optional.empty()),
+                        TaskScope.LEARNED,
+                        ResultRules.NATIVE,
+                        List.of(),
+                        OptionalInt.empty(),
+                        Set.of(),
+                        span));
     }
 
     /**
