@@ -4,4 +4,9 @@ package dev.rappel.engine.module;
  * Marks the arguments of a module whose read-only calls check that a service works, as opposed to querying a value.
  * A probe that passes after a restart shows that the service is serving with the play's changes.
  */
-public interface Probe {}
+public interface Probe {
+    /** Whether these arguments check a service. A call that only sleeps, or waits for a port to close, does not. */
+    default boolean checksService() {
+        return true;
+    }
+}

@@ -58,7 +58,12 @@ public record MemberFinder(CallResolver calls, Play play, LearnedValues values) 
                 List.of(new Disruption.WholeHost()),
                 host,
                 privileges,
-                new Settings(play.names().scopeWith(List.of()), _ -> Optional.empty()));
+                settings());
+    }
+
+    /** Returns the settings that the play's variables give, outside any task. */
+    public GuardSettings settings() {
+        return new Settings(play.names().scopeWith(List.of()), _ -> Optional.empty());
     }
 
     /** Refuses an act that interrupts these members at a time that the guards cannot control. */
@@ -140,8 +145,7 @@ public record MemberFinder(CallResolver calls, Play play, LearnedValues values) 
             }
             DiagnosticCollector problems = new DiagnosticCollector();
             return schema.decode(YamlNodes.of(new Value.MapValue(given), play.span()), problems)
-                    .orElseThrow(() -> Failure.of(
-                                    Failure.Kind.INVALID, "a service guard cannot use the variables of " + host)
+                    .orElseThrow(() -> Failure.of(Failure.Kind.INVALID, "invalid settings in the variables of " + host)
                             .why(problems.sorted().getFirst().title())
                             .help("check " + String.join(", ", variables)));
         }

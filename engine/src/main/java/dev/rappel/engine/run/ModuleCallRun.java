@@ -3,6 +3,7 @@ package dev.rappel.engine.run;
 import dev.rappel.engine.event.Event;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Change;
+import dev.rappel.engine.module.ChangeId;
 import dev.rappel.engine.module.GuardVerdict;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.Module;
@@ -44,6 +45,7 @@ final class ModuleCallRun<A extends Record, S> {
     private final GuardCheck guardCheck;
     private final PlayGuardTasks guard;
     private final TaskGuards services;
+    private final ChangeId changeId;
     private ModuleCall<A> call;
     private boolean changed;
     private boolean exclusive;
@@ -70,6 +72,7 @@ final class ModuleCallRun<A extends Record, S> {
         this.exclusive = !plannedActs.isShared();
         this.guardCheck = new GuardCheck(services, ready);
         this.call = ready.call();
+        this.changeId = ChangeId.create(context.settings().run());
     }
 
     AttemptResult attempt() throws InterruptedException {
@@ -202,7 +205,7 @@ final class ModuleCallRun<A extends Record, S> {
         } catch (Failure failure) {
             return failed(failure);
         }
-        Undo undo = module.undo(before, call, some);
+        Undo undo = changeId.bind(module.undo(before, call, some));
         StartedChange inProgress = new StartedChange(services, ready, undo, earlier -> differs(some.acts(), earlier));
         startedChange = Optional.of(inProgress);
         context.emit(new Event.ChangeStarted(
@@ -280,7 +283,7 @@ final class ModuleCallRun<A extends Record, S> {
         try {
             // Connect before the guard check: a verdict would be stale after waiting for a
             // reconnect.
-            TaskHostAccess host = host();
+            TaskHostAccess host = host().applying(changeId);
             if (act.disrupts()) {
                 Optional<AttemptResult> denied =
                         guarded(host.interrupting(guardCheck.membersOf(act)), number, act, inProgress);

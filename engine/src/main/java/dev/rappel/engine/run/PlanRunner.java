@@ -182,11 +182,22 @@ public final class PlanRunner {
         List<Play> startedPlays = new ArrayList<>();
         Optional<Failure> failure = runPlays(plan, playbooks, plays, startedPlays);
         try {
-            new BackupCleanup(context).removeBackups(hosts(plan));
+            new BackupRetention(context, plays).apply(closedChanges(plan));
         } catch (InterruptedException stopped) {
             // The user asked to stop: leave the backups rather than delay the exit.
         }
         return failure.map(f -> withAdvice(f, startedPlays));
+    }
+
+    /** Returns the committed changes, except on hosts that need manual repair, which keep all their backups. */
+    private List<BackupRetention.ClosedChange> closedChanges(Plan plan) {
+        List<String> hosts = new ArrayList<>(hosts(plan));
+        hosts.removeAll(context.state().hosts(Event.HostStatus.STUCK));
+        hosts.removeAll(context.state().hosts(Event.HostStatus.UNREACHABLE));
+        return hosts.stream()
+                .flatMap(host -> context.changes().committed(host).stream())
+                .map(c -> new BackupRetention.ClosedChange(c.place(), c.on(), c.privileges(), c.undo()))
+                .toList();
     }
 
     /**
@@ -213,6 +224,7 @@ public final class PlanRunner {
     private Optional<Failure> runPlays(Plan plan, List<Playbook> playbooks, List<Play> plays, List<Play> startedPlays) {
         try {
             check(plan, plays);
+            new BackupRetention(context, plays).validate(plan);
             lock(hosts(plan, playbooks));
             RollbackTracker rollback = new RollbackTracker(context);
             for (int i = 0; i < plays.size(); i++) {

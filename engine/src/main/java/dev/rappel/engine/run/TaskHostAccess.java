@@ -2,6 +2,7 @@ package dev.rappel.engine.run;
 
 import dev.rappel.engine.event.Event;
 import dev.rappel.engine.module.BackgroundTask;
+import dev.rappel.engine.module.ChangeId;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.RunAs;
 import dev.rappel.engine.module.Script;
@@ -15,6 +16,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /** The {@code HostAccess} implementation that modules use during a run. */
@@ -24,6 +26,7 @@ final class TaskHostAccess extends HostAccessWithPeers {
     private final Optional<GuardVerdictExpiry> expiry;
     private final List<AffectedMember> interrupted;
     private boolean hidesOutput;
+    private UnaryOperator<Script> binding = UnaryOperator.identity();
 
     private TaskHostAccess(
             HostAccess host,
@@ -79,7 +82,14 @@ final class TaskHostAccess extends HostAccessWithPeers {
 
     @Override
     public ScriptResult run(Script script) throws Failure, InterruptedException {
-        return expiry.isPresent() ? expiry.get().run(super::run, script) : super.run(script);
+        GuardVerdictExpiry.Shell shell = checked -> super.run(binding.apply(checked));
+        return expiry.isPresent() ? expiry.get().run(shell, script) : shell.run(script);
+    }
+
+    /** Passes the ID of a change to the scripts that ask for it. Derived views inherit this. */
+    TaskHostAccess applying(ChangeId change) {
+        binding = change::bind;
+        return this;
     }
 
     /** Sets whether the output of commands is hidden, as it is by default. Derived views inherit this. */

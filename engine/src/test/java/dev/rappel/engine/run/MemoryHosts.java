@@ -169,6 +169,9 @@ final class MemoryHosts implements Hosts {
             }
             return new ScriptResult(0, "", "");
         }
+        if (script.text().equals(BackupRetention.PRUNE)) {
+            return new ScriptResult(0, "", "");
+        }
         if (script.text().equals(GuardVerdictExpiry.UPTIME)) {
             return new ScriptResult(0, uptime + "\n", "");
         }

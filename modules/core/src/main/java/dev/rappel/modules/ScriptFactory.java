@@ -3,16 +3,12 @@ package dev.rappel.modules;
 import dev.rappel.engine.module.Change;
 import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.ScriptResult;
+import dev.rappel.engine.module.ShellResource;
 import dev.rappel.engine.module.Step;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Map;
-import java.util.Objects;
 import java.util.stream.Stream;
 
 /** Creates scripts with string parameters and a one-minute timeout, which suits most modules. */
@@ -47,11 +43,7 @@ public final class ScriptFactory {
 
     /** Loads a script from a resource in the package of the given class. */
     public static String text(Class<?> owner, String file) {
-        try (InputStream in = owner.getResourceAsStream(file)) {
-            return new String(Objects.requireNonNull(in, file).readAllBytes(), StandardCharsets.UTF_8);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return ShellResource.text(owner, file);
     }
 
     /**

@@ -2,6 +2,7 @@ package dev.rappel.engine.playbook.read;
 
 import dev.rappel.engine.inventory.ConnectionSettings;
 import dev.rappel.engine.inventory.InventoryVariable;
+import dev.rappel.engine.module.RetentionPolicy;
 import dev.rappel.engine.playbook.check.KnownTagsAndVariables;
 import dev.rappel.engine.playbook.model.DiagnosticPhrases;
 import dev.rappel.engine.playbook.model.Play;
@@ -111,7 +112,9 @@ public final class PlaybookReader {
     private void checkExtra(Set<String> known, DiagnosticCollector found) {
         for (InventoryVariable variable : request.extra()) {
             boolean typed = variable.span().source().name().equals(ExtraVariables.COMMAND_LINE);
-            if (typed && !known.contains(variable.name()) && !ConnectionSettings.VARIABLES.contains(variable.name())) {
+            boolean builtIn = ConnectionSettings.VARIABLES.contains(variable.name())
+                    || RetentionPolicy.VARIABLES.contains(variable.name());
+            if (typed && !builtIn && !known.contains(variable.name())) {
                 DidYouMean.question(variable.name(), known)
                         .ifPresent(guess -> found.add(Diagnostic.warning(
                                         PlaybookErrorCode.UNUSED_EXTRA,

@@ -1,5 +1,6 @@
 package dev.rappel.modules.probe;
 
+import dev.rappel.engine.module.Probe;
 import dev.rappel.engine.value.DefaultValue;
 import dev.rappel.engine.value.Doc;
 import dev.rappel.engine.value.ExampleValue;
@@ -92,7 +93,8 @@ public record AnsibleUriArguments(
         @FlattenedRecord RequestedPermissions permissions,
 
         @Doc("Environment variables, of which the proxy settings are used.") @DefaultValue("{}")
-        Map<String, String> environment) {
+        Map<String, String> environment)
+        implements Probe {
 
     private static final Set<String> RESERVED_HEADERS = Set.of("transfer-encoding", "expect", "upgrade");
 

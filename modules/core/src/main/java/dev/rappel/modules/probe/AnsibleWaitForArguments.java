@@ -1,5 +1,6 @@
 package dev.rappel.modules.probe;
 
+import dev.rappel.engine.module.Probe;
 import dev.rappel.engine.value.DefaultValue;
 import dev.rappel.engine.value.Doc;
 import dev.rappel.engine.value.ExampleValue;
@@ -46,7 +47,8 @@ public record AnsibleWaitForArguments(
         List<String> activeConnectionStates,
 
         @Doc("The message on timeout.") @ExampleValue("app did not start")
-        Optional<String> msg) {
+        Optional<String> msg)
+        implements Probe {
 
     /** The state to wait for. */
     public enum State {
@@ -89,6 +91,11 @@ public record AnsibleWaitForArguments(
 
     private static Pattern compile(String regex) {
         return PythonPattern.of("search_regex", regex, Pattern.MULTILINE).java();
+    }
+
+    @Override
+    public boolean checksService() {
+        return !onlySleeps() && condition().wanted();
     }
 
     boolean onlySleeps() {

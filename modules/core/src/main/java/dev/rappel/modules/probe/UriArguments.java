@@ -2,6 +2,7 @@ package dev.rappel.modules.probe;
 
 import dev.rappel.engine.module.ArgumentTextKind;
 import dev.rappel.engine.module.InterpretedAs;
+import dev.rappel.engine.module.Probe;
 import dev.rappel.engine.value.DefaultValue;
 import dev.rappel.engine.value.Doc;
 import dev.rappel.engine.value.ExampleValue;
@@ -59,7 +60,8 @@ public record UriArguments(
         @InterpretedAs(ArgumentTextKind.FILE)
         @Doc("A local file with the client's private key. Default: `client_cert`.")
         @ExampleValue("certs/client.key")
-        Optional<String> clientKey) {
+        Optional<String> clientKey)
+        implements Probe {
 
     static final String TOKEN = "[A-Za-z0-9!#$%&'*+.^_`|~-]+";
     private static final Set<String> RESERVED_HEADERS =

@@ -1,5 +1,6 @@
 package dev.rappel.modules.probe;
 
+import dev.rappel.engine.module.Probe;
 import dev.rappel.engine.value.DefaultValue;
 import dev.rappel.engine.value.Doc;
 import dev.rappel.engine.value.ExampleValue;
@@ -44,7 +45,8 @@ public record WaitForArguments(
         int delay,
 
         @Doc("The timeout for each connection attempt, in seconds.") @DefaultValue("5") @ExampleValue("1")
-        int connectTimeout) {
+        int connectTimeout)
+        implements Probe {
 
     private static final int MAX_TIMEOUT_SECONDS = (int) Duration.ofDays(7).toSeconds();
 
@@ -81,6 +83,11 @@ public record WaitForArguments(
             throw new IllegalArgumentException(
                     "`search_regex` is not a valid regular expression: " + e.getDescription(), e);
         }
+    }
+
+    @Override
+    public boolean checksService() {
+        return state.wanted();
     }
 
     WaitCondition condition() {

@@ -1,0 +1,91 @@
+# shellcheck shell=sh disable=SC2154,SC2317
+# Files the newly indexed backups under the name $run_name. Then deletes the backups of all runs but the newest $runs
+# that are less than $minutes old and fit into $room KiB. Prints "dropped" if the backups of this run do not fit.
+find_index existing || exit 0
+current='' status=0
+
+# Runs a command with the existing entries of the backup that the link $1 points to. Fails if there are none.
+with_entries() {
+  backup=$(readlink -- "$1") action=$2
+  set --
+  for entry in "$backup" "$backup".*; do
+    if [ -e "$entry" ] || [ -L "$entry" ]; then set -- "$@" "$entry"; fi
+  done
+  [ $# -gt 0 ] && "$action" "$@"
+}
+
+delete() {
+  if ! rm -rf --one-file-system -- "$@" 2>/dev/null; then
+    # Only directories are made writable: a file may be a hard link to one that is in use.
+    find "$@" -xdev -type d -exec chmod u+rwx {} \; 2>/dev/null
+    rm -rf --one-file-system -- "$@" || return
+  fi
+  parent=${1%/*}
+  while :; do
+    case $parent/ in /var/lib/rappel/backup/* | */.rappel-backup*/*) ;; *) return 0 ;; esac
+    rmdir -- "$parent" 2>/dev/null || return 0
+    parent=${parent%/*}
+  done
+}
+
+# Adds a backup to size, unless it holds a private key, which is not retained. A backup that is larger than the free
+# space of its file system does not fit, whatever the limit: the task may have removed it to make room.
+measure() {
+  used=$(du -skc -- "$@" 2>/dev/null | tail -n 1) used=${used%%[!0-9]*}
+  free=$(stat -f -c '%a * %S / 1024' -- "${1%/*}/")
+  # shellcheck disable=SC2004 # free is an expression
+  if [ "$used" -gt "$room" ] || [ "$used" -gt "$(($free))" ]; then
+    size=$((size + used + room))
+  elif holds_key "$@"; then
+    delete "$@" || status=1
+  else
+    size=$((size + used))
+  fi
+}
+
+holds_key() {
+  case $1 in *.tar) binary=text ;; *) binary=without-match ;; esac
+  [ -n "$(find "$@" -type f -exec grep -lsE --binary-files="$binary" 'BEGIN [A-Z ]*PRIVATE KEY[A-Z ]*-----.?$' {} +)" ]
+}
+
+is_needed() {
+  for link in "$1"/*; do with_entries "$link" : && return 0; done
+  return 1
+}
+
+drop() {
+  for link in "$1"/*; do
+    if with_entries "$link" : && ! with_entries "$link" delete; then
+      status=1
+      return
+    fi
+  done
+  rm -rf -- "$1"
+}
+
+if [ -d "$index/new" ]; then
+  size=0
+  for link in "$index"/new/*; do with_entries "$link" measure; done
+  # Sequence numbers keep the order when the clock is set back.
+  last=0
+  for run in "$index"/[0-9]*; do [ ! -d "$run" ] || last=${run##*/}; done
+  last=${last%%-*}
+  current=$index/$((last > 0 ? last + 1 : 1000000000))-$run_name
+  echo "$size" >"$index/new/.size" && mv -T -- "$index/new" "$current" || current=$index/new
+fi
+
+set --
+for run in "$index"/[0-9]* "$index/new"; do [ ! -d "$run" ] || set -- "$run" "$@"; done
+for run do
+  size=$(cat "$run/.size" 2>/dev/null)
+  if ! is_needed "$run" || [ "$runs" -le 0 ] || [ -z "$(find "$run/.size" -mmin "-$minutes" 2>/dev/null)" ]; then
+    drop "$run"
+  elif [ "${size:-0}" -gt "$room" ]; then
+    [ "$run" != "$current" ] || echo dropped
+    drop "$run"
+  else
+    runs=$((runs - 1)) room=$((room - size))
+  fi
+done
+rmdir -- "$index" 2>/dev/null
+exit "$status"
