@@ -41,17 +41,30 @@ public final class EtcdRollbackAdvisor implements RollbackAdvisor {
     }
 
     /**
-     * A multi-step version change is rolled back by the same playbook, targeting the minor version
-     * that the first step started from.
+     * A multi-step version change is rolled back by the same playbook, targeting the minor version that the first step
+     * started from. Within one minor version, the operator must name the previous patch release.
      */
     private static Optional<RollbackRecipe> toFirstVersion(Value firstStep) {
         if (!(firstStep instanceof Value.MapValue step)) {
             return Optional.empty();
         }
-        return Optional.ofNullable(step.fields().get("from"))
-                .flatMap(EtcdRollbackAdvisor::text)
-                .map(minor -> new RollbackRecipe(
-                        Optional.empty(), List.of(TARGET + "=" + minor), List.of(), List.of(TARGET), Optional.empty()));
+        Function<String, Optional<String>> field =
+                name -> Optional.ofNullable(step.fields().get(name)).flatMap(EtcdRollbackAdvisor::text);
+        return field.apply("from").map(minor -> {
+            boolean patch = field.apply("to").equals(Optional.of(minor));
+            return new RollbackRecipe(
+                    Optional.empty(),
+                    List.of(TARGET + "=" + (patch ? OLD_VERSION : minor)),
+                    patch
+                            ? List.of(new RollbackRecipe.Input(OLD_VERSION, "the version of " + previousRelease(minor)))
+                            : List.of(),
+                    List.of(TARGET),
+                    Optional.empty());
+        });
+    }
+
+    private static String previousRelease(String minor) {
+        return "the etcd " + minor + " release that the cluster ran before";
     }
 
     private static Optional<RollbackRecipe> ofStep(String playbook, Function<String, Optional<String>> strings) {
@@ -72,7 +85,7 @@ public final class EtcdRollbackAdvisor implements RollbackAdvisor {
      */
     private static RollbackRecipe reinstall(
             Optional<String> playbook, MinorVersion previous, Function<String, Optional<String>> strings) {
-        String release = "the etcd " + previous + " release that the cluster ran before";
+        String release = previousRelease(previous.toString());
         boolean fromArchive = strings.apply(ARCHIVE).isPresent();
         RollbackRecipe.Input input = fromArchive
                 ? new RollbackRecipe.Input(OLD_ARCHIVE, "the archive of " + release)
