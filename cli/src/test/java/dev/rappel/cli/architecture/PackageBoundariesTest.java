@@ -43,10 +43,10 @@ final class PackageBoundariesTest {
             "modules.etcd.host",
             "ArchiveArchitectureReader ArchiveVersionReader BinaryVersionCache ConfigFileInstaller"
                     + " ConfigValidator CrashLoopWatch"
-                    + " DataMountCheck DiscoveredMember HostProblem LocalReleaseCache MemberDiscovery MemberModules"
+                    + " DataMountCheck DiscoveredMember FileRevert HostProblem LocalReleaseCache MemberDiscovery MemberModules"
                     + " MemberRebootArguments MemberRestartArguments MemberRestartModule MemberScripts MemberTimeouts"
                     + " OutageRestart PackagedBinary PeerConnections PeerHandshake PeerMemberList RestartBlockers"
-                    + " RestartGuard RestartNeed RevocationListCheck RollbackCompatibilityCheck RollbackVersion StartupFilesCheck"
+                    + " RestartGuard RestartNeed RevocationListCheck RollbackVersion StartupFilesCheck"
                     + " StartupPlacesCheck Supervisor UnreadableWalEntries V2KeysCheck VersionChangeCheck");
 
     @ArchTest

@@ -17,6 +17,7 @@ import dev.rappel.modules.ScriptFactory;
 import dev.rappel.modules.etcd.cluster.ClusterSurvey;
 import dev.rappel.modules.etcd.cluster.MemberAccessByHost;
 import dev.rappel.modules.etcd.cluster.MemberConnector;
+import dev.rappel.modules.etcd.host.member.FileRevert;
 import dev.rappel.modules.etcd.host.member.HostProblem;
 import dev.rappel.modules.etcd.host.member.MemberDiscovery;
 import dev.rappel.modules.etcd.host.restart.PeerConnections;
@@ -141,10 +142,14 @@ public final class CertificateFilesModule implements Module<CertificateFilesArgu
 
     @Override
     public Undo undo(State before, ModuleCall<CertificateFilesArguments> call, Change.Some<State> change) {
-        return new Undo.Steps(List.of(step(
-                "back.sh",
-                before.changes.stream()
-                        .flatMap(f -> Stream.of(f.old().path(), f.old().sha256())))));
+        List<FileRevert> reverts =
+                before.changes.stream().map(RenewedFile::revert).toList();
+        // All backups are checked first: a certificate must not be restored without its key.
+        List<Step> steps =
+                new ArrayList<>(reverts.stream().map(FileRevert::preserve).toList());
+        steps.add(step("back.sh", reverts.stream().flatMap(file -> Stream.of(file.path(), file.before()))));
+        reverts.forEach(file -> steps.add(file.inspection()));
+        return new Undo.Steps(steps);
     }
 
     @Override

@@ -1,6 +1,7 @@
 package dev.rappel.modules.etcd.certificates;
 
 import dev.rappel.engine.module.FileContent;
+import dev.rappel.modules.etcd.host.member.FileRevert;
 
 /**
  * A member's TLS file and its new content.
@@ -12,7 +13,16 @@ record RenewedFile(HostFile old, FileContent content, String description) {
      * Returns the temporary path on the host at which the new file is staged until all files are moved into place.
      */
     String staged() {
+        return sibling(".rappel-new");
+    }
+
+    /** Returns the revert from the backup that {@code exchange.sh} keeps. */
+    FileRevert revert() {
+        return new FileRevert(old.path(), old.sha256(), content.sha256(), sibling(".rappel-before"));
+    }
+
+    private String sibling(String suffix) {
         int slash = old.path().lastIndexOf('/');
-        return old.path().substring(0, slash + 1) + "." + old.path().substring(slash + 1) + ".rappel-new";
+        return old.path().substring(0, slash + 1) + "." + old.path().substring(slash + 1) + suffix;
     }
 }

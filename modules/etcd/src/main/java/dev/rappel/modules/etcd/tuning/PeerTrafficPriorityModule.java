@@ -15,6 +15,7 @@ import dev.rappel.engine.value.Value;
 import dev.rappel.modules.ScriptFactory;
 import dev.rappel.modules.etcd.cluster.ClusterQuery;
 import dev.rappel.modules.etcd.cluster.MemberAccessByHost;
+import dev.rappel.modules.etcd.host.member.FileRevert;
 import dev.rappel.modules.etcd.rpc.Endpoint;
 import dev.rappel.modules.etcd.rpc.EtcdClient;
 import dev.rappel.modules.etcd.rpc.ListedMember;
@@ -120,7 +121,11 @@ public final class PeerTrafficPriorityModule implements Module<PeerTrafficPriori
             PeerTrafficPriorityState before,
             ModuleCall<PeerTrafficPriorityArguments> call,
             Change.Some<PeerTrafficPriorityState> change) {
-        return new Undo.Steps(List.of(install(before.installed())));
+        FileRevert revert = FileRevert.ofGenerated(
+                "/etc/systemd/system/" + PeerTrafficPriorityUnit.NAME,
+                before.installed(),
+                change.promised().installed());
+        return new Undo.Steps(List.of(revert.preserving(install(before.installed())), revert.inspection()));
     }
 
     @Override

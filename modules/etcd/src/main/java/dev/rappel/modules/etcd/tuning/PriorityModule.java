@@ -11,6 +11,7 @@ import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.value.Value;
 import dev.rappel.modules.ScriptFactory;
 import dev.rappel.modules.etcd.cluster.EtcdProcessScript;
+import dev.rappel.modules.etcd.host.member.FileRevert;
 import dev.rappel.modules.etcd.host.member.MemberDiscovery;
 import java.util.ArrayList;
 import java.util.List;
@@ -108,7 +109,11 @@ public final class PriorityModule implements Module<PriorityArguments, PriorityS
 
     @Override
     public Undo undo(PriorityState before, ModuleCall<PriorityArguments> call, Change.Some<PriorityState> change) {
-        return new Undo.Steps(List.of(set(call, before.installed())));
+        FileRevert revert = FileRevert.ofGenerated(
+                "/etc/systemd/system/" + unit(call) + ".d/50-priority.conf",
+                before.installed(),
+                call.args().dropIn());
+        return new Undo.Steps(List.of(revert.preserving(set(call, before.installed())), revert.inspection()));
     }
 
     @Override

@@ -2,6 +2,7 @@ package dev.rappel.modules.etcd.host;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Change;
 import dev.rappel.engine.module.FileContent;
 import dev.rappel.engine.module.LocalFileDigest;
@@ -9,7 +10,9 @@ import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.ScriptResult;
 import dev.rappel.engine.module.Step;
+import dev.rappel.engine.module.StepRunner;
 import dev.rappel.engine.module.Undo;
+import dev.rappel.engine.module.UndoInspection;
 import dev.rappel.engine.module.Upload;
 import dev.rappel.engine.value.Value;
 import dev.rappel.engine.value.VersionNumber;
@@ -24,6 +27,7 @@ import dev.rappel.testkit.Rounds;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -142,6 +146,49 @@ public final class InstallationLayoutTest {
         var _ = Rounds.run(host, module, call);
         var _ = Rounds.run(host, module, back("3.7"));
         assertThat(versions()).containsExactly(OLD, OLD, OLD);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"FILES", "LINKS_WITHOUT_VERSION", "CURRENT"})
+    void a_change_that_was_killed_and_made_again_is_undone_by_both_undos(Layout layout) throws Exception {
+        install(layout, OLD, NEW, "etcd etcdctl");
+        ModuleCall<BinaryArguments> call = change(NEW);
+        BinaryState before = Rounds.observe(host, module, call);
+        var change = (Change.Some<BinaryState>) module.diff(before, call);
+        Undo killed = module.undo(before, call, change);
+        for (Act act : change.acts().subList(0, 2)) {
+            var _ = module.act(host, call, act);
+        }
+        Undo resumed = Rounds.run(host, module, call).undo();
+        assertThat(inspect(killed)).containsOnly(UndoInspection.Status.APPLIED);
+
+        Rounds.undo(host, resumed);
+        Rounds.undo(host, killed);
+
+        assertThat(versions()).containsExactly(OLD, OLD);
+        assertThat(inspect(killed)).containsOnly(UndoInspection.Status.REVERTED);
+    }
+
+    @Test
+    void a_modified_binary_and_a_missing_backup_are_found_before_the_undo() throws Exception {
+        install(Layout.FILES, OLD, NEW, "etcd etcdctl");
+        var _ = Rounds.run(host, module, change(NEW));
+        Undo undo = Rounds.run(host, module, back("3.7")).undo();
+        assertThat(inspect(undo)).containsOnly(UndoInspection.Status.APPLIED);
+
+        var _ = shell("rm bin/etcd bin/etcdctl.3.6.14; binary bin/etcd etcd 3.7.4");
+
+        assertThat(inspect(undo)).contains(UndoInspection.Status.MODIFIED, UndoInspection.Status.NO_BACKUP);
+    }
+
+    private List<UndoInspection.Status> inspect(Undo undo) throws Exception {
+        List<UndoInspection.Status> found = new ArrayList<>();
+        for (Step step : ((Undo.Steps) undo).steps()) {
+            if (UndoInspection.isInspection(step)) {
+                UndoInspection.findings(StepRunner.run(host, step)).forEach(finding -> found.add(finding.status()));
+            }
+        }
+        return found;
     }
 
     @Test

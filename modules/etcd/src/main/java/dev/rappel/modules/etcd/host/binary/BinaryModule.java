@@ -202,6 +202,7 @@ public final class BinaryModule implements Module<BinaryArguments, BinaryState> 
     public Undo undo(BinaryState before, ModuleCall<BinaryArguments> call, Change.Some<BinaryState> change) {
         VersionReplacement binaries = binaries(before.member());
         List<Step> steps = new ArrayList<>();
+        List<Step> tidy = new ArrayList<>();
         for (Act act : change.acts().reversed()) {
             if (stages(act)) {
                 if (before.staged().isEmpty()) {
@@ -211,14 +212,16 @@ public final class BinaryModule implements Module<BinaryArguments, BinaryState> 
             }
             for (Binary old : before.member().binaries().values()) {
                 if (old.path().equals(act.subject())) {
-                    steps.addAll(binaries.putBack(before, old));
+                    Undo.Steps putBack = binaries.putBack(before, old);
+                    steps.addAll(putBack.steps());
+                    tidy.addAll(putBack.tidy());
                 }
             }
         }
         // Last: behind a version link, the path may until then refer to a file that was already
         // there.
-        MissingEtcdutl.of(before, call.args()).map(MissingEtcdutl::remove).ifPresent(steps::add);
-        return new Undo.Steps(steps);
+        MissingEtcdutl.of(before, call.args()).map(MissingEtcdutl::remove).ifPresent(steps::addAll);
+        return new Undo.Steps(steps, List.of(), tidy);
     }
 
     private static boolean stages(Act act) {

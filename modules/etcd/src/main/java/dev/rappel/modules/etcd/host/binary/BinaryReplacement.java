@@ -4,11 +4,13 @@ import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.FileContent;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.Step;
+import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.module.Upload;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.VersionNumber;
 import dev.rappel.modules.etcd.host.member.DiscoveredMember;
 import dev.rappel.modules.etcd.host.member.DiscoveredMember.Binary;
+import dev.rappel.modules.etcd.host.member.FileRevert;
 import dev.rappel.modules.etcd.host.member.MemberScripts;
 import dev.rappel.modules.etcd.host.member.VersionLink;
 import java.nio.file.Files;
@@ -149,15 +151,30 @@ final class BinaryReplacement implements VersionReplacement {
     }
 
     @Override
-    public List<Step> putBack(BinaryState before, Binary old) {
+    public Undo.Steps putBack(BinaryState before, Binary old) {
         String stays = old.version().filter(old.kept()::contains).isPresent() ? "stays" : "";
+        String installed = before.kept() ? old.versionedPath(before.version()) : wantedDigest(before, old);
         Optional<VersionLink> turned = switchedLink(old, before.version());
-        return turned.isPresent()
-                ? List.of(
-                        switchLink(old.link().orElseThrow()),
-                        MemberScripts.unplace(
-                                TIMEOUT, turned.get().path(), turned.get().target(), kept(old), stays))
-                : List.of(MemberScripts.run("deactivate.sh", TIMEOUT, old.path(), kept(old), stays));
+        if (turned.isEmpty()) {
+            FileRevert revert = new FileRevert(old.path(), old.sha256(), installed, kept(old));
+            return new Undo.Steps(List.of(
+                    revert.preserving(MemberScripts.run("deactivate.sh", TIMEOUT, old.path(), kept(old), stays)),
+                    revert.inspection()));
+        }
+        VersionLink link = old.link().orElseThrow();
+        return new Undo.Steps(List.of(
+                MemberScripts.run("require-target.sh", TIMEOUT, link.destination()),
+                switchLink(link),
+                MemberScripts.unplace(TIMEOUT, turned.get().path(), turned.get().target(), kept(old), stays),
+                new FileRevert(old.path(), old.sha256(), installed, link.destination()).inspection()));
+    }
+
+    private static String wantedDigest(BinaryState state, Binary old) {
+        return state.wanted().entrySet().stream()
+                .filter(wanted -> old.equals(state.member().binaries().get(wanted.getKey())))
+                .map(Map.Entry::getValue)
+                .findFirst()
+                .orElseThrow();
     }
 
     /**

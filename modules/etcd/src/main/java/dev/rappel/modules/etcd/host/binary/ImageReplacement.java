@@ -7,6 +7,7 @@ import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.ScriptResult;
 import dev.rappel.engine.module.Step;
+import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.module.Upload;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.VersionNumber;
@@ -14,6 +15,7 @@ import dev.rappel.modules.ScriptFactory;
 import dev.rappel.modules.etcd.host.member.ConfigFileInstaller;
 import dev.rappel.modules.etcd.host.member.DiscoveredMember;
 import dev.rappel.modules.etcd.host.member.DiscoveredMember.Binary;
+import dev.rappel.modules.etcd.host.member.FileRevert;
 import dev.rappel.modules.etcd.host.member.MemberScripts;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -125,7 +127,7 @@ final class ImageReplacement implements VersionReplacement {
 
     private static List<Step> write(DiscoveredMember member, String image) {
         var manifest = member.manifest().orElseThrow();
-        List<Step> steps = new ArrayList<>(member.supervisor().beforeEdit(member));
+        List<Step> steps = new ArrayList<>(ConfigFileInstaller.beforeChange(member, manifest.path()));
         steps.add(ConfigFileInstaller.put(
                 manifest.path(), manifest.withImage(image), ConfigFileInstaller.found(member, manifest.path())));
         return steps;
@@ -137,7 +139,11 @@ final class ImageReplacement implements VersionReplacement {
     }
 
     @Override
-    public List<Step> putBack(BinaryState before, Binary old) {
-        return write(before.member(), old.path());
+    public Undo.Steps putBack(BinaryState before, Binary old) {
+        var manifest = before.member().manifest().orElseThrow();
+        return ConfigFileInstaller.restore(
+                before.member(),
+                ConfigFileInstaller.found(before.member(), manifest.path()).orElseThrow(),
+                FileRevert.digest(manifest.withImage(image(before))));
     }
 }

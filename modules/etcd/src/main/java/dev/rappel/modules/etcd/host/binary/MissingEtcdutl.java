@@ -5,6 +5,7 @@ import dev.rappel.engine.module.Step;
 import dev.rappel.engine.value.VersionNumber;
 import dev.rappel.modules.etcd.host.member.DiscoveredMember;
 import dev.rappel.modules.etcd.host.member.DiscoveredMember.Binary;
+import dev.rappel.modules.etcd.host.member.FileRevert;
 import dev.rappel.modules.etcd.host.member.MemberScripts;
 import dev.rappel.modules.etcd.version.MinorVersion;
 import java.time.Duration;
@@ -63,7 +64,8 @@ record MissingEtcdutl(String path, String etcd, String version, String sha256) {
         return new Binary(path, sha256, VersionNumber.parse(version), List.of());
     }
 
-    Step remove() {
-        return MemberScripts.run("remove-binary.sh", TIMEOUT, path, sha256);
+    List<Step> remove() {
+        FileRevert revert = new FileRevert(path, FileRevert.ABSENT, sha256, "");
+        return List.of(revert.preserving(MemberScripts.run("remove-binary.sh", TIMEOUT, path)), revert.inspection());
     }
 }

@@ -4,6 +4,7 @@ import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.Step;
+import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.etcd.host.member.DiscoveredMember;
 import dev.rappel.modules.etcd.host.member.DiscoveredMember.Binary;
@@ -41,5 +42,5 @@ interface VersionReplacement {
     Binary installed(Binary old, String sha256, String version);
 
     /** Returns the steps that restore a previously installed binary. */
-    List<Step> putBack(BinaryState before, Binary old);
+    Undo.Steps putBack(BinaryState before, Binary old);
 }

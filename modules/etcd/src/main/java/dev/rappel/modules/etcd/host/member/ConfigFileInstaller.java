@@ -9,6 +9,7 @@ import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.module.Upload;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
+import dev.rappel.modules.ScriptFactory;
 import dev.rappel.modules.etcd.config.ConfigTranslation;
 import dev.rappel.modules.etcd.config.ConfigTranslation.FileChange;
 import dev.rappel.modules.etcd.host.member.DiscoveredMember.FoundText;
@@ -74,7 +75,7 @@ public final class ConfigFileInstaller {
             String directory = file.path().substring(0, file.path().lastIndexOf('/'));
             steps.add(MemberScripts.run("folder.sh", TIMEOUT, directory));
         }
-        steps.addAll(member.supervisor().beforeEdit(member));
+        steps.addAll(beforeChange(member, file.path()));
         steps.addAll(first);
         steps.add(put(file.path(), file.after(), old));
         steps.add(MemberScripts.run("settle.sh", TIMEOUT, file.path()));
@@ -86,6 +87,27 @@ public final class ConfigFileInstaller {
                 Optional.of(new Act.Difference(text(file.before()), text(file.after()))),
                 false,
                 steps);
+    }
+
+    /** Returns the steps that must precede any change of a file, for its start and for its rollback. */
+    public static List<Step> beforeChange(DiscoveredMember member, String path) {
+        List<Step> steps = new ArrayList<>(member.supervisor().beforeEdit(member));
+        found(member, path)
+                .flatMap(ConfigFileInstaller::secretBackup)
+                .ifPresent(backup -> steps.add(MemberScripts.run("keep.sh", TIMEOUT, path, backup)));
+        return steps;
+    }
+
+    /** Returns where a file with a password is backed up during the run, because the journal cannot hold its text. */
+    private static Optional<String> secretBackup(FoundText old) {
+        int name = old.path().lastIndexOf('/') + 1;
+        return SECRET.matcher(old.text()).find()
+                ? Optional.of("%s.%s.%.8s.rappel-before"
+                        .formatted(
+                                old.path().substring(0, name),
+                                old.path().substring(name),
+                                FileRevert.digest(old.text())))
+                : Optional.empty();
     }
 
     /** Runs an act created by this class. */
@@ -138,22 +160,55 @@ public final class ConfigFileInstaller {
     /** Returns the steps that restore the files changed by these acts. */
     public static Undo undo(DiscoveredMember before, List<Act> acts) {
         List<Step> steps = new ArrayList<>();
+        List<Step> tidy = new ArrayList<>();
         for (Act act : acts.reversed()) {
             if (act.difference().isEmpty()) {
                 continue;
             }
             String path = act.subject();
+            String after = act.kind() == Act.Kind.REMOVE
+                    ? FileRevert.ABSENT
+                    : FileContent.Inline.of(act.difference().get().after()).sha256();
             Optional<FoundText> old = found(before, path);
             if (old.isEmpty()) {
-                steps.add(MemberScripts.run("gone.sh", TIMEOUT, path));
+                FileRevert revert = new FileRevert(path, FileRevert.ABSENT, after, "");
+                steps.add(revert.preserving(MemberScripts.run("gone.sh", TIMEOUT, path)));
+                steps.add(revert.inspection());
             } else {
-                steps.addAll(before.supervisor().beforeEdit(before));
-                steps.add(put(path, old.get().text(), old));
+                Undo.Steps restore = restore(before, old.get(), after);
+                steps.addAll(restore.steps());
+                tidy.addAll(restore.tidy());
                 String changed = BigDecimal.valueOf(old.get().changed()).toPlainString();
                 steps.add(MemberScripts.run("since.sh", TIMEOUT, path, changed));
                 steps.add(MemberScripts.run("settle.sh", TIMEOUT, path));
             }
         }
-        return new Undo.Steps(steps);
+        return new Undo.Steps(steps, List.of(), tidy);
+    }
+
+    /**
+     * Returns the steps that restore the text of a file.
+     *
+     * @param after the digest of the text that the change writes
+     */
+    public static Undo.Steps restore(DiscoveredMember before, FoundText old, String after) {
+        Optional<String> backup = secretBackup(old);
+        FileRevert revert = new FileRevert(old.path(), FileRevert.digest(old.text()), after, backup.orElse(""));
+        List<Step> steps = new ArrayList<>(before.supervisor().beforeEdit(before));
+        if (backup.isPresent()) {
+            steps.add(revert.preserving(MemberScripts.run("restore-copy.sh", TIMEOUT, old.path(), backup.get())));
+        } else {
+            steps.add(revert.preserve());
+            steps.add(put(old.path(), old.text(), Optional.of(old)));
+        }
+        steps.add(
+                old.role() == DiscoveredMember.Role.MANIFEST
+                        ? revert.manifestInspection(before.property("Manifest"))
+                        : revert.inspection());
+        return new Undo.Steps(
+                steps,
+                List.of(),
+                backup.map(path -> ScriptFactory.step("rm -f -- \"$1\"", path)).stream()
+                        .toList());
     }
 }

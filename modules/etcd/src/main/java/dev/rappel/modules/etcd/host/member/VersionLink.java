@@ -11,4 +11,9 @@ public record VersionLink(String path, String target) {
     public VersionLink retargeted(String before, String after) {
         return new VersionLink(path, target.replace(before, after));
     }
+
+    /** Returns the absolute path that the link leads to. */
+    public String destination() {
+        return target.startsWith("/") ? target : path.substring(0, path.lastIndexOf('/') + 1) + target;
+    }
 }

@@ -149,16 +149,20 @@ public final class ConfigTranslationModule implements Module<ConfigTranslationAr
                             ConfigFileInstaller.text(text),
                             ConfigFileInstaller.text(past.before().orElse("")))),
                     false,
-                    existedBefore
-                            ? putBack(member, past, past.before().get(), from)
-                            : List.of(MemberScripts.run("gone.sh", TIMEOUT, past.path()))));
+                    existedBefore ? putBack(member, past, past.before().get(), from) : remove(member, past.path())));
         }
         return acts.isEmpty() ? new Change.None<>() : new Change.Some<>(acts, before.restored(member), Set.of());
     }
 
+    private static List<Step> remove(DiscoveredMember member, String path) {
+        List<Step> steps = new ArrayList<>(ConfigFileInstaller.beforeChange(member, path));
+        steps.add(MemberScripts.run("gone.sh", TIMEOUT, path));
+        return steps;
+    }
+
     private static List<Step> putBack(
             DiscoveredMember member, DiscoveredMember.TranslatedFile past, String text, MinorVersion from) {
-        List<Step> steps = new ArrayList<>(member.supervisor().beforeEdit(member));
+        List<Step> steps = new ArrayList<>(ConfigFileInstaller.beforeChange(member, past.path()));
         steps.add(backUp(past.path(), from));
         steps.add(ConfigFileInstaller.put(past.path(), text, ConfigFileInstaller.found(member, past.path())));
         steps.add(MemberScripts.run("settle.sh", TIMEOUT, past.path()));

@@ -3,8 +3,7 @@
 # but only if it serves: so those that ran are remembered, and run again before the next member is touched.
 # $1 unit, $2 seconds to serve, $3 restart, or start where it does not run, or stop, or back: start what ran before, and
 # leave it running whatever it does: there is nothing better to put in its place. $4 is the version that will start, for
-# those who must know before anything stops, $5 seconds to stop, and $6 the newest data that the program before can read,
-# for those who may have to put it back
+# those who must know before anything stops, and $5 seconds to stop
 u=$1 how=$3 keep= stops=${5:-$2}
 [ "$how" != back ] || how=start keep=yes
 # Not the time of day, which may jump.

@@ -3,4 +3,5 @@
 case $2 in /*) to=$2 ;; *) to=${1%/*}/$2 ;; esac
 [ "$4" = stays ] || rm -f -- "$3"
 # Nobody else's folder goes with it.
-if grep -qsxF -e "$to" /run/rappel/turned && [ -z "$(edited_files "$to" 2>/dev/null)" ]; then rm -rf -- "$to"; fi
+grep -qsxF -e "$to" /run/rappel/turned || exit 0
+if [ -z "$(edited_files "$to" 2>/dev/null)" ]; then rm -rf -- "$to"; else echo "rappel-undo kept $to"; fi

@@ -1,0 +1,4 @@
+# shellcheck shell=sh
+# Replaces the file $1 with a copy of its backup $2.
+new=${1%/*}/.${1##*/}.rappel-new
+cp -p -- "$2" "$new" && mv -f -T -- "$new" "$1"
