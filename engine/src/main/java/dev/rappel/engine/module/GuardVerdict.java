@@ -58,6 +58,10 @@ public sealed interface GuardVerdict {
         LEADER,
         /** The guard cannot query the cluster. */
         UNKNOWN_STATE,
+        /** The binary that a rollback would start cannot read the member's data. */
+        DATA_UNREADABLE,
+        /** A rollback would start the member on a directory that lacks its latest data. */
+        DATA_MOVED,
         /** Another condition of the module or the play does not hold. */
         PRECONDITION
     }

@@ -38,4 +38,14 @@ public final class KubernetesGuard implements ServiceGuard {
                 ReadinessProbe.of(host, server.get()).check(),
                 settings.fromVariables(KubernetesSettings.class, host.name())));
     }
+
+    @Override
+    public Optional<ServiceMember> findMember(
+            HostAccess host, String unit, Optional<String> clusterId, GuardSettings settings)
+            throws Failure, InterruptedException {
+        KubernetesSettings timeouts = settings.fromVariables(KubernetesSettings.class, host.name());
+        // A server that rejects the probe can be told from one that is unready, but not from one that is ready.
+        Readiness expected = new Readiness(Readiness.State.UNKNOWN, "");
+        return ApiServerHost.query(host).map(server -> new GuardedApiServer(host.name(), server, expected, timeouts));
+    }
 }

@@ -2,19 +2,21 @@ package dev.rappel.modules.etcd.guard;
 
 import dev.rappel.engine.module.Disruption;
 import dev.rappel.engine.module.GuardSettings;
+import dev.rappel.engine.module.GuardVerdict;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.ScriptResult;
 import dev.rappel.engine.module.ServiceGuard;
 import dev.rappel.engine.module.ServiceMember;
 import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.value.Value;
 import dev.rappel.modules.etcd.host.member.HostProblem;
 import dev.rappel.modules.etcd.host.restart.DataMountCheck;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Protects the quorum of every etcd cluster that has a member on a disrupted host. */
+/** Protects the quorum of every etcd cluster that has a member on a disrupted host, and each member's data. */
 public final class EtcdGuard implements ServiceGuard {
     @Override
     public String service() {
@@ -69,5 +71,32 @@ public final class EtcdGuard implements ServiceGuard {
                         .help(loss.get().help());
             }
         }
+    }
+
+    @Override
+    public Optional<Value.MapValue> checkpoint(HostAccess host, GuardSettings settings)
+            throws Failure, InterruptedException {
+        HostCheckpoint checkpoint = HostCheckpoint.observe(host, settings);
+        return checkpoint.members().isEmpty() ? Optional.empty() : Optional.of(checkpoint.toValue());
+    }
+
+    @Override
+    public GuardVerdict canRevertTo(HostAccess host, Value.MapValue checkpoint, GuardSettings settings)
+            throws Failure, InterruptedException {
+        return HostCheckpoint.of(checkpoint).canRevert(host, settings);
+    }
+
+    @Override
+    public Optional<ServiceMember> findMember(
+            HostAccess host, String unit, Optional<String> clusterId, GuardSettings settings)
+            throws Failure, InterruptedException {
+        HostMembers onHost = HostMembers.query(host, unit);
+        HostMembers.Member member = onHost.findOrStopped(unit);
+        return Optional.of(GuardedMember.interrupted(
+                member,
+                clusterId.map(id -> Long.parseUnsignedLong(id, 16)),
+                EtcdGuardSettings.connections(
+                        settings, host, member, onHost.members().size() <= 1),
+                settings.fromVariables(EtcdGuardSettings.class, host.name())));
     }
 }

@@ -36,7 +36,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An etcd member that is about to be interrupted.
+ * An etcd member that is about to be interrupted, or that has been.
  *
  * @param hadProcess whether its server process was visible before the interruption
  * @param status its status before the interruption; empty if it did not respond
@@ -45,6 +45,7 @@ import org.jspecify.annotations.Nullable;
  * @param cluster the cluster ID; empty if no member could be queried
  * @param crashes detects a crash loop during startup; empty if the member is run by neither systemd nor a kubelet
  * @param peers the peer connections that worked right before the interruption
+ * @param mustServe whether it has to serve again although its earlier status is unknown
  */
 record GuardedMember(
         String unit,
@@ -55,7 +56,8 @@ record GuardedMember(
         Optional<String> refusal,
         Optional<Long> cluster,
         Optional<CrashLoopWatch> crashes,
-        AtomicReference<@Nullable PeerConnections> peers)
+        AtomicReference<@Nullable PeerConnections> peers,
+        boolean mustServe)
         implements ServiceMember {
     private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
     private static final Duration RETRY_INTERVAL = Duration.ofSeconds(1);
@@ -93,7 +95,8 @@ record GuardedMember(
                             .map(answered -> answered.status().cluster())
                             .findFirst(),
                     member.supervisor().map(supervisor -> new CrashLoopWatch(member.unit(), supervisor)),
-                    new AtomicReference<>());
+                    new AtomicReference<>(),
+                    false);
             Problem problem = Problem.of(state, host);
             if (!state.listed().isEmpty() || !NOT_SERVING.contains(problem.reason())) {
                 return Optional.of(found);
@@ -110,6 +113,25 @@ record GuardedMember(
             host.reportProgress("waiting " + time + ": " + host.name() + " has no leader");
             host.pause(RETRY_INTERVAL);
         }
+    }
+
+    /** Returns a member that was interrupted earlier, without querying it. */
+    static GuardedMember interrupted(
+            HostMembers.Member member,
+            Optional<Long> cluster,
+            MemberAccessByHost connections,
+            EtcdGuardSettings settings) {
+        return new GuardedMember(
+                member.unit(),
+                member.hasProcess(),
+                connections,
+                settings,
+                Optional.empty(),
+                Optional.empty(),
+                cluster,
+                member.supervisor().map(supervisor -> new CrashLoopWatch(member.unit(), supervisor)),
+                new AtomicReference<>(),
+                true);
     }
 
     /**
@@ -154,7 +176,7 @@ record GuardedMember(
 
     @Override
     public boolean isLeader(HostAccess host) throws InterruptedException {
-        if (status.isEmpty() || host.isPlanning()) {
+        if (!mustServe && (status.isEmpty() || host.isPlanning())) {
             return status.filter(MemberStatus::isLeader).isPresent();
         }
         try (EtcdClient rpc = MemberConnector.open(host, connections)) {
@@ -365,12 +387,12 @@ record GuardedMember(
      * caught up with a quorum.
      */
     private Optional<String> whyNotServing(HostAccess host) throws Failure, InterruptedException {
-        if (status.isEmpty()) {
+        if (status.isEmpty() && !mustServe) {
             return Optional.empty(); // it could not be queried before either
         }
         MemberStatus now;
         try (EtcdClient rpc = MemberConnector.open(host, connections)) {
-            if (status.get().learner()) {
+            if ((status.isPresent() ? status.get() : rpc.status()).learner()) {
                 var _ = rpc.serializableRead(READ_TIMEOUT);
             } else {
                 var _ = rpc.read(READ_TIMEOUT);
@@ -380,7 +402,14 @@ record GuardedMember(
             if (failure.kind() == Failure.Kind.UNREACHABLE) {
                 throw failure;
             }
-            return Optional.of(failure.getMessage());
+            return status.isEmpty() && isOnlyInaccessible(MemberReason.of(failure))
+                    ? Optional.empty()
+                    : Optional.of(failure.getMessage());
+        }
+        if (status.isEmpty()) {
+            return cluster.filter(id -> id != now.cluster())
+                    .map(id -> "it serves cluster " + MemberStatus.hex(now.cluster()) + " instead of "
+                            + MemberStatus.hex(id));
         }
         MemberStatus before = status.get();
         if (now.id() != before.id()
@@ -391,6 +420,15 @@ record GuardedMember(
                     .help("check its data directory and its configuration");
         }
         return Optional.empty();
+    }
+
+    /**
+     * Whether a failed read reflects Rappel's access rather than the member's health: the member asks for credentials,
+     * or its cluster could not be queried before the interruption either.
+     */
+    private boolean isOnlyInaccessible(MemberReason reason) {
+        return reason == MemberReason.LOGIN_NEEDED
+                || (cluster.isEmpty() && reason != MemberReason.NOT_RUNNING && !NOT_SERVING.contains(reason));
     }
 
     private static String describe(MemberStatus status) {

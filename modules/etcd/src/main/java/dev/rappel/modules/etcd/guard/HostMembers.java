@@ -119,6 +119,11 @@ record HostMembers(List<Member> members, Set<String> affectedUnits) {
                 .max(Comparator.comparing(Member::isRunning));
     }
 
+    /** Like {@link #find}, for a member that is known to exist although it may have no process or unit now. */
+    Member findOrStopped(String unit) {
+        return find(unit).orElseGet(() -> new Member(Kind.UNIT, unit, State.STOPPED, List.of()));
+    }
+
     static boolean isSameUnit(String one, String other) {
         return withoutSuffix(one).equals(withoutSuffix(other));
     }

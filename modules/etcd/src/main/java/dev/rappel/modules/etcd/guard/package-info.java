@@ -1,6 +1,6 @@
 /**
  * The service guard for etcd: finds the members that a disruption stops, and decides whether their
- * cluster keeps its quorum.
+ * cluster keeps its quorum. Before a rollback, decides whether they could still serve their data.
  *
  * <p>Must not depend on which module causes the disruption, and changes nothing but the cluster's
  * leader.

@@ -11,7 +11,6 @@ import dev.rappel.modules.etcd.config.ConfigTranslator;
 import dev.rappel.modules.etcd.config.MemberConfig;
 import dev.rappel.modules.etcd.host.binary.ArchiveVersionReader;
 import dev.rappel.modules.etcd.host.member.DiscoveredMember;
-import dev.rappel.modules.etcd.host.member.RollbackCompatibilityCheck;
 import dev.rappel.modules.etcd.host.member.VersionChangeCheck;
 import dev.rappel.modules.etcd.rpc.AuthStatus;
 import dev.rappel.modules.etcd.rpc.DowngradeStatus;
@@ -61,7 +60,7 @@ final class PreflightChecks {
         MinorVersion to = MinorVersion.of(args.to());
         return context.hosts().stream()
                 .filter(h -> context.runs(h)
-                        .filter(RollbackCompatibilityCheck::isOneWay)
+                        .filter(MinorVersion::isOneWay)
                         .filter(now -> !MinorVersion.of(now).equals(to))
                         .isPresent())
                 .map(HostReport::host)

@@ -3,20 +3,16 @@ package dev.rappel.modules.etcd.restore;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnknownFieldSet;
 import dev.rappel.engine.module.HostAccess;
-import dev.rappel.engine.module.ScriptResult;
 import dev.rappel.engine.text.Failure;
-import dev.rappel.modules.ScriptFactory;
 import dev.rappel.modules.etcd.rpc.ListedMember;
 import dev.rappel.modules.etcd.rpc.MemberStatus;
 import dev.rappel.modules.etcd.snapshot.BackendSummary;
-import java.io.EOFException;
+import dev.rappel.modules.etcd.snapshot.HostDatabase;
 import java.io.IOException;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
-import java.util.Arrays;
 import java.util.Base64;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -43,10 +39,6 @@ record StoredData(
     static final StoredData NONE =
             new StoredData(Optional.empty(), Optional.empty(), Set.of(), Set.of(), Optional.empty());
 
-    /** Reading is retried, because a running member may reuse a database page between two reads. */
-    private static final int MAX_ATTEMPTS = 3;
-
-    private static final int BLOCK = 512;
     private static final int WAL_METADATA = 1;
     private static final int NODE_ID = 1;
     private static final int CLUSTER_ID = 2;
@@ -69,7 +61,9 @@ record StoredData(
                 walMetadata(state.getOrDefault("wal", ""), NODE_ID),
                 replaced,
                 Set.copyOf(words(state, "origins")),
-                length == 0 ? Optional.empty() : backend(host, dataDir + "/member/snap/db", length));
+                length == 0
+                        ? Optional.empty()
+                        : HostDatabase.read(host, dataDir + "/member/snap/db", length, BackendSummary::read));
     }
 
     private static List<String> words(Map<String, String> state, String name) {
@@ -125,50 +119,6 @@ record StoredData(
                 | IndexOutOfBoundsException
                 | IllegalArgumentException damaged) {
             return Optional.empty();
-        }
-    }
-
-    private static Optional<BackendSummary> backend(HostAccess host, String path, long length)
-            throws Failure, InterruptedException {
-        for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
-            Map<List<Long>, byte[]> cache = new HashMap<>();
-            try {
-                return Optional.of(BackendSummary.read(
-                        (offset, count) -> {
-                            List<Long> range = List.of(offset, (long) count);
-                            byte[] bytes = cache.get(range);
-                            if (bytes == null) {
-                                bytes = readRange(host, path, offset, count);
-                                cache.put(range, bytes);
-                            }
-                            return bytes;
-                        },
-                        length));
-            } catch (IOException e) {
-                if (e.getCause() instanceof Failure failure) {
-                    throw failure;
-                } else if (e.getCause() instanceof InterruptedException interrupted) {
-                    throw interrupted;
-                }
-            }
-        }
-        return Optional.empty();
-    }
-
-    private static byte[] readRange(HostAccess host, String path, long offset, int count) throws IOException {
-        try {
-            ScriptResult reply = host.run(ScriptFactory.reading(
-                    ScriptFactory.text(StoredData.class, "blocks.sh"),
-                    path,
-                    Long.toString(offset / BLOCK),
-                    Integer.toString(Math.ceilDiv(count, BLOCK))));
-            byte[] bytes = Base64.getMimeDecoder().decode(reply.out());
-            if (bytes.length < count) {
-                throw new EOFException(path);
-            }
-            return Arrays.copyOf(bytes, count);
-        } catch (Failure | InterruptedException e) {
-            throw new IOException(e);
         }
     }
 }

@@ -10,6 +10,9 @@ import java.util.Optional;
 public record MinorVersion(long major, long minor) implements Comparable<MinorVersion> {
     private static final MinorVersion NEWEST = new MinorVersion(3, 7);
 
+    /** The first 3.4 patch release that supports a downgrade from 3.5 (etcd.io/docs: downgrade to 3.4). */
+    private static final int FIRST_DOWNGRADE_PATCH = 32;
+
     /** Returns the minor version of a full version. */
     public static MinorVersion of(VersionNumber version) {
         return new MinorVersion(version.major(), version.minor());
@@ -18,6 +21,14 @@ public record MinorVersion(long major, long minor) implements Comparable<MinorVe
     /** Parses {@code 3.6} or {@code 3.6.14}; empty for anything else. */
     public static Optional<MinorVersion> parse(String text) {
         return VersionNumber.parse(text).filter(v -> v.parts().size() >= 2).map(MinorVersion::of);
+    }
+
+    /**
+     * Whether this is a 3.4 release that must never run on data that a newer etcd has opened. It leaves stale 3.5
+     * metadata behind, which the next 3.5 would trust (etcd-io/etcd#13514).
+     */
+    public static boolean isOneWay(VersionNumber release) {
+        return of(release).equals(new MinorVersion(3, 4)) && release.patch() < FIRST_DOWNGRADE_PATCH;
     }
 
     /** Whether the two minor versions are adjacent. */

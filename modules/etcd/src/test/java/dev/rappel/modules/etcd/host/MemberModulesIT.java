@@ -7,12 +7,15 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Change;
 import dev.rappel.engine.module.FileContent;
+import dev.rappel.engine.module.GuardSettings;
+import dev.rappel.engine.module.GuardVerdict;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.Module;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.ObservationMethod;
 import dev.rappel.engine.module.RunAs;
 import dev.rappel.engine.module.Script;
+import dev.rappel.engine.module.ServiceMember;
 import dev.rappel.engine.module.Step;
 import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.ssh.HostConnections;
@@ -36,6 +39,8 @@ import dev.rappel.lab.release.ReleaseArch;
 import dev.rappel.lab.release.ReleaseStore;
 import dev.rappel.modules.etcd.cluster.MemberAccess;
 import dev.rappel.modules.etcd.config.MemberConfig;
+import dev.rappel.modules.etcd.guard.DefaultGuardSettings;
+import dev.rappel.modules.etcd.guard.EtcdGuard;
 import dev.rappel.modules.etcd.host.binary.BinaryArguments;
 import dev.rappel.modules.etcd.host.binary.BinaryModule;
 import dev.rappel.modules.etcd.host.binary.LocalReleaseCache;
@@ -86,6 +91,8 @@ final class MemberModulesIT {
     private static final String SHOW = "systemctl show slow -p ActiveState,NRestarts,TimeoutStartUSec,NeedDaemonReload";
 
     private final CacheDirectory cache = CacheDirectory.ofThisUser();
+    private final EtcdGuard guard = new EtcdGuard();
+    private final GuardSettings settings = new DefaultGuardSettings();
     private DockerCli docker;
     private LabHosts hosts;
     private LabHost machine;
@@ -158,7 +165,9 @@ final class MemberModulesIT {
                         + gone.process().get().environment())
                 .doesNotContain("FastLeaseKeepAlive");
 
+        Value.MapValue checkpoint = guard.checkpoint(host, settings).orElseThrow();
         Undo binaryBack = done(binaries, binary(false));
+        Value.MapValue tooOld = guard.checkpoint(host, settings).orElseThrow();
         RestartNeed stale = observe(starts, start);
         assertThat(stale.oldBinary()).isTrue();
         Change.Some<RestartNeed> change = (Change.Some<RestartNeed>) starts.diff(stale, start);
@@ -168,6 +177,8 @@ final class MemberModulesIT {
         assertThat(failure.why()).contains("ended right after its start").contains("3.7.0");
 
         Undo.Steps startBack = (Undo.Steps) starts.undo(stale, start, change);
+        assertThat(denial(checkpoint)).isEmpty();
+        assertThat(denial(tooOld)).contains(GuardVerdict.Reason.DATA_UNREADABLE);
         undo(startBack.steps());
         undo(((Undo.Steps) binaryBack).steps());
         undo(((Undo.Steps) configBack).steps());
@@ -178,6 +189,30 @@ final class MemberModulesIT {
         assertThat(after.process().orElseThrow().version().map(VersionNumber::written))
                 .contains("3.7.1");
         assertThat(texts(after)).isEqualTo(texts(before));
+
+        String data = before.dataDirectory(read).orElseThrow().path();
+        var _ = outputOf("systemctl stop etcd; mv %1$s/member %1$s/moved".formatted(data));
+        assertThat(denial(checkpoint)).contains(GuardVerdict.Reason.DATA_MOVED);
+    }
+
+    private Optional<GuardVerdict.Reason> denial(Value.MapValue checkpoint) throws Exception {
+        return guard.canRevertTo(host, checkpoint, settings) instanceof GuardVerdict.Denied denied
+                ? Optional.of(denied.reason())
+                : Optional.empty();
+    }
+
+    @Test
+    void an_interrupted_member_is_back_only_when_it_serves() throws Exception {
+        boot(ConfigStyle.FLAGS);
+        ServiceMember member = guard.findMember(host, "etcd.service", Optional.empty(), settings)
+                .orElseThrow();
+        assertThat(member.awaitBack(host)).isTrue();
+
+        var _ = outputOf("systemctl kill -s STOP etcd");
+        assertThatThrownBy(() -> member.awaitBack(host)).isInstanceOf(Failure.class);
+
+        var _ = outputOf("systemctl stop etcd");
+        assertThat(member.awaitBack(host)).isFalse();
     }
 
     /** A layout that selects the version with a {@code current} symlink is preserved. */

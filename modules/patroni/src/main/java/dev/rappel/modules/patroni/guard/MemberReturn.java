@@ -22,9 +22,9 @@ import java.util.Set;
  * Waits until an interrupted member is as healthy as it was.
  *
  * @param process the member's process before the interruption
- * @param before the cluster before the interruption
+ * @param before the cluster before the interruption; if empty, the member must lead or replicate
  */
-record MemberReturn(PatroniProcess process, PatroniSettings settings, ClusterView before) {
+record MemberReturn(PatroniProcess process, PatroniSettings settings, Optional<ClusterView> before) {
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
     private static final String UNIT_STATE = "systemctl show -p ActiveState,Job -- \"$1\"";
 
@@ -78,18 +78,22 @@ record MemberReturn(PatroniProcess process, PatroniSettings settings, ClusterVie
             requireSameData(view);
             return Optional.empty();
         }
-        if (before.leads() || before.replicationProblem(before.own()).isEmpty()) {
+        Optional<ClusterView> unhealthy = before.filter(
+                was -> !was.leads() && was.replicationProblem(was.own()).isPresent());
+        if (unhealthy.isEmpty()) {
             return view.replicationProblem(view.own());
         }
         // It was unhealthy before, and the interruption need not have fixed that.
-        return before.own().isRunning() && !view.own().isRunning()
+        return unhealthy.get().own().isRunning() && !view.own().isRunning()
                 ? view.replicationProblem(view.own())
                 : Optional.empty();
     }
 
     /** A replica that streams has its primary's data, but a leader may have initialized a new database. */
     private void requireSameData(ClusterView view) throws Failure {
-        String was = before.own().status().map(PatroniStatus::systemId).orElse("");
+        String was = before.flatMap(cluster -> cluster.own().status())
+                .map(PatroniStatus::systemId)
+                .orElse("");
         String is = view.own().status().orElseThrow().systemId();
         if (!was.isEmpty() && !was.equals(is)) {
             throw Failure.of(

@@ -57,6 +57,18 @@ public final class PatroniGuard implements ServiceGuard {
         return members;
     }
 
+    @Override
+    public Optional<ServiceMember> findMember(
+            HostAccess host, String unit, Optional<String> clusterId, GuardSettings settings)
+            throws Failure, InterruptedException {
+        PatroniSettings access = settings.fromVariables(PatroniSettings.class, host.name());
+        return HostInstances.query(host).processes().stream()
+                .filter(process -> PatroniMember.unitOf(process).equals(unit))
+                .findFirst()
+                .map(process ->
+                        new InterruptedMember(unit, clusterId, new MemberReturn(process, access, Optional.empty())));
+    }
+
     private static ServiceMember find(HostAccess host, PatroniProcess process, GuardSettings settings)
             throws Failure, InterruptedException {
         PatroniQuery query =

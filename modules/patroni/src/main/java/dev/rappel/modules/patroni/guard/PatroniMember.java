@@ -53,6 +53,10 @@ record PatroniMember(
 
     @Override
     public String unit() {
+        return unitOf(process);
+    }
+
+    static String unitOf(PatroniProcess process) {
         return process.unit().orElse(process.config().cluster() + "/" + process.name());
     }
 
@@ -182,7 +186,7 @@ record PatroniMember(
 
     @Override
     public boolean awaitBack(HostAccess host) throws Failure, InterruptedException {
-        return new MemberReturn(process, settings, before).await(host);
+        return new MemberReturn(process, settings, Optional.of(before)).await(host);
     }
 
     /** Returns a query through the member's current process, which an earlier task may have replaced. */

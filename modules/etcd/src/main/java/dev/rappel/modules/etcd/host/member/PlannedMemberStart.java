@@ -3,7 +3,6 @@ package dev.rappel.modules.etcd.host.member;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Effect;
 import dev.rappel.engine.value.VersionNumber;
-import dev.rappel.modules.etcd.version.MinorVersion;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -14,17 +13,8 @@ import java.util.Optional;
  * @param supervisor the supervisor that starts it
  * @param next the version that will start; empty if unknown
  * @param time how long it may take to start serving
- * @param previous the version that was running; empty if unknown or stopped
- * @param reads the newest storage version that the previous binary can read; empty if the member
- *     was stopped
  */
-public record PlannedMemberStart(
-        Supervisor supervisor,
-        Optional<VersionNumber> next,
-        Duration time,
-        Optional<VersionNumber> previous,
-        Optional<MinorVersion> reads)
-        implements Effect {
+public record PlannedMemberStart(Supervisor supervisor, Optional<VersionNumber> next, Duration time) implements Effect {
     public static PlannedMemberStart of(Act act) {
         return act.effects(PlannedMemberStart.class).findFirst().orElseThrow();
     }

@@ -11,7 +11,6 @@ import dev.rappel.engine.value.Value;
 import dev.rappel.engine.value.VersionNumber;
 import dev.rappel.modules.ScriptFactory;
 import dev.rappel.modules.etcd.cluster.JournalExplainer;
-import dev.rappel.modules.etcd.version.MinorVersion;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -69,11 +68,7 @@ public final class SystemdUnit implements Supervisor {
                 seconds(timeouts.start()),
                 action,
                 member.installed().map(VersionNumber::written).orElse(""),
-                seconds(timeouts.stop()),
-                member.process()
-                        .flatMap(RollbackCompatibilityCheck::reads)
-                        .map(MinorVersion::toString)
-                        .orElse(""));
+                seconds(timeouts.stop()));
     }
 
     private static String seconds(Duration time) {

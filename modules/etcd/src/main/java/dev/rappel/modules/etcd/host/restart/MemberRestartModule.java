@@ -37,7 +37,6 @@ import dev.rappel.modules.etcd.host.member.MemberScripts;
 import dev.rappel.modules.etcd.host.member.MemberTimeouts;
 import dev.rappel.modules.etcd.host.member.PlannedMemberStart;
 import dev.rappel.modules.etcd.host.member.RestartBlockers;
-import dev.rappel.modules.etcd.host.member.RollbackCompatibilityCheck;
 import dev.rappel.modules.etcd.host.options.OptionsModule;
 import dev.rappel.modules.etcd.host.options.PeerUrlCheck;
 import dev.rappel.modules.etcd.leadership.LeadershipTransfer;
@@ -246,9 +245,7 @@ public final class MemberRestartModule implements Module<MemberRestartArguments,
                                 member.supervisor(),
                                 member.installed(),
                                 MemberTimeouts.of(member, call.args().deadline())
-                                        .start(),
-                                member.process().flatMap(DiscoveredMember.RunningMember::version),
-                                member.process().flatMap(RollbackCompatibilityCheck::reads)),
+                                        .start()),
                         runs ? new Disruption(target, Disruption.Extent.TEMPORARY) : new ServiceStart(target),
                         new PlannedUnitState(member.unit(), true)));
         return new Change.Some<>(
@@ -503,9 +500,7 @@ public final class MemberRestartModule implements Module<MemberRestartArguments,
     @Override
     public GuardVerdict guardUndo(HostAccess host, ModuleCall<MemberRestartArguments> call, Act act)
             throws Failure, InterruptedException {
-        Optional<GuardVerdict> refusal =
-                RollbackCompatibilityCheck.refusal(host, connections(call), PlannedMemberStart.of(act));
-        return refusal.isPresent() ? refusal.get() : QuorumGuard.rollbackVerdict(host, connections(call));
+        return QuorumGuard.rollbackVerdict(host, connections(call));
     }
 
     @Override

@@ -4,8 +4,6 @@ import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Change;
 import dev.rappel.engine.module.DeclaredOutput;
 import dev.rappel.engine.module.Disruption;
-import dev.rappel.engine.module.Effect;
-import dev.rappel.engine.module.GuardVerdict;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.Module;
 import dev.rappel.engine.module.ModuleCall;
@@ -19,7 +17,6 @@ import dev.rappel.engine.value.Value;
 import dev.rappel.engine.value.ValueType;
 import dev.rappel.modules.ResultBuilder;
 import dev.rappel.modules.etcd.cluster.JournalExplainer;
-import dev.rappel.modules.etcd.cluster.MemberAccessByHost;
 import dev.rappel.modules.etcd.cluster.OtherEtcdInstances;
 import dev.rappel.modules.etcd.host.member.BinaryVersionCache;
 import dev.rappel.modules.etcd.host.member.DiscoveredMember;
@@ -27,8 +24,6 @@ import dev.rappel.modules.etcd.host.member.HostProblem;
 import dev.rappel.modules.etcd.host.member.MemberDiscovery;
 import dev.rappel.modules.etcd.host.member.MemberScripts;
 import dev.rappel.modules.etcd.host.member.MemberTimeouts;
-import dev.rappel.modules.etcd.host.member.PlannedMemberStart;
-import dev.rappel.modules.etcd.host.member.RollbackCompatibilityCheck;
 import dev.rappel.modules.etcd.host.member.VersionChangeCheck;
 import dev.rappel.modules.systemd.PlannedUnitState;
 import java.time.Duration;
@@ -45,13 +40,6 @@ public final class MemberStopModule implements Module<MemberStopArguments, Membe
      * @param running whether its unit is up, starting or still stopping, now or after earlier tasks
      */
     public record State(DiscoveredMember member, boolean running) {}
-
-    /**
-     * The process that an act stops, which its rollback would start again.
-     *
-     * @param invocation the unit's InvocationID, which systemd keeps until the next start; empty before systemd 232
-     */
-    private record StoppedProcess(DiscoveredMember.RunningMember process, String invocation) implements Effect {}
 
     public static final ModuleSpec<MemberStopArguments> SPEC = ModuleSpec.of(
                     "etcd.stop", MemberStopArguments.class, """
@@ -122,13 +110,7 @@ public final class MemberStopModule implements Module<MemberStopArguments, Membe
                 .withDetails(Map.of("action", "stop"))
                 .withAddedEffects(List.of(
                         new Disruption(member.supervisor().target(member), Disruption.Extent.LASTING),
-                        new PlannedUnitState(member.unit(), false)))
-                .withAddedEffects(
-                        member
-                                .process()
-                                .map(process -> new StoppedProcess(process, member.property("InvocationID")))
-                                .stream()
-                                .toList());
+                        new PlannedUnitState(member.unit(), false)));
         return new Change.Some<>(List.of(act), new State(member.stopped(), false), Set.of());
     }
 
@@ -161,35 +143,6 @@ public final class MemberStopModule implements Module<MemberStopArguments, Membe
     @Override
     public String undoFailure(ScriptResult reply) {
         return JournalExplainer.why(reply);
-    }
-
-    /** Refuses the rollback if the previous binary cannot read the data any more. */
-    @Override
-    public GuardVerdict guardUndo(HostAccess host, ModuleCall<MemberStopArguments> call, Act act)
-            throws Failure, InterruptedException {
-        DiscoveredMember member = discovery.on(host, call.args().access().unit());
-        if (!mayHaveStartedSince(act, member)) {
-            return GuardVerdict.UNCONDITIONAL;
-        }
-        Optional<DiscoveredMember.RunningMember> previous =
-                act.effects(StoppedProcess.class).map(StoppedProcess::process).findFirst();
-        PlannedMemberStart replacement = new PlannedMemberStart(
-                member.supervisor(),
-                member.installed(),
-                timeouts(member, call).start(),
-                previous.flatMap(DiscoveredMember.RunningMember::version),
-                previous.flatMap(RollbackCompatibilityCheck::reads));
-        return RollbackCompatibilityCheck.refusal(
-                        host, MemberAccessByHost.of(call, MemberStopArguments::access), replacement)
-                .orElseGet(() -> new GuardVerdict.Allowed(ModuleCall.nothing()));
-    }
-
-    /** Whether another binary may have opened the data since the member was stopped. */
-    static boolean mayHaveStartedSince(Act stop, DiscoveredMember member) {
-        String invocation = member.property("InvocationID");
-        return invocation.isEmpty()
-                || stop.effects(StoppedProcess.class)
-                        .noneMatch(stopped -> stopped.invocation().equals(invocation));
     }
 
     @Override

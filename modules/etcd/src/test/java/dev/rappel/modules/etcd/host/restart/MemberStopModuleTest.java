@@ -82,16 +82,4 @@ final class MemberStopModuleTest {
         assertThat(planStop(TestMember.of("show ActiveState=active", "show Kubelet=inactive", "pid 7", manifest)))
                 .isInstanceOf(Change.Blocked.class);
     }
-
-    @Test
-    void only_an_unchanged_invocation_proves_that_no_other_binary_has_run() {
-        Act stopped = act(planStop(RUNNING));
-
-        assertThat(MemberStopModule.mayHaveStartedSince(stopped, TestMember.of("show InvocationID=a1")))
-                .isFalse();
-        assertThat(MemberStopModule.mayHaveStartedSince(stopped, TestMember.of("show InvocationID=b2")))
-                .isTrue();
-        assertThat(MemberStopModule.mayHaveStartedSince(stopped, TestMember.of("show ActiveState=inactive")))
-                .isTrue();
-    }
 }

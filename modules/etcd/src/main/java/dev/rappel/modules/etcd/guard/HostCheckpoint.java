@@ -1,0 +1,87 @@
+package dev.rappel.modules.etcd.guard;
+
+import dev.rappel.engine.module.GuardSettings;
+import dev.rappel.engine.module.GuardVerdict;
+import dev.rappel.engine.module.HostAccess;
+import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.value.Value;
+import dev.rappel.modules.ResultBuilder;
+import dev.rappel.modules.ScriptFactory;
+import dev.rappel.modules.etcd.cluster.ClusterState;
+import dev.rappel.modules.etcd.cluster.ClusterSurvey;
+import dev.rappel.modules.etcd.cluster.MemberReport;
+import dev.rappel.modules.etcd.snapshot.BackendProgress;
+import dev.rappel.modules.etcd.version.MinorVersion;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** The members of a host as a rollback would restore them, and the check that they could still serve their data. */
+record HostCheckpoint(List<MemberCheckpoint> members) {
+    private static final String PRESENT = ScriptFactory.text(HostCheckpoint.class, "present.sh");
+    private static final String MEMBERS = "members";
+
+    static HostCheckpoint observe(HostAccess host, GuardSettings settings) throws Failure, InterruptedException {
+        String unit = EtcdGuardSettings.unit(settings, host.name());
+        List<MemberCheckpoint> members = new ArrayList<>();
+        if (host.run(ScriptFactory.reading(PRESENT, HostMembers.withoutSuffix(unit)))
+                .ok()) {
+            for (HostMembers.Member member : HostMembers.query(host, unit).members()) {
+                members.add(MemberCheckpoint.observe(host, member));
+            }
+        }
+        return new HostCheckpoint(members);
+    }
+
+    GuardVerdict canRevert(HostAccess host, GuardSettings settings) throws Failure, InterruptedException {
+        for (MemberCheckpoint before : members) {
+            Optional<GuardVerdict.Denied> denial = check(host, before, settings);
+            if (denial.isPresent()) {
+                return denial.get();
+            }
+        }
+        return GuardVerdict.UNCONDITIONAL;
+    }
+
+    private Optional<GuardVerdict.Denied> check(HostAccess host, MemberCheckpoint before, GuardSettings settings)
+            throws Failure, InterruptedException {
+        HostMembers.Member member = HostMembers.query(host, before.unit()).findOrStopped(before.unit());
+        MemberCheckpoint now = MemberCheckpoint.observe(host, member);
+        boolean runsSameMinor = now.isUp()
+                && now.running().map(MinorVersion::of).equals(before.installed().map(MinorVersion::of))
+                && now.readsNextMinor() == before.readsNextMinor();
+        if (now.isUntouchedSince(before) || (runsSameMinor && !DirectoryCheck.isNeeded(before, now))) {
+            return Optional.empty();
+        }
+        ClusterState cluster =
+                ClusterSurvey.of(host, EtcdGuardSettings.connections(settings, host, member, members.size() == 1));
+        boolean serving =
+                cluster.on(host.name()).filter(MemberReport.Answered::isHealthy).isPresent();
+        Optional<GuardVerdict.Denied> moved = new DirectoryCheck(host, before, now, serving).evaluate();
+        if (moved.isPresent()) {
+            return moved;
+        }
+        Optional<MinorVersion> stored = before.database().isEmpty()
+                ? Optional.empty()
+                : DirectoryCheck.progress(host, before.database().get().path()).flatMap(BackendProgress::version);
+        return VersionRules.evaluate(before, now, stored, cluster);
+    }
+
+    Value.MapValue toValue() {
+        return new ResultBuilder()
+                .put(
+                        MEMBERS,
+                        new Value.ListValue(
+                                members.stream().map(MemberCheckpoint::toValue).toList()))
+                .fields();
+    }
+
+    static HostCheckpoint of(Value.MapValue value) {
+        return new HostCheckpoint(
+                value.fields().get(MEMBERS) instanceof Value.ListValue(List<Value> items)
+                        ? items.stream()
+                                .map(item -> MemberCheckpoint.of((Value.MapValue) item))
+                                .toList()
+                        : List.of());
+    }
+}

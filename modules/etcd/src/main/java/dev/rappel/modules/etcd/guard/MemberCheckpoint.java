@@ -1,0 +1,153 @@
+package dev.rappel.modules.etcd.guard;
+
+import dev.rappel.engine.module.HostAccess;
+import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.value.Value;
+import dev.rappel.engine.value.VersionNumber;
+import dev.rappel.modules.ResultBuilder;
+import dev.rappel.modules.ScriptFactory;
+import dev.rappel.modules.etcd.cluster.ProcessOptionsReader;
+import dev.rappel.modules.etcd.host.member.BinaryVersionCache;
+import dev.rappel.modules.etcd.host.member.DiscoveredMember;
+import dev.rappel.modules.etcd.host.member.MemberDiscovery;
+import dev.rappel.modules.etcd.host.member.RestartBlockers;
+import dev.rappel.modules.etcd.version.MinorVersion;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The binary and the directories with which a member would start from the files that are on its host.
+ *
+ * @param invocation the unit's InvocationID, which systemd keeps until the next start; empty for a static pod
+ * @param pid the server process; empty unless the member is up
+ * @param running the version of that process
+ * @param installed the version that the next start uses; empty if unknown
+ * @param readsNextMinor whether it is a 3.4 that is configured to read the data of 3.5
+ * @param database the directory of its database, {@code member/snap}; empty if it has none or that is unknown
+ * @param wal its WAL directory, likewise
+ */
+record MemberCheckpoint(
+        String unit,
+        String invocation,
+        String pid,
+        Optional<VersionNumber> running,
+        Optional<VersionNumber> installed,
+        boolean readsNextMinor,
+        Optional<MemberDirectory> database,
+        Optional<MemberDirectory> wal) {
+    static final String DATABASE_DIRECTORY = "/member/snap";
+
+    /** Observes a member without contacting it. */
+    static MemberCheckpoint observe(HostAccess host, HostMembers.Member member) throws Failure, InterruptedException {
+        DiscoveredMember found = new MemberDiscovery(BinaryVersionCache.persistent()).on(host, member.unit());
+        boolean up = member.hasProcess() && member.state() == HostMembers.State.ACTIVE;
+        Optional<VersionNumber> running = found.process().flatMap(DiscoveredMember.RunningMember::version);
+        if (running.isEmpty() && member.hasProcess()) {
+            running = versionOf(host, member.pids().getFirst());
+        }
+        // A container's paths are not the host's.
+        Optional<String> data = member.kind() == HostMembers.Kind.OTHER ? Optional.empty() : dataDirectory(found);
+        List<Optional<MemberDirectory>> directories = data.isEmpty()
+                ? List.of(Optional.empty(), Optional.empty())
+                : MemberDirectory.at(
+                        host,
+                        data.get() + DATABASE_DIRECTORY,
+                        path(found, "wal-dir").orElse(data.get() + "/member/wal"));
+        Optional<VersionNumber> process = running;
+        return new MemberCheckpoint(
+                member.unit(),
+                found.property("InvocationID"),
+                up ? member.pids().getFirst() : "",
+                running,
+                found.installed().or(() -> process),
+                readsNextMinor(found),
+                directories.getFirst(),
+                directories.getLast());
+    }
+
+    /** Returns the version of a process that discovery does not see, such as one in a container. */
+    private static Optional<VersionNumber> versionOf(HostAccess host, String pid) throws Failure, InterruptedException {
+        String script = "env -i \"/proc/$1/exe\" --version | sed -n 's/^etcd Version: *//p'";
+        return VersionNumber.parse(
+                host.run(ScriptFactory.reading(script, pid)).out().strip());
+    }
+
+    /** Prefers the directory that the process has open, unless the configuration has changed since its start. */
+    private static Optional<String> dataDirectory(DiscoveredMember member) {
+        Optional<String> configured = path(member, "data-dir");
+        Optional<String> open = member.data().stream()
+                .filter(directory -> directory.isOpen() && !member.isPod())
+                .map(DiscoveredMember.DataDirectory::path)
+                .findFirst();
+        return member.newer().isEmpty() ? open.or(() -> configured) : configured.or(() -> open);
+    }
+
+    private static Optional<String> path(DiscoveredMember member, String option) {
+        String workingDirectory = member.property("WorkingDirectory").replaceFirst("^[-!]+", "");
+        return RestartBlockers.minor(member)
+                .flatMap(_ -> member.hostPath(option))
+                .map(path -> path.startsWith("/") ? path : workingDirectory + "/" + path);
+    }
+
+    private static boolean readsNextMinor(DiscoveredMember member) {
+        return RestartBlockers.minor(member)
+                .filter(new MinorVersion(3, 4)::equals)
+                .flatMap(_ -> member.option("next-cluster-version-compatible"))
+                .filter(ProcessOptionsReader::isOn)
+                .isPresent();
+    }
+
+    boolean isUp() {
+        return !pid.isEmpty();
+    }
+
+    /** Returns the newest data version that the installed binary can read. */
+    Optional<MinorVersion> reads() {
+        return installed.map(MinorVersion::of).map(minor -> readsNextMinor ? minor.next() : minor);
+    }
+
+    /** Whether the member has neither been restarted since then, nor been changed while it was down. */
+    boolean isUntouchedSince(MemberCheckpoint before) {
+        return pid.equals(before.pid)
+                && (isUp()
+                        ? invocation.equals(before.invocation)
+                        : installed.equals(before.installed)
+                                && database.equals(before.database)
+                                && wal.equals(before.wal));
+    }
+
+    Value toValue() {
+        ResultBuilder value = new ResultBuilder()
+                .put("unit", unit)
+                .put("invocation", invocation)
+                .put("pid", pid)
+                .put("reads_next_minor", readsNextMinor);
+        running.ifPresent(version -> value.put("running", version));
+        installed.ifPresent(version -> value.put("installed", version));
+        database.ifPresent(directory -> value.put("database", directory.toValue()));
+        wal.ifPresent(directory -> value.put("wal", directory.toValue()));
+        return value.fields();
+    }
+
+    static MemberCheckpoint of(Value.MapValue value) {
+        return new MemberCheckpoint(
+                text(value, "unit"),
+                text(value, "invocation"),
+                text(value, "pid"),
+                VersionNumber.parse(text(value, "running")),
+                VersionNumber.parse(text(value, "installed")),
+                value.fields().get("reads_next_minor") instanceof Value.Bool(boolean truth, var _) && truth,
+                directory(value, "database"),
+                directory(value, "wal"));
+    }
+
+    private static Optional<MemberDirectory> directory(Value.MapValue value, String field) {
+        return value.fields().get(field) instanceof Value.MapValue directory
+                ? Optional.of(MemberDirectory.of(directory))
+                : Optional.empty();
+    }
+
+    static String text(Value.MapValue value, String field) {
+        return value.fields().get(field) instanceof Value.Scalar scalar ? scalar.written() : "";
+    }
+}
