@@ -235,7 +235,7 @@ public final class TestRoll {
     /**
      * Waits until all members agree on a leader, and returns its name, which is also its host's.
      */
-    String leader() throws Failure, InterruptedException {
+    public String leader() throws Failure, InterruptedException {
         long end = System.nanoTime() + Duration.ofSeconds(60).toNanos();
         while (true) {
             ClusterStatus now = cluster.status();

@@ -10,6 +10,9 @@ enum SweepMove {
     RESUME,
     RUN_AGAIN,
     ROLLBACK,
+
+    /** Rappel is killed at a point, and in the resumed run the new version fails to start. */
+    RESUME_AND_FAIL,
     /** The playbook is run with {@code -l} and one host. */
     ONE_HOST,
     /** The inventory also has the host of another cluster. */
@@ -19,7 +22,7 @@ enum SweepMove {
     /** Another member goes down at a point, and is started again once the run has ended. */
     MEMBER_DIES;
 
-    static final List<SweepMove> AFTER_KILL = List.of(RESUME, RUN_AGAIN, ROLLBACK);
+    static final List<SweepMove> AFTER_KILL = List.of(RESUME, RUN_AGAIN, ROLLBACK, RESUME_AND_FAIL);
     static final List<SweepMove> SLIPS = List.of(ONE_HOST, TWO_CLUSTERS, PLAN_TWICE, MEMBER_DIES);
 
     /** The name in {@code -Dsweep.continuation}, and the purpose in Rappel's JSON. */

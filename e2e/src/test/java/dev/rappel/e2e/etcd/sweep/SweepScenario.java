@@ -19,6 +19,9 @@ record SweepScenario(String name, Set<Trait> traits, Preparation preparation) {
     enum Trait {
         /** Rappel must offer a rollback once something has changed. */
         ROLLS_BACK,
+
+        /** A member whose new version fails to start must be rolled back to the old one. */
+        RESTORES_BINARY,
         /** A new run acts again by design, so the second plan is not empty. */
         REPEATS,
         /** The cluster has no quorum at the start, and all members are stopped. */
@@ -90,6 +93,7 @@ record SweepScenario(String name, Set<Trait> traits, Preparation preparation) {
     boolean allows(SweepMove move) {
         return switch (move) {
             case ROLLBACK -> has(Trait.ROLLS_BACK);
+            case RESUME_AND_FAIL -> has(Trait.RESTORES_BINARY);
             // A cluster that is short of members already has none to lose.
             case MEMBER_DIES -> !has(Trait.OUTAGE) && !has(Trait.DEGRADED);
             default -> true;

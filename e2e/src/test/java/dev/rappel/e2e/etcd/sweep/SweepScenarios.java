@@ -6,6 +6,7 @@ import static dev.rappel.e2e.etcd.sweep.SweepScenario.Trait.NEEDS_LAST_34;
 import static dev.rappel.e2e.etcd.sweep.SweepScenario.Trait.OUTAGE;
 import static dev.rappel.e2e.etcd.sweep.SweepScenario.Trait.PATRONI;
 import static dev.rappel.e2e.etcd.sweep.SweepScenario.Trait.REPEATS;
+import static dev.rappel.e2e.etcd.sweep.SweepScenario.Trait.RESTORES_BINARY;
 import static dev.rappel.e2e.etcd.sweep.SweepScenario.Trait.ROLLS_BACK;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -58,8 +59,8 @@ final class SweepScenarios {
             SweepScenario.of("etcd-renew-certificates/same-ca", SweepScenarios::renewCertificates),
             SweepScenario.of("etcd-renew-certificates/trust-new-ca", SweepScenarios::trustNewCa, REPEATS),
             SweepScenario.of("etcd-renew-certificates/drop-old-ca", SweepScenarios::dropOldCa),
-            SweepScenario.of(DOWN_TO_3_6, step(V3_7_1, V3_6_14), ROLLS_BACK),
-            SweepScenario.of("downgrade-step-by-step", step(V3_7_1, V3_6_14), ROLLS_BACK),
+            SweepScenario.of(DOWN_TO_3_6, step(V3_7_1, V3_6_14), ROLLS_BACK, RESTORES_BINARY),
+            SweepScenario.of("downgrade-step-by-step", step(V3_7_1, V3_6_14), ROLLS_BACK, RESTORES_BINARY),
             SweepScenario.of("etcd-downgrade-cancel", back(DOWN_TO_3_6, V3_7_1, V3_6_14)),
             SweepScenario.of("etcd-reboot-hosts", SweepScenarios::reboot),
             SweepScenario.of("patroni-rolling-restart/raised", site -> changeMaxConnections(site, 150), PATRONI),

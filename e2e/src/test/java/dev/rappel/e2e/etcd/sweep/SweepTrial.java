@@ -36,6 +36,7 @@ final class SweepTrial {
     private static final Duration FIRST_WRITE_TIMEOUT = Duration.ofSeconds(30);
     private static final int REFUSED = 4;
     private static final int STALE = 5;
+    private static final int ROLLED_BACK = 8;
 
     private final TestSite site;
     private final SweepScenario scenario;
@@ -121,7 +122,8 @@ final class SweepTrial {
                 case TWO_CLUSTERS -> includeOtherCluster();
                 case PLAN_TWICE -> runPlanTwice();
                 case MEMBER_DIES -> loseMember(moment);
-                case RESUME, RUN_AGAIN, ROLLBACK -> throw new IllegalArgumentException("not a slip: " + slip);
+                case RESUME, RUN_AGAIN, ROLLBACK, RESUME_AND_FAIL ->
+                    throw new IllegalArgumentException("not a slip: " + slip);
             }
         }
         if (scenario.has(Trait.OUTAGE) && slips.contains(SweepMove.ONE_HOST)) {
@@ -139,6 +141,10 @@ final class SweepTrial {
         Iterator<SweepMove> remaining = continuations.iterator();
         List<String> command = intended;
         Optional<Outcome> killed = Optional.empty();
+        StartFault fault = new StartFault(stage.roll());
+        if (continuations.contains(SweepMove.RESUME_AND_FAIL)) {
+            fault.install();
+        }
         while (true) {
             FaultedRun run = operator.start(command);
             Optional<JsonNode> reached = remaining.hasNext() ? moment.await(run) : Optional.empty();
@@ -165,9 +171,29 @@ final class SweepTrial {
                 notes.add("the run ended before it was killed");
                 return;
             }
+            if (move == SweepMove.RESUME_AND_FAIL) {
+                failAndComplete(next.get(), outcome, fault);
+                return;
+            }
             command = next.get();
             killed = Optional.of(outcome);
         }
+    }
+
+    /** Resumes under the fault, checks the rollback, and completes the playbook without the fault. */
+    private void failAndComplete(List<String> resume, Outcome killed, StartFault fault) throws Exception {
+        fault.activate();
+        Outcome failed = operator.run(resume);
+        fault.deactivate();
+        checks.nothingRepeated(killed, failed);
+        if (failed.exit() == 0) {
+            notes.add("no member was left to start");
+            return;
+        }
+        assertThat(failed.exit()).withFailMessage(failed::toString).isEqualTo(ROLLED_BACK);
+        fault.assertRolledBack(
+                failed.all("undo_ended").findFirst().orElseThrow().path("host").asText());
+        succeed(failed.next(SweepMove.RESUME).orElse(intended));
     }
 
     /**
@@ -180,7 +206,7 @@ final class SweepTrial {
             return Optional.empty();
         }
         assertThat(state).as(killed.toString()).isEqualTo("interrupted");
-        Optional<List<String>> offered = status.next(move);
+        Optional<List<String>> offered = status.next(move == SweepMove.RESUME_AND_FAIL ? SweepMove.RESUME : move);
         if (offered.isEmpty()) {
             assertThat(move == SweepMove.ROLLBACK && killed.all("act_started").anyMatch(FaultMoment::disrupts))
                     .as("a member was interrupted, and no rollback is offered")
