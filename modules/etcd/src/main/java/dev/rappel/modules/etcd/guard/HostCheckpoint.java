@@ -27,7 +27,7 @@ record HostCheckpoint(List<MemberCheckpoint> members) {
         if (host.run(ScriptFactory.reading(PRESENT, HostMembers.withoutSuffix(unit)))
                 .ok()) {
             for (HostMembers.Member member : HostMembers.query(host, unit).members()) {
-                members.add(MemberCheckpoint.observe(host, member));
+                members.add(MemberCheckpoint.observe(host, member, unit));
             }
         }
         return new HostCheckpoint(members);
@@ -46,7 +46,7 @@ record HostCheckpoint(List<MemberCheckpoint> members) {
     private Optional<GuardVerdict.Denied> check(HostAccess host, MemberCheckpoint before, GuardSettings settings)
             throws Failure, InterruptedException {
         HostMembers.Member member = HostMembers.query(host, before.unit()).findOrStopped(before.unit());
-        MemberCheckpoint now = MemberCheckpoint.observe(host, member);
+        MemberCheckpoint now = MemberCheckpoint.observe(host, member, EtcdGuardSettings.unit(settings, host.name()));
         boolean runsSameMinor = now.isUp()
                 && now.running().map(MinorVersion::of).equals(before.installed().map(MinorVersion::of))
                 && now.readsNextMinor() == before.readsNextMinor();

@@ -18,7 +18,7 @@ import java.util.Optional;
 /**
  * The binary and the directories with which a member would start from the files that are on its host.
  *
- * @param invocation the unit's InvocationID, which systemd keeps until the next start; empty for a static pod
+ * @param invocation the unit's InvocationID, which systemd keeps until the next start; empty if there is none
  * @param pid the server process; empty unless the member is up
  * @param running the version of that process
  * @param installed the version that the next start uses; empty if unknown
@@ -37,37 +37,50 @@ record MemberCheckpoint(
         Optional<MemberDirectory> wal) {
     static final String DATABASE_DIRECTORY = "/member/snap";
 
-    /** Observes a member without contacting it. */
-    static MemberCheckpoint observe(HostAccess host, HostMembers.Member member) throws Failure, InterruptedException {
-        DiscoveredMember found = new MemberDiscovery(BinaryVersionCache.persistent()).on(host, member.unit());
-        boolean up = member.hasProcess() && member.state() == HostMembers.State.ACTIVE;
-        Optional<VersionNumber> running = found.process().flatMap(DiscoveredMember.RunningMember::version);
-        if (running.isEmpty() && member.hasProcess()) {
-            running = versionOf(host, member.pids().getFirst());
+    /**
+     * Observes a member without contacting it. Discovery runs the member's binary with the play's privileges, so it is
+     * limited to static pods and to units that are meant to run etcd. Of any other member only the version is known.
+     */
+    static MemberCheckpoint observe(HostAccess host, HostMembers.Member member, String configuredUnit)
+            throws Failure, InterruptedException {
+        String pid = member.hasProcess() && member.state() == HostMembers.State.ACTIVE
+                ? member.pids().getFirst()
+                : "";
+        if (member.kind() != HostMembers.Kind.OTHER
+                && (member.unit().contains("etcd") || HostMembers.isSameUnit(member.unit(), configuredUnit))) {
+            DiscoveredMember found = new MemberDiscovery(BinaryVersionCache.persistent()).on(host, member.unit());
+            if (found.installed().isPresent()) {
+                return ofDiscovered(host, member.unit(), pid, found);
+            }
         }
-        // A container's paths are not the host's.
-        Optional<String> data = member.kind() == HostMembers.Kind.OTHER ? Optional.empty() : dataDirectory(found);
+        Optional<VersionNumber> running =
+                member.hasProcess() ? versionOf(host, member.pids().getFirst()) : Optional.empty();
+        return new MemberCheckpoint(
+                member.unit(), "", pid, running, running, false, Optional.empty(), Optional.empty());
+    }
+
+    private static MemberCheckpoint ofDiscovered(HostAccess host, String unit, String pid, DiscoveredMember member)
+            throws Failure, InterruptedException {
+        Optional<String> data = dataDirectory(member);
         List<Optional<MemberDirectory>> directories = data.isEmpty()
                 ? List.of(Optional.empty(), Optional.empty())
                 : MemberDirectory.at(
                         host,
                         data.get() + DATABASE_DIRECTORY,
-                        path(found, "wal-dir").orElse(data.get() + "/member/wal"));
-        Optional<VersionNumber> process = running;
+                        path(member, "wal-dir").orElse(data.get() + "/member/wal"));
         return new MemberCheckpoint(
-                member.unit(),
-                found.property("InvocationID"),
-                up ? member.pids().getFirst() : "",
-                running,
-                found.installed().or(() -> process),
-                readsNextMinor(found),
+                unit,
+                member.property("InvocationID"),
+                pid,
+                member.process().flatMap(DiscoveredMember.RunningMember::version),
+                member.installed(),
+                readsNextMinor(member),
                 directories.getFirst(),
                 directories.getLast());
     }
 
-    /** Returns the version of a process that discovery does not see, such as one in a container. */
     private static Optional<VersionNumber> versionOf(HostAccess host, String pid) throws Failure, InterruptedException {
-        String script = "env -i \"/proc/$1/exe\" --version | sed -n 's/^etcd Version: *//p'";
+        String script = ScriptFactory.text(MemberCheckpoint.class, "version.sh");
         return VersionNumber.parse(
                 host.run(ScriptFactory.reading(script, pid)).out().strip());
     }

@@ -65,8 +65,8 @@ public final class PatroniGuard implements ServiceGuard {
         return HostInstances.query(host).processes().stream()
                 .filter(process -> PatroniMember.unitOf(process).equals(unit))
                 .findFirst()
-                .map(process ->
-                        new InterruptedMember(unit, clusterId, new MemberReturn(process, access, Optional.empty())));
+                .map(process -> UnqueriedMember.interrupted(
+                        unit, host.name(), new MemberReturn(process, access, Optional.empty())));
     }
 
     private static ServiceMember find(HostAccess host, PatroniProcess process, GuardSettings settings)

@@ -6,23 +6,40 @@ import dev.rappel.engine.module.GuardVerdict;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.ServiceMember;
+import dev.rappel.engine.text.Failure;
 import java.util.List;
 import java.util.Optional;
 
-/** A member whose cluster could not be queried. Its verdict is fixed, and nothing waits for its return. */
-record UnqueriedMember(String unit, GuardVerdict verdict) implements ServiceMember {
+/**
+ * A member whose cluster has not been queried. Its verdict is fixed.
+ *
+ * @param memberReturn empty if nothing waits for its return
+ */
+record UnqueriedMember(String unit, GuardVerdict verdict, Optional<MemberReturn> memberReturn)
+        implements ServiceMember {
     static final String API_HELP =
             "check that Patroni's REST API answers on that host, and that Patroni can reach etcd";
 
     /** A member that serves nobody, and must not block its own repair. */
     static UnqueriedMember down(Optional<String> unit, String warning) {
         return new UnqueriedMember(
-                unit.orElse("patroni"), new GuardVerdict.Allowed(ModuleCall.nothing(), true, List.of(warning)));
+                unit.orElse("patroni"),
+                new GuardVerdict.Allowed(ModuleCall.nothing(), true, List.of(warning)),
+                Optional.empty());
     }
 
     /** A member that may be the primary. */
     static UnqueriedMember unknown(Optional<String> unit, String host, String why, String help) {
-        return new UnqueriedMember(unit.orElse("patroni"), denial(GuardVerdict.Reason.UNKNOWN_STATE, host, why, help));
+        return new UnqueriedMember(
+                unit.orElse("patroni"), denial(GuardVerdict.Reason.UNKNOWN_STATE, host, why, help), Optional.empty());
+    }
+
+    /** A member that was interrupted earlier and has to serve again. */
+    static UnqueriedMember interrupted(String unit, String host, MemberReturn memberReturn) {
+        return new UnqueriedMember(
+                unit,
+                denial(GuardVerdict.Reason.UNKNOWN_STATE, host, "it may still be starting", API_HELP),
+                Optional.of(memberReturn));
     }
 
     static GuardVerdict.Denied denial(GuardVerdict.Reason reason, String host, String why, String help) {
@@ -64,7 +81,7 @@ record UnqueriedMember(String unit, GuardVerdict verdict) implements ServiceMemb
     }
 
     @Override
-    public boolean awaitBack(HostAccess host) {
-        return true;
+    public boolean awaitBack(HostAccess host) throws Failure, InterruptedException {
+        return memberReturn.isEmpty() || memberReturn.get().await(host);
     }
 }
