@@ -18,7 +18,6 @@ import dev.rappel.engine.event.NextCommand;
 import dev.rappel.engine.event.NextCommands;
 import dev.rappel.engine.plan.ObservedResult;
 import dev.rappel.engine.plan.Plan;
-import dev.rappel.engine.plan.PlannedOutcome;
 import dev.rappel.engine.report.BlockedPlanText;
 import dev.rappel.engine.report.OutputSanitizer;
 import dev.rappel.engine.report.PlanText;
@@ -138,7 +137,9 @@ final class PlanAndRun {
         // With nothing to approve, the plan would only print the results a second time.
         boolean resultsOnly = !work.verbose()
                 && !output.json()
-                && (noOp ? printsResults : plan.isReadOnly() && (plan.blocked() || !needsApproval(plan)));
+                && (noOp
+                        ? printsResults && !plan.mayChangeOnFailure()
+                        : plan.isReadOnly() && (plan.blocked() || !needsApproval(plan)));
         if (!output.json() && !resultsOnly) {
             output.text(text.lines(plan, made.took()));
             output.text(List.of(text.end(plan, Optional.empty())));
@@ -212,6 +213,6 @@ final class PlanAndRun {
 
     /** Whether the plan may change something and was not approved in advance. */
     private boolean needsApproval(Plan plan) {
-        return !runOptions.yes() && plan.outcomes().anyMatch(PlannedOutcome::mayChange);
+        return !runOptions.yes() && (plan.hasPendingWork() || plan.mayChangeOnFailure());
     }
 }

@@ -15,7 +15,6 @@ import dev.rappel.engine.fleet.Shard;
 import dev.rappel.engine.plan.Plan;
 import dev.rappel.engine.plan.PlanFile;
 import dev.rappel.engine.plan.PlanJson;
-import dev.rappel.engine.plan.PlannedOutcome;
 import dev.rappel.engine.report.PlanText;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.text.KnownSecrets;
@@ -131,7 +130,7 @@ public final class PlanCommand implements Callable<Integer> {
     }
 
     private Optional<Path> save(Plan plan, KnownSecrets secrets) throws Failure {
-        Optional<Path> file = destination(plan.id(), plan.changes() || plan.blocked() || hasDeferredTasks(plan));
+        Optional<Path> file = destination(plan.id(), plan.mayChange() || plan.blocked());
         if (file.isPresent()) {
             PlanFile.write(plan, file.get(), secrets);
         }
@@ -144,11 +143,6 @@ public final class PlanCommand implements Callable<Integer> {
             return Optional.empty();
         }
         return Optional.of(out == null ? Path.of("plan-" + id + ".json") : out);
-    }
-
-    /** Whether the plan has tasks whose outcome is only known at run time. */
-    private static boolean hasDeferredTasks(Plan plan) {
-        return plan.outcomes().anyMatch(PlannedOutcome.Later.class::isInstance);
     }
 
     private void show(PlanCreation.Result.Created made, Optional<Path> saved, CommandOutput output) {
@@ -166,6 +160,6 @@ public final class PlanCommand implements Callable<Integer> {
         if (plan.blocked()) {
             return ExitCode.REFUSED;
         }
-        return detailed && (plan.changes() || hasDeferredTasks(plan)) ? ExitCode.CHANGES_PRESENT : ExitCode.DONE;
+        return detailed && plan.hasPendingWork() ? ExitCode.CHANGES_PRESENT : ExitCode.DONE;
     }
 }

@@ -13,7 +13,6 @@ import dev.rappel.engine.fleet.RunningService;
 import dev.rappel.engine.fleet.ServiceHealth;
 import dev.rappel.engine.plan.FinishedChange;
 import dev.rappel.engine.plan.Plan;
-import dev.rappel.engine.plan.PlannedOutcome;
 import dev.rappel.engine.text.Failure;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -59,7 +58,7 @@ record ClusterChanges(
 
     private ClusterRecord change(ClusterRecord cluster, PlanCreation.Result.Created made, Rollout.Gate gate)
             throws Failure, InterruptedException {
-        if (!cluster.isStarted() && made.plan().outcomes().noneMatch(PlannedOutcome::mayChange)) {
+        if (!cluster.isStarted() && !made.plan().mayChange()) {
             return cluster.unchanged();
         }
         sessions.requireApproved(approved.get(cluster.name()), made.plan());

@@ -11,7 +11,6 @@ import dev.rappel.engine.fleet.FleetPlan;
 import dev.rappel.engine.fleet.FleetRequest;
 import dev.rappel.engine.plan.ObservedResult;
 import dev.rappel.engine.plan.Plan;
-import dev.rappel.engine.plan.PlannedOutcome;
 import dev.rappel.engine.run.TimeSource;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
@@ -119,7 +118,7 @@ final class FleetPlanner {
         List<ObservedResult> results = made.observedResults();
         try {
             ClusterSessions.requireRunnable(made, resumed);
-            if (!cluster.isStarted() && (plan.isReadOnly() || plan.outcomes().noneMatch(PlannedOutcome::mayChange))) {
+            if (!cluster.isStarted() && (plan.isReadOnly() || !plan.mayChange())) {
                 if (runner.isPresent() && !plan.isNoOp()) {
                     ClusterRunner.Checks checks = runner.get().runChecks(made, !foreign.isEmpty());
                     results = checks.results();

@@ -73,6 +73,36 @@ final class LocalRunTest {
     }
 
     @Test
+    void two_names_of_this_machine_are_planned_as_one() throws Exception {
+        write("hosts", "a ansible_connection=local\nb ansible_connection=local\n");
+        write("site.yml", """
+            - hosts: a
+              tasks:
+                - copy: {dest: @/conf, content: "one\\n"}
+            - hosts: b
+              tasks:
+                - copy: {dest: @/conf, content: "two\\n"}
+            """.replace("@", directory.toString()));
+        assertThat(rappel(directory, "run", "-i", "hosts", "site.yml", "-y"))
+                .as(output)
+                .isZero();
+        assertThat(output).containsPattern("-one\\s+\\+two");
+    }
+
+    @Test
+    void a_plan_that_was_saved_without_allowances_runs() throws Exception {
+        Path released = Path.of("src/test/resources/released/without-allowances");
+        Files.copy(released.resolve("site.yml"), directory.resolve("site.yml"));
+        write(
+                "plan.json",
+                Files.readString(released.resolve("plan.json")).replace("/tmp/released-plan", directory.toString()));
+        assertThat(rappel(directory, "run", "plan.json", "-y")).as(output).isZero();
+        assertThat(output).contains("may remove " + directory.resolve("scratch"));
+        assertThat(directory.resolve("result")).hasContent("built");
+        assertThat(directory.resolve("scratch")).doesNotExist();
+    }
+
+    @Test
     void a_source_that_earlier_tasks_write_is_known_later() throws Exception {
         Files.writeString(directory.resolve("hosts"), "here ansible_connection=local\n");
         Files.writeString(directory.resolve("remote"), "new");

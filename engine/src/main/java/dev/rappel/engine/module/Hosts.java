@@ -46,6 +46,14 @@ public interface Hosts {
     }
 
     /**
+     * Returns a value that is equal for all inventory names of one machine. Unlike {@link #machine}, it needs no lock,
+     * but may query the host.
+     */
+    default String machineId(String host) throws Failure, InterruptedException {
+        return machine(host);
+    }
+
+    /**
      * Kills processes left behind by dead runs on a host that this run has locked: unfinished
      * scripts and their children. Processes that finished scripts left running on purpose are kept.
      * Makes no round trip if there is nothing to kill.

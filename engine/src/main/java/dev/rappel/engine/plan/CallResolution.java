@@ -7,6 +7,7 @@ import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.Module;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.ObservationMethod;
+import dev.rappel.engine.module.Remover;
 import dev.rappel.engine.module.RunAs;
 import dev.rappel.engine.module.ScriptResult;
 import dev.rappel.engine.text.Diagnostic;
@@ -124,6 +125,11 @@ public sealed interface CallResolution {
 
         public boolean mayChangeHost() {
             return module.mayChangeHost(call);
+        }
+
+        /** Names what the call removes wherever it finds it. */
+        public List<String> removals() {
+            return module instanceof Remover<A, S> remover ? remover.removals(call) : List.of();
         }
 
         /** Whether these acts may have side effects on the host that they do not declare. */

@@ -309,6 +309,13 @@ public final class CallResolver {
                 .orElse(own);
     }
 
+    /** Resolves an iteration as if its conditions were true. */
+    CallResolution ignoringConditions(TaskEvaluation iteration) {
+        Task task = iteration.task();
+        NameBindings names = task.scope().bindings(iteration.host(), iteration.learned(), secrets::add);
+        return resolve(task.module(), iteration.play(), task, iteration.host(), iteration.learned(), names);
+    }
+
     private static boolean isFinished(CallResolution resolution) {
         return resolution instanceof CallResolution.Ready<?, ?> ready
                 && ready.finished().isPresent();

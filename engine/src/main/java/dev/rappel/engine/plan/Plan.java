@@ -42,10 +42,7 @@ public record Plan(
 
     /** Returns the outcomes of all tasks on all hosts, in order. */
     public Stream<PlannedOutcome> outcomes() {
-        return plays.stream()
-                .flatMap(p -> p.tasks().stream())
-                .flatMap(t -> t.hostPlans().stream())
-                .flatMap(o -> o.iterations().stream());
+        return tasks().flatMap(TaskPlan::outcomes);
     }
 
     /** Whether a run is known to change anything. */
@@ -53,17 +50,42 @@ public record Plan(
         return outcomes().anyMatch(PlannedOutcome::changes);
     }
 
+    /** Whether a run has changes or outcomes that are known later. Tasks that run only on failure do not count. */
+    public boolean hasPendingWork() {
+        return outcomesWithoutFailure().anyMatch(PlannedOutcome::mayChange);
+    }
+
     /** Whether a run would only repeat the observations of planning. */
     public boolean isNoOp() {
-        return outcomes()
-                .allMatch(
-                        outcome -> outcome instanceof PlannedOutcome.Same || outcome instanceof PlannedOutcome.Skipped);
+        return !blocked()
+                && outcomesWithoutFailure()
+                        .allMatch(outcome ->
+                                outcome instanceof PlannedOutcome.Same || outcome instanceof PlannedOutcome.Skipped);
+    }
+
+    /** Whether a run may change a host: with its pending work, or because one of its checks fails and is rescued. */
+    public boolean mayChange() {
+        return hasPendingWork() || (!isNoOp() && mayChangeOnFailure());
+    }
+
+    /** Whether a task that runs only on failure may change a host. */
+    public boolean mayChangeOnFailure() {
+        return tasks().filter(task -> task.onFailure() && !task.readOnly())
+                .flatMap(TaskPlan::outcomes)
+                .anyMatch(PlannedOutcome::mayChange);
+    }
+
+    private Stream<PlannedOutcome> outcomesWithoutFailure() {
+        return tasks().filter(task -> !task.onFailure()).flatMap(TaskPlan::outcomes);
+    }
+
+    private Stream<TaskPlan> tasks() {
+        return plays.stream().flatMap(play -> play.tasks().stream());
     }
 
     /** Whether no task can modify a host, whatever state it finds. */
     public boolean isReadOnly() {
-        return !changes()
-                && plays.stream().flatMap(play -> play.tasks().stream()).allMatch(TaskPlan::readOnly);
+        return !changes() && tasks().allMatch(TaskPlan::readOnly);
     }
 
     /** Whether any task is blocked, in which case a run is refused. */

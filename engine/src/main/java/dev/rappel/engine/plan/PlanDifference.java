@@ -3,33 +3,24 @@ package dev.rappel.engine.plan;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.ServiceIdentity;
 import dev.rappel.engine.text.KnownSecrets;
-import dev.rappel.engine.value.Value;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
-import java.util.regex.Pattern;
-import java.util.stream.IntStream;
 
 /**
- * Finds the differences that make a saved plan stale. Compares local files, service identities, and the {@link
- * ActSignature}s of acts that modify a host. Ignores descriptions, messages, checks, script text and host order.
+ * Finds the differences that make a saved plan stale. Compares local files and service identities, and checks the acts
+ * of the new plan against the {@link Allowance}s of the saved one. Ignores descriptions, messages, checks, script text
+ * and host order.
  */
 public final class PlanDifference {
-    /** A comment that Rappel writes into the files it generates. Its wording differs between versions. */
-    private static final Pattern GENERATED_COMMENT = Pattern.compile("(?m)^#.*\\brappel\\b.*\n");
-
-    private final boolean legacy;
     private final boolean allowsLess;
     private final List<String> lines = new ArrayList<>();
 
-    private PlanDifference(boolean legacy, boolean allowsLess) {
-        this.legacy = legacy;
+    private PlanDifference(boolean allowsLess) {
         this.allowsLess = allowsLess;
     }
 
@@ -50,10 +41,16 @@ public final class PlanDifference {
         PlanJson json = new PlanJson(secrets);
         Plan before = PlanJson.read(json.write(saved));
         Plan after = PlanJson.read(json.write(now));
-        PlanDifference difference = new PlanDifference(saved.legacy(), allowsLess);
+        PlanDifference difference = new PlanDifference(allowsLess);
         difference.compareFiles(before, after);
         difference.compareIdentities(saved, now);
-        difference.comparePlays(before.plays(), after.plays());
+        if (saved.legacy()) {
+            difference.comparePlays(
+                    LegacyPlans.reduce(before.plays(), after.plays()),
+                    LegacyPlans.reduce(after.plays(), after.plays()));
+        } else {
+            difference.comparePlays(before.plays(), after.plays());
+        }
         return List.copyOf(difference.lines);
     }
 
@@ -149,105 +146,66 @@ public final class PlanDifference {
             }
         }
         for (int t = 0; t < after.tasks().size(); t++) {
-            TaskPlan task = after.tasks().get(t);
-            for (TaskPlan.HostPlan hostPlan : task.hostPlans()) {
-                if (!isApproved(before, after, t, hostPlan)) {
-                    lines.add(hostPlan.host() + ": \"" + task.title() + "\" would make different changes");
-                }
-            }
-            if (before.tasks().get(t).hostPlans().size() != task.hostPlans().size()) {
-                lines.add("\"" + task.title() + "\" applies to different hosts");
-            }
+            compareTask(before, after, t);
         }
     }
 
-    private boolean isApproved(PlayPlan before, PlayPlan after, int number, TaskPlan.HostPlan now) {
+    private void compareTask(PlayPlan before, PlayPlan after, int number) {
         TaskPlan saved = before.tasks().get(number);
         TaskPlan task = after.tasks().get(number);
-        String host = now.host();
-        List<Act> roleActs = task.hostPlans().stream()
-                .flatMap(hostPlan -> acts(hostPlan.iterations()).stream())
-                .filter(Act::followsRole)
-                .toList();
-        List<Act> needed = acts(now.iterations()).stream()
-                .filter(act -> !RoleApproval.covers(before, saved, host, act))
-                .toList();
-        Predicate<List<PlannedOutcome>> approves = outcomes -> {
-            if (!outcomes.isEmpty() && outcomes.stream().allMatch(PlannedOutcome.Later.class::isInstance)) {
-                return true;
+        Optional<TaskPlan.HostPlan> formerRole = before.lastHostOnly(saved)
+                .filter(last -> after.lastHostOnly(task)
+                        .filter(lastNow -> !lastNow.host().equals(last.host()))
+                        .isPresent());
+        for (TaskPlan.HostPlan now : task.hostPlans()) {
+            // A run_once task runs on the first host of its batch, which may differ from the saved plan's.
+            List<TaskPlan.HostPlan> counterparts =
+                    saved.on(now.host()).map(List::of).orElse(saved.hostPlans());
+            boolean approved = counterparts.stream().anyMatch(planned -> approves(planned, now))
+                    || formerRole
+                            .filter(last -> !now.host().equals(after.hosts().getLast()) || approves(last, now))
+                            .isPresent();
+            String subject = now.host() + ": \"" + task.title() + "\"";
+            if (!approved) {
+                lines.add(subject + " would make different changes");
+            } else if (formerRole.isEmpty()) {
+                unnamedRemovals(saved, now)
+                        .forEach(name -> lines.add(subject + " may remove " + name + ", which the plan does not name"));
             }
-            // Legacy plans do not mark the acts that follow a role.
-            List<Act> planned = acts(outcomes).stream()
-                    .filter(act -> !act.followsRole()
-                            && roleActs.stream().noneMatch(role -> ActSignature.sameTarget(role, act)))
-                    .toList();
-            return (isLater(outcomes) || !isLater(now.iterations())) && areSame(planned, needed);
-        };
-        if (saved.on(host).isEmpty()) {
-            // A run_once task runs on the first host of its batch, which may differ from the saved
-            // plan's.
-            return saved.hostPlans().stream().map(TaskPlan.HostPlan::iterations).anyMatch(approves);
         }
-        if (approves.test(saved.iterations(host))) {
-            return true;
+        if (saved.hostPlans().size() != task.hostPlans().size()) {
+            lines.add("\"" + task.title() + "\" applies to different hosts");
         }
-        List<PlannedOutcome> ofLastHost = RoleApproval.ofLastHost(before, saved);
-        List<PlannedOutcome> ofLastHostNow = RoleApproval.ofLastHost(after, task);
-        return !ofLastHost.isEmpty()
-                && !ofLastHostNow.isEmpty()
-                && (host.equals(after.hosts().getLast())
-                        ? approves.test(ofLastHost)
-                        : !before.hosts().getLast().equals(after.hosts().getLast()));
     }
 
-    private static boolean isLater(List<PlannedOutcome> outcomes) {
-        return outcomes.stream().anyMatch(PlannedOutcome.Later.class::isInstance);
-    }
-
-    /** Returns the changing acts by subject, because a module may find its subjects in any order. */
-    private static List<Act> acts(List<PlannedOutcome> outcomes) {
-        return outcomes.stream()
-                .flatMap(outcome -> outcome.changingActs().stream())
-                .sorted(Comparator.comparing(Act::subject))
-                .toList();
-    }
-
-    private boolean areSame(List<Act> planned, List<Act> needed) {
-        if (allowsLess) {
-            List<Act> left = new ArrayList<>(planned);
-            return needed.stream()
-                    .allMatch(act -> left.stream()
-                            .filter(one -> isSame(one, act))
-                            .findFirst()
-                            .map(left::remove)
-                            .orElse(false));
+    private boolean approves(TaskPlan.HostPlan saved, TaskPlan.HostPlan now) {
+        if (!saved.allowance()
+                .unapproved(now.changingActs().toList(), Evidence.BEFORE_RUN)
+                .isEmpty()) {
+            return false;
         }
-        return planned.size() == needed.size()
-                && IntStream.range(0, planned.size()).allMatch(i -> isSame(planned.get(i), needed.get(i)));
+        return saved.isKnownLater()
+                || (laterCount(now) <= laterCount(saved) && (allowsLess || actCount(now) == actCount(saved)));
     }
 
-    private boolean isSame(Act planned, Act needed) {
-        if (legacy) {
-            // Packages and commands did not declare their disruptions then; now they are guarded.
-            return ActSignature.sameTarget(planned, needed)
-                    && withoutGeneratedComments(planned).equals(withoutGeneratedComments(needed))
-                    && (planned.disrupts() == needed.disrupts()
-                            || (needed.disrupts() && needed.kind() != Act.Kind.INTERRUPT));
+    private static long laterCount(TaskPlan.HostPlan host) {
+        return host.iterations().stream()
+                .filter(PlannedOutcome.Later.class::isInstance)
+                .count();
+    }
+
+    private static long actCount(TaskPlan.HostPlan host) {
+        return host.changingActs().filter(act -> !act.followsRole()).count();
+    }
+
+    private static List<String> unnamedRemovals(TaskPlan saved, TaskPlan.HostPlan now) {
+        List<String> unnamed = new ArrayList<>(now.allowance().removals());
+        Allowance approved = saved.allowanceOn(now.host());
+        if (approved.permits().contains(AllowancePlanner.ANY_REMOVAL)
+                || approved.scopes(PermitScope.Anything.class).findAny().isPresent()) {
+            return List.of();
         }
-        return ActSignature.of(planned).equals(ActSignature.of(needed))
-                && planned.place().equals(needed.place())
-                && planned.disrupts() == needed.disrupts();
-    }
-
-    private static Optional<Act.Difference> withoutGeneratedComments(Act act) {
-        return act.difference()
-                .map(difference -> new Act.Difference(
-                        withoutGeneratedComments(difference.before()), withoutGeneratedComments(difference.after())));
-    }
-
-    private static Value withoutGeneratedComments(Value content) {
-        return content instanceof Value.Text(String text)
-                ? new Value.Text(GENERATED_COMMENT.matcher(text).replaceAll(""))
-                : content;
+        unnamed.removeAll(approved.removals());
+        return unnamed;
     }
 }

@@ -31,10 +31,12 @@ public final class PlanJson {
 
     private final ActJson acts;
     private final ValueJson texts;
+    private final AllowanceJson allowances;
 
     public PlanJson(KnownSecrets secrets) {
         this.acts = new ActJson(secrets);
         this.texts = new ValueJson(secrets);
+        this.allowances = new AllowanceJson(acts, texts);
     }
 
     /** Whether the node looks like a plan, in any format version. */
@@ -166,7 +168,12 @@ public final class PlanJson {
             one.put("host", host.host());
             ArrayNode iterations = one.putArray("turns");
             host.iterations().forEach(t -> iterations.add(outcome(t)));
+            if (!host.allowance().equals(Allowance.NONE)) {
+                one.set("allowance", allowances.write(host.allowance(), host.iterations()));
+            }
         }
+        // Written even if empty: it distinguishes the plan from one that was saved without allowances.
+        node.set("allowance", allowances.write(task.allowance(), List.of()));
         return node;
     }
 
@@ -219,7 +226,7 @@ public final class PlanJson {
                     Instant.parse(text(node, "made")),
                     readAsked(node.path("asked")),
                     each(node.path("files"), f -> new Plan.FileHash(text(f, "path"), text(f, "sha256"))),
-                    each(node.path("plays"), PlanJson::readPlay),
+                    readPlays(node.path("plays")),
                     each(node.path("identities"), PlanJson::readIdentity),
                     ResumeStateJson.read(node.path("resumed")),
                     !node.has("identities"));
@@ -272,6 +279,14 @@ public final class PlanJson {
         return node.has(name) ? Optional.of(text(node, name)) : Optional.empty();
     }
 
+    private static List<PlayPlan> readPlays(JsonNode list) {
+        List<PlayPlan> plays = each(list, PlanJson::readPlay);
+        boolean hasAllowances = list.valueStream()
+                .flatMap(play -> play.path("tasks").valueStream())
+                .allMatch(task -> task.has("allowance"));
+        return hasAllowances ? plays : AllowancePlanner.derive(plays);
+    }
+
     private static PlayPlan readPlay(JsonNode node) {
         return new PlayPlan(
                 node.path("number").asInt(),
@@ -310,9 +325,14 @@ public final class PlanJson {
                         f -> new TaskPlan.Followed(
                                 f.path("play").asInt(), f.path("task").asInt())),
                 strings(node.path("changed_earlier")),
-                each(
-                        node.path("hosts"),
-                        h -> new TaskPlan.HostPlan(text(h, "host"), each(h.path("turns"), PlanJson::readOutcome))));
+                each(node.path("hosts"), PlanJson::readHostPlan),
+                AllowanceJson.read(node.path("allowance"), List.of()));
+    }
+
+    private static TaskPlan.HostPlan readHostPlan(JsonNode node) {
+        List<PlannedOutcome> iterations = each(node.path("turns"), PlanJson::readOutcome);
+        return new TaskPlan.HostPlan(
+                text(node, "host"), iterations, AllowanceJson.read(node.path("allowance"), iterations));
     }
 
     private static PlannedOutcome readOutcome(JsonNode node) {

@@ -22,15 +22,17 @@ import dev.rappel.engine.value.NameBindings;
 import dev.rappel.engine.value.Value;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
 /**
  * Builds a plan by observing every host for every task, without changing anything. Each task sees
- * the state that the preceding tasks are predicted to leave.
+ * the state that the preceding tasks are predicted to leave on its machine, under whichever inventory name.
  */
 public final class Planner {
 
@@ -45,7 +47,14 @@ public final class Planner {
     private final List<String> unreachable;
     private final Parallel parallel;
     private final LearnedValues values = new LearnedValues();
+    private final Machines machines;
+    private final AllowancePlanner allowances;
+
+    /** The acts planned so far, by machine. */
     private final Map<String, List<PrecedingAct>> planned = new HashMap<>();
+
+    /** One entry for each task of the current play that has been planned. */
+    private final List<AllowancePlanner.TaskTraits> traits = new ArrayList<>();
 
     /** The plays planned so far, including the current one. */
     private final List<Play> plays = new ArrayList<>();
@@ -83,6 +92,8 @@ public final class Planner {
         this.forks = forks;
         this.parallel = new Parallel(forks);
         this.predicted = new PredictedValues(calls, values);
+        this.machines = new Machines(hosts, parallel, unreachable);
+        this.allowances = new AllowancePlanner(machines::of);
         this.disruptions = new DisruptionPlanner(parallel);
     }
 
@@ -94,7 +105,12 @@ public final class Planner {
         List<PlayPlan> plans = new ArrayList<>();
         for (Playbook playbook : playbooks) {
             for (Play play : playbook.plays()) {
-                plans.add(plan(play, plans.size()));
+                traits.clear();
+                PlayPlan plan = plan(play, plans.size());
+                if (changes || unpredictable) {
+                    machines.identifyAll(plan.hosts());
+                }
+                plans.add(allowances.plan(plan, traits));
             }
         }
         return plans;
@@ -200,9 +216,8 @@ public final class Planner {
         List<HostIterations> hostIterations = parallel.map(
                 executors, host -> planIterations(play, task, number, host, partitions, prefetch, paths, afterChanges));
         // Merge only after all hosts are done, so that the plan does not depend on timing.
-        hostIterations.forEach(host -> host.acts()
-                .forEach((on, acts) ->
-                        planned.computeIfAbsent(on, _ -> new ArrayList<>()).addAll(acts)));
+        recordActs(hostIterations);
+        traits.add(AllowancePlanner.TaskTraits.of(task, removals(executors, hostIterations)));
         localWrites.finishTask();
         List<List<PlannedCallResult>> iterations =
                 hostIterations.stream().map(HostIterations::iterations).toList();
@@ -249,6 +264,24 @@ public final class Planner {
                         .filter(host -> calls.isChangedEarlier(task, host))
                         .toList(),
                 hostPlans);
+    }
+
+    private void recordActs(List<HostIterations> hostIterations) throws InterruptedException {
+        List<Map.Entry<String, List<PrecedingAct>>> byHost = hostIterations.stream()
+                .flatMap(host -> host.acts().entrySet().stream())
+                .filter(acts -> !acts.getValue().isEmpty())
+                .toList();
+        machines.identifyAll(byHost.stream().map(Map.Entry::getKey).toList());
+        byHost.forEach(acts -> planned.computeIfAbsent(machines.of(acts.getKey()), _ -> new ArrayList<>())
+                .addAll(acts.getValue()));
+    }
+
+    private static Map<String, List<String>> removals(List<String> executors, List<HostIterations> hostIterations) {
+        Map<String, List<String>> removals = new HashMap<>();
+        for (int i = 0; i < executors.size(); i++) {
+            removals.put(executors.get(i), hostIterations.get(i).removals());
+        }
+        return removals;
     }
 
     private void recordMessages(Play play, Task task, int number, String host, List<PlannedCallResult> iterations) {
@@ -321,12 +354,14 @@ public final class Planner {
      * @param acts the acts, by the host that they run on
      * @param mayChangeHost whether any iteration is of a kind that can modify a host
      * @param fails whether an iteration fails during planning, and is rescued
+     * @param removals what the iterations would remove if they found it
      */
     private record HostIterations(
             List<PlannedCallResult> iterations,
             Map<String, List<PrecedingAct>> acts,
             boolean mayChangeHost,
-            boolean fails) {}
+            boolean fails,
+            List<String> removals) {}
 
     private HostIterations planIterations(
             Play play,
@@ -343,6 +378,7 @@ public final class Planner {
         Map<String, List<PrecedingAct>> acts = new HashMap<>();
         boolean mayChangeHost = false;
         boolean fails = false;
+        Set<String> removals = new LinkedHashSet<>();
         boolean deferred = paths.isDeferred(task, name);
         PrefetchedHost prefetched = prefetch.at(host);
         for (CallResolver.Iteration iteration : prefetched.iterations(play, task, calls)) {
@@ -392,9 +428,11 @@ public final class Planner {
             }
             recordResult(task, name, call);
             results.add(call);
+            removals.addAll(
+                    new PossibleRemovals(calls, predicted).of(evaluation, resolved, afterChanges || unpredictable));
             mayChangeHost |= mayChangeHost(task, resolved);
         }
-        return new HostIterations(results, acts, mayChangeHost, fails);
+        return new HostIterations(results, acts, mayChangeHost, fails, List.copyOf(removals));
     }
 
     /** Whether a rescue handles the failure of a call. It does not if the call needs something unsupported. */
@@ -458,7 +496,8 @@ public final class Planner {
         Task task = evaluation.task();
         Host host = evaluation.host();
         List<PrecedingAct> here = own.computeIfAbsent(ready.on(), _ -> new ArrayList<>());
-        List<PrecedingAct> earlier = new ArrayList<>(planned.getOrDefault(ready.on(), List.of()));
+        List<PrecedingAct> earlier = new ArrayList<>(
+                planned.isEmpty() ? List.of() : planned.getOrDefault(machines.identify(ready.on()), List.of()));
         earlier.addAll(here);
         PlannedCallResult.Before before = new PlannedCallResult.Before(
                 earlier, afterChanges, unpredictable, () -> predicted.areUsedBy(evaluation.play(), task, host));

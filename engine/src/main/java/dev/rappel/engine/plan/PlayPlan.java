@@ -4,6 +4,9 @@ import dev.rappel.engine.module.Act;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * One play of a plan.
@@ -37,6 +40,32 @@ public record PlayPlan(
         this(number, title, policy, rolls, hosts, tasks, false, List.of());
     }
 
+    PlayPlan withTasks(List<TaskPlan> others) {
+        return new PlayPlan(number, title, policy, rolls, hosts, others, allowsOutage, clusters);
+    }
+
+    /** Returns the hosts that the play may change if nothing fails. */
+    public Set<String> changingHosts() {
+        return hosts.stream()
+                .filter(host -> tasks.stream().anyMatch(task -> task.mayChange(host)))
+                .collect(Collectors.toSet());
+    }
+
+    /**
+     * Returns the plan of a roll's last host if the task is skipped on all others. Such a task is meant for a role,
+     * typically the leader, which another host may have in the run.
+     */
+    Optional<TaskPlan.HostPlan> lastHostOnly(TaskPlan task) {
+        if (!rolls || hosts.size() < 2) {
+            return Optional.empty();
+        }
+        boolean othersSkipped = task.hostPlans().stream()
+                .filter(hostPlan -> !hostPlan.host().equals(hosts.getLast()))
+                .flatMap(hostPlan -> hostPlan.iterations().stream())
+                .allMatch(PlannedOutcome.Skipped.class::isInstance);
+        return task.on(hosts.getLast()).filter(_ -> othersSkipped);
+    }
+
     /**
      * Maps each host that starts a service without interrupting a member to its last task that starts one. These
      * hosts run before the members of {@link #clusters}, which may need them for quorum.
@@ -58,12 +87,7 @@ public record PlayPlan(
 
     /** Whether the play allows or plans an outage. Replacing a service, as a restore does, requires one. */
     public boolean involvesOutage() {
-        return allowsOutage
-                || tasks.stream()
-                        .flatMap(task -> task.hostPlans().stream())
-                        .flatMap(hostPlan -> hostPlan.iterations().stream())
-                        .flatMap(outcome -> outcome.changingActs().stream())
-                        .anyMatch(Act::causesOutage);
+        return allowsOutage || tasks.stream().flatMap(TaskPlan::changingActs).anyMatch(Act::causesOutage);
     }
 
     private static boolean starts(PlannedOutcome outcome) {

@@ -3,6 +3,7 @@ package dev.rappel.engine.plan;
 import dev.rappel.engine.module.Act;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * One task of a plan.
@@ -16,6 +17,7 @@ import java.util.Optional;
  * @param follows the earlier tasks whose {@code changed} result this task tests
  * @param changedEarlier the hosts that it changed in the run being resumed
  * @param hostPlans the outcomes on each host that runs it, in the play's order
+ * @param allowance what the task may do on any of its hosts, in addition to each host's own allowance
  */
 public record TaskPlan(
         int number,
@@ -26,11 +28,26 @@ public record TaskPlan(
         boolean onFailure,
         List<Followed> follows,
         List<String> changedEarlier,
-        List<HostPlan> hostPlans) {
+        List<HostPlan> hostPlans,
+        Allowance allowance) {
     public TaskPlan {
         follows = List.copyOf(follows);
         changedEarlier = List.copyOf(changedEarlier);
-        hostPlans = List.copyOf(hostPlans);
+        hostPlans = HostPlans.of(hostPlans);
+    }
+
+    /** Creates a plan that has no allowances yet. */
+    public TaskPlan(
+            int number,
+            String title,
+            String module,
+            String where,
+            boolean readOnly,
+            boolean onFailure,
+            List<Followed> follows,
+            List<String> changedEarlier,
+            List<HostPlan> hostPlans) {
+        this(number, title, module, where, readOnly, onFailure, follows, changedEarlier, hostPlans, Allowance.NONE);
     }
 
     /** Identifies a task by play and task index. */
@@ -44,31 +61,84 @@ public record TaskPlan(
     /**
      * @param host the host that the task runs for
      * @param iterations one outcome per iteration
+     * @param allowance what the task may do for this host
      */
-    public record HostPlan(String host, List<PlannedOutcome> iterations) {
+    public record HostPlan(String host, List<PlannedOutcome> iterations, Allowance allowance) {
         public HostPlan {
             iterations = List.copyOf(iterations);
+        }
+
+        /** Creates a plan that has no allowance yet. */
+        public HostPlan(String host, List<PlannedOutcome> iterations) {
+            this(host, iterations, Allowance.NONE);
         }
 
         HostPlan withIterations(List<PlannedOutcome> others) {
             return new HostPlan(host, others);
         }
+
+        HostPlan withAllowance(Allowance other) {
+            return new HostPlan(host, iterations, other);
+        }
+
+        /** Whether every iteration is known later. If a loop's list is unknown, its iterations share one outcome. */
+        public boolean isKnownLater() {
+            return !iterations.isEmpty() && iterations.stream().allMatch(PlannedOutcome.Later.class::isInstance);
+        }
+
+        public Stream<Act> changingActs() {
+            return iterations.stream().flatMap(outcome -> outcome.changingActs().stream());
+        }
     }
 
     /** Whether the task waits for user input. */
     public boolean isInteractive() {
-        return hostPlans.stream()
-                .flatMap(o -> o.iterations().stream())
+        return outcomes()
                 .anyMatch(iteration -> iteration instanceof PlannedOutcome.Acts(var acts, var _, var _)
                         && acts.stream().anyMatch(a -> a.kind() == Act.Kind.ASK));
     }
 
     public Optional<HostPlan> on(String host) {
-        return hostPlans.stream().filter(o -> o.host().equals(host)).findFirst();
+        return HostPlans.of(hostPlans).on(host);
+    }
+
+    /** Returns everything that the task may do for a host. */
+    public Allowance allowanceOn(String host) {
+        // A run_once task runs on the first host of its batch, which may differ from the plan's.
+        return on(host).map(HostPlan::allowance)
+                .orElseGet(() -> new Allowance(hostPlans.stream()
+                        .flatMap(other -> other.allowance().permits().stream())
+                        .toList()))
+                .plus(allowance);
+    }
+
+    /** Whether the task may change a host in a run in which nothing fails. */
+    public boolean mayChange(String host) {
+        return !onFailure && iterations(host).stream().anyMatch(PlannedOutcome::mayChange);
+    }
+
+    /** Whether an outcome is known later, in a run in which nothing fails. */
+    public boolean hasLaterOutcome() {
+        return !onFailure && outcomes().anyMatch(PlannedOutcome.Later.class::isInstance);
+    }
+
+    /** Returns the outcomes on all hosts, in order. */
+    public Stream<PlannedOutcome> outcomes() {
+        return hostPlans.stream().flatMap(host -> host.iterations().stream());
+    }
+
+    /** Returns the planned acts that modify a host, on all hosts. */
+    public Stream<Act> changingActs() {
+        return hostPlans.stream().flatMap(HostPlan::changingActs);
     }
 
     TaskPlan withHostPlans(List<HostPlan> others) {
         return new TaskPlan(number, title, module, where, readOnly, onFailure, follows, changedEarlier, others);
+    }
+
+    TaskPlan withAllowance(Allowance other) {
+        return new TaskPlan(
+                number, title, module, where, readOnly, onFailure, follows, changedEarlier, hostPlans, other);
     }
 
     /** The outcomes on a host; none if the task was not planned there. */

@@ -58,18 +58,22 @@ public final class PlanText {
     List<String> plays(Plan plan) {
         List<String> lines = new ArrayList<>();
         List<PlayPlan> idle = new ArrayList<>();
+        MoreWorkText moreWork = new MoreWorkText(style, !plan.isNoOp());
         for (PlayPlan play : plan.plays()) {
             List<String> tasks = play.rolls() ? byHost(play) : byTask(play);
-            if (tasks.isEmpty()) {
+            List<String> removals = moreWork.removals(play);
+            if (tasks.isEmpty() && removals.isEmpty()) {
                 idle.add(play);
             } else {
-                lines.addAll(folded(idle));
+                lines.addAll(folded(idle, moreWork));
                 idle.clear();
                 lines.addAll(heading(play));
                 lines.addAll(tasks);
+                lines.addAll(moreWork.note(play));
+                lines.addAll(removals);
             }
         }
-        lines.addAll(folded(idle));
+        lines.addAll(folded(idle, moreWork));
         if (plan.blocked()) {
             lines.add("");
             lines.add(style.paint(TextStyle.ERROR, "Blocked"));
@@ -80,22 +84,17 @@ public final class PlanText {
     }
 
     /** Returns one line for consecutive plays that have nothing to show. */
-    private List<String> folded(List<PlayPlan> plays) {
+    private List<String> folded(List<PlayPlan> plays, MoreWorkText moreWork) {
         if (plays.isEmpty()) {
             return List.of();
         }
-        boolean reads = plays.stream().flatMap(play -> play.tasks().stream()).anyMatch(PlanText::isKnownLater);
+        boolean reads = plays.stream().flatMap(play -> play.tasks().stream()).anyMatch(TaskPlan::hasLaterOutcome);
         String titles = plays.stream().map(PlayPlan::title).distinct().collect(Collectors.joining(", "));
         List<String> lines = new ArrayList<>(List.of(""));
-        style.wrap(0, "", style.line(titles + (reads ? ": only read-only tasks" : ": nothing to do")))
+        String reason = moreWork.reason(plays).map(text -> "; " + text).orElse("");
+        style.wrap(0, "", style.line(titles + (reads ? ": only read-only tasks" : ": nothing to do") + reason))
                 .forEach(line -> lines.add(style.paint(TextStyle.FAINT, line)));
         return lines;
-    }
-
-    private static boolean isKnownLater(TaskPlan task) {
-        return task.hostPlans().stream()
-                .flatMap(hostPlan -> hostPlan.iterations().stream())
-                .anyMatch(PlannedOutcome.Later.class::isInstance);
     }
 
     /**
@@ -106,8 +105,7 @@ public final class PlanText {
     public String end(Plan plan, Optional<String> saved) {
         long blocked =
                 plan.outcomes().filter(PlannedOutcome.Blocked.class::isInstance).count();
-        boolean later = plan.outcomes().anyMatch(PlannedOutcome.Later.class::isInstance);
-        if (blocked == 0 && !plan.changes() && !later) {
+        if (blocked == 0 && !plan.hasPendingWork()) {
             String hosts = QuantityText.count(hosts(plan), "host");
             // If every task was skipped, nothing was checked, so do not claim "up to date".
             return plan.outcomes().anyMatch(o -> !(o instanceof PlannedOutcome.Skipped))
@@ -137,7 +135,7 @@ public final class PlanText {
     private static String uncertainties(Plan plan) {
         List<TaskPlan> later = plan.plays().stream()
                 .flatMap(play -> play.tasks().stream())
-                .filter(PlanText::isKnownLater)
+                .filter(TaskPlan::hasLaterOutcome)
                 .toList();
         long irreversible = plan.outcomes()
                 .filter(outcome -> outcome instanceof PlannedOutcome.Acts acts
@@ -188,10 +186,7 @@ public final class PlanText {
     /** Whether a play allows an outage and has something to do. */
     private static boolean risksOutage(PlayPlan play) {
         return play.allowsOutage()
-                && play.tasks().stream()
-                        .flatMap(task -> task.hostPlans().stream())
-                        .flatMap(host -> host.iterations().stream())
-                        .anyMatch(PlannedOutcome::mayChange);
+                && play.tasks().stream().flatMap(TaskPlan::outcomes).anyMatch(PlannedOutcome::mayChange);
     }
 
     private void cluster(GuardedCluster cluster, List<String> lines) {

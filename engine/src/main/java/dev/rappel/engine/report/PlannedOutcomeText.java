@@ -29,6 +29,11 @@ final class PlannedOutcomeText {
      * @param margin the number of cells that the caller puts before each line
      */
     List<String> lines(TaskPlan task, TaskPlan.HostPlan host, int margin) {
+        if (task.onFailure()
+                && host.iterations().stream().anyMatch(PlannedOutcome.Later.class::isInstance)
+                && host.iterations().stream().noneMatch(PlannedOutcome.Blocked.class::isInstance)) {
+            return List.of(style.paint(TextStyle.UNKNOWN, "?") + " only on failure");
+        }
         List<List<String>> blocks = host.iterations().stream()
                 .filter(outcome -> verbose || !(task.readOnly() && outcome instanceof PlannedOutcome.Later))
                 .map(outcome -> lines(outcome, margin))

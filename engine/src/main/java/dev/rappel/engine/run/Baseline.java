@@ -1,20 +1,31 @@
 package dev.rappel.engine.run;
 
+import dev.rappel.engine.event.Event;
 import dev.rappel.engine.module.Act;
-import dev.rappel.engine.plan.ActSignature;
+import dev.rappel.engine.plan.Allowance;
 import dev.rappel.engine.plan.CallResolution;
+import dev.rappel.engine.plan.Cause;
+import dev.rappel.engine.plan.Evidence;
+import dev.rappel.engine.plan.Operation;
+import dev.rappel.engine.plan.Permit;
+import dev.rappel.engine.plan.PermitScope;
+import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
- * What a host's remaining tasks needed when it began to wait for its turn, after changes with unpredictable effects.
- * Those changes explain only what was observed here; any later difference has another cause.
+ * What a host's remaining tasks needed when it began to wait for its turn, after changes with side effects. Those
+ * changes explain only what was observed here; any later difference has another cause.
  *
- * @param changes the changes that the run had made on the host by then
+ * @param earlier the tasks that had changed the host or failed by then
  */
-record Baseline(List<StartedChange> changes, List<TaskLookahead.Observed> calls) {
+record Baseline(Set<Event.TaskPlace> earlier, List<TaskLookahead.Observed> calls) {
     Baseline {
-        changes = List.copyOf(changes);
+        earlier = Set.copyOf(earlier);
         calls = List.copyOf(calls);
     }
 
@@ -31,17 +42,45 @@ record Baseline(List<StartedChange> changes, List<TaskLookahead.Observed> calls)
                 .isPresent();
     }
 
-    /** Whether the act was needed already. Only an overwrite must have the same content, too. */
-    boolean contains(Act act) {
-        return calls.stream()
-                .flatMap(call -> call.acts().stream())
-                .filter(needed -> ActSignature.sameTarget(needed, act))
-                .anyMatch(needed ->
-                        !PlannedActs.overwrites(act) || ActSignature.of(needed).equals(ActSignature.of(act)));
+    /** Whether a task changed the host or failed after this baseline. */
+    boolean precedes(Event.TaskPlace place) {
+        return !earlier.contains(place);
     }
 
-    /** Returns those of the host's changes that started after this baseline. */
-    List<StartedChange> since(List<StartedChange> done) {
-        return done.stream().filter(change -> !changes.contains(change)).toList();
+    /**
+     * Returns what the earlier changes still explain: the observed acts, and the consequences of any act since then
+     * that the observation could not foresee.
+     */
+    Allowance explained(List<PastChange> changes) {
+        List<Permit> permits = new ArrayList<>();
+        acts().map(Baseline::scopeOf).forEach(scope -> permits.add(new Permit(scope, Cause.RUN)));
+        Set<String> unforeseen = changes.stream()
+                .filter(change -> precedes(change.place()))
+                .flatMap(change -> change.acts().stream())
+                .filter(act -> !contains(act))
+                .map(Act::place)
+                .collect(Collectors.toSet());
+        if (!unforeseen.isEmpty()) {
+            Set<Operation> others = EnumSet.complementOf(EnumSet.of(Operation.OVERWRITE));
+            permits.add(new Permit(new PermitScope.AnySubject(others, Set.of()), Cause.RUN));
+            permits.add(new Permit(new PermitScope.Subjects(Set.of(Operation.OVERWRITE), unforeseen), Cause.RUN));
+        }
+        return new Allowance(permits);
+    }
+
+    /** Only an overwrite must have the observed content. */
+    private static PermitScope scopeOf(Act observed) {
+        Operation operation = Operation.of(observed);
+        return operation == Operation.OVERWRITE
+                ? new PermitScope.Acts(List.of(observed))
+                : new PermitScope.Subjects(Set.of(operation), Set.of(observed.subject()));
+    }
+
+    private boolean contains(Act act) {
+        return acts().anyMatch(observed -> scopeOf(observed).covers(act, Evidence.UNCHANGED));
+    }
+
+    private Stream<Act> acts() {
+        return calls.stream().flatMap(call -> call.acts().stream());
     }
 }

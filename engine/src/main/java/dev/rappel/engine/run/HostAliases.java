@@ -1,13 +1,14 @@
 package dev.rappel.engine.run;
 
 import dev.rappel.engine.module.Hosts;
+import dev.rappel.engine.plan.CallResolution;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * Detects machines that appear in the inventory under several names and serializes their tasks,
+ * Detects machines that appear in the inventory under several names and serializes their changes,
  * which would otherwise see each other's partial changes. Thread-safe.
  */
 final class HostAliases {
@@ -47,6 +48,11 @@ final class HostAliases {
         }
         lock.lockInterruptibly();
         return lock::unlock;
+    }
+
+    /** Like {@link #take(String)}, except for a call that only reads: a pause or a probe must not block the other names. */
+    Hold take(CallResolution.Ready<?, ?> call) throws InterruptedException {
+        return call.mayChangeHost() ? take(call.on()) : () -> {};
     }
 
     /** Exclusive use of a machine under one of its names. */

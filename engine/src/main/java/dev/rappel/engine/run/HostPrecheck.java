@@ -3,19 +3,22 @@ package dev.rappel.engine.run;
 import dev.rappel.engine.event.Event;
 import dev.rappel.engine.inventory.Host;
 import dev.rappel.engine.module.Act;
-import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.plan.HostPartitions;
 import dev.rappel.engine.plan.IdentityProbe;
+import dev.rappel.engine.plan.Operation;
 import dev.rappel.engine.plan.Plan;
 import dev.rappel.engine.plan.PlannedOutcome;
 import dev.rappel.engine.plan.PlayPlan;
+import dev.rappel.engine.plan.TaskPlan;
 import dev.rappel.engine.playbook.model.Play;
 import dev.rappel.engine.text.Failure;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Verifies that a host still matches the plan before a play first changes it, and again after it was queued behind
@@ -37,7 +40,9 @@ record HostPrecheck(RunContext context, Play play, PlayPlan plan, HostPartitions
             checkIdentity(place);
         }
         if (first || queued) {
-            checkLaterTasks(place, plan.rolls() || queued);
+            try (HostAliases.Hold _ = context.machines().take(host.name())) {
+                checkLaterTasks(place, plan.rolls() || queued);
+            }
         }
     }
 
@@ -46,17 +51,22 @@ record HostPrecheck(RunContext context, Play play, PlayPlan plan, HostPartitions
      * changes on it. Only another program renews a baseline: a restart must not hide an edit made in the meantime.
      */
     void beforeWait(Event.TaskPlace place) throws InterruptedException {
-        List<StartedChange> done = done();
-        boolean needed = context.baselines()
-                .of(plan.number(), host.name())
-                .map(baseline -> baseline.since(done).stream().anyMatch(PlannedActs::runsCommand))
-                .orElseGet(() -> done.stream().anyMatch(StartedChange::changesAnything));
+        List<PastChange> changes = PastChange.on(context, host.name());
+        boolean needed = context.approval()
+                .baseline(plan.number(), host.name())
+                .map(baseline ->
+                        changes.stream().anyMatch(change -> change.isCommand() && baseline.precedes(change.place())))
+                .orElseGet(() -> changes.stream().anyMatch(PastChange::sideEffects));
         if (needed) {
-            context.baselines()
-                    .put(
+            Set<Event.TaskPlace> earlier = Stream.concat(
+                            changes.stream().map(PastChange::place),
+                            context.approval().lastFailure(host.name()).stream())
+                    .collect(Collectors.toSet());
+            context.approval()
+                    .recordBaseline(
                             plan.number(),
                             host.name(),
-                            new Baseline(done, lookahead().observe(place, _ -> true)));
+                            new Baseline(earlier, lookahead().observe(place, _ -> true)));
         }
     }
 
@@ -65,15 +75,11 @@ record HostPrecheck(RunContext context, Play play, PlayPlan plan, HostPartitions
     }
 
     private boolean mayChange(int task) {
-        return outcomes(task).stream().anyMatch(PlannedOutcome::mayChange);
+        return plan.tasks().get(task).mayChange(host.name());
     }
 
     private List<PlannedOutcome> outcomes(int task) {
         return plan.tasks().get(task).iterations(host.name());
-    }
-
-    private List<StartedChange> done() {
-        return context.changes().done(host.name());
     }
 
     private void checkIdentity(Event.TaskPlace place) throws Failure, InterruptedException {
@@ -99,15 +105,15 @@ record HostPrecheck(RunContext context, Play play, PlayPlan plan, HostPartitions
      * Commands of the current roll do not count, because they have run only on other hosts.
      */
     private boolean mayHaveReplacedService(Plan approved) {
-        Map<Integer, List<StartedChange>> byPlay = context.changes().all().stream()
+        Map<Integer, List<PastChange>> byPlay = PastChange.all(context).stream()
                 .collect(Collectors.groupingBy(change -> change.place().play()));
         return byPlay.entrySet().stream()
                 .anyMatch(entry -> approved.plays().get(entry.getKey()).involvesOutage()
                         || entry.getValue().stream().anyMatch(this::mayReplaceService));
     }
 
-    private boolean mayReplaceService(StartedChange change) {
-        boolean command = change.changesAnything() && change.undo() instanceof Undo.Impossible;
+    private boolean mayReplaceService(PastChange change) {
+        boolean command = change.sideEffects() && change.irreversible();
         boolean inThisRoll = plan.rolls() && change.place().play() == plan.number();
         return (command && !inThisRoll) || change.acts().stream().anyMatch(Act::causesOutage);
     }
@@ -126,24 +132,27 @@ record HostPrecheck(RunContext context, Play play, PlayPlan plan, HostPartitions
         IntPredicate selected =
                 task -> task > firstUnpredictable || (waited && task > place.task() && plansOverwrite(task));
         for (TaskLookahead.Observed call : lookahead().observe(place, selected)) {
-            PlannedActs planned = PlannedActs.of(plan, call.task(), host.name(), call.iteration(), false)
-                    .limitedBy(context.baselines(), call.iteration(), call.ready());
+            ApprovalCheck approval =
+                    new ApprovalCheck(context, plan, call.task(), call.iteration(), host.name(), call.ready());
             // In lockstep, other acts may depend on what the other hosts do before that task.
-            List<Act> unapproved = planned.unapproved(call.acts(), host.name(), done()).stream()
-                    .filter(act ->
-                            plan.rolls() || (PlannedActs.overwrites(act) && !isChangedByDelegate(act, call.task())))
+            List<Act> unapproved = approval.unapproved(call.acts()).stream()
+                    .filter(act -> plan.rolls() || (overwrites(act) && !isChangedByDelegate(act, call.task())))
+                    .filter(act -> !isChangedByAlias(act, call.task()))
                     .toList();
             if (!unapproved.isEmpty()) {
-                throw planned.refusal(
-                        call.ready().title(), unapproved, context.state().isChanged());
+                throw approval.refusal(unapproved);
             }
         }
+    }
+
+    private static boolean overwrites(Act act) {
+        return Operation.of(act) == Operation.OVERWRITE;
     }
 
     private boolean plansOverwrite(int task) {
         return outcomes(task).stream()
                 .flatMap(outcome -> outcome.changingActs().stream())
-                .anyMatch(PlannedActs::overwrites);
+                .anyMatch(HostPrecheck::overwrites);
     }
 
     private boolean isDelegated(int task) {
@@ -155,9 +164,19 @@ record HostPrecheck(RunContext context, Play play, PlayPlan plan, HostPartitions
         return IntStream.range(0, task)
                 .filter(this::isDelegated)
                 .mapToObj(plan.tasks()::get)
-                .flatMap(delegated -> delegated.hostPlans().stream())
-                .flatMap(hostPlan -> hostPlan.iterations().stream())
-                .flatMap(outcome -> outcome.changingActs().stream())
+                .flatMap(TaskPlan::changingActs)
                 .anyMatch(other -> other.place().equals(act.place()));
+    }
+
+    /** Like {@link #isChangedByDelegate}, for the tasks that run on the same machine under another name. */
+    private boolean isChangedByAlias(Act act, int task) {
+        HostAliases machines = context.machines();
+        return machines.hasSeveralNames(host.name())
+                && plan.tasks().subList(0, task).stream()
+                        .flatMap(earlier -> earlier.hostPlans().stream())
+                        .filter(other -> !other.host().equals(host.name())
+                                && machines.of(other.host()).equals(machines.of(host.name())))
+                        .flatMap(TaskPlan.HostPlan::changingActs)
+                        .anyMatch(other -> other.place().equals(act.place()));
     }
 }

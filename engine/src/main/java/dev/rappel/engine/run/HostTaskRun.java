@@ -265,20 +265,14 @@ final class HostTaskRun {
 
     private <A extends Record, S> AttemptResult attempt(
             Event.TaskPlace place, CallResolution.Ready<A, S> ready, boolean noLog) throws InterruptedException {
-        PlannedActs plannedActs = PlannedActs.of(
-                        plan,
-                        number,
-                        host.name(),
-                        place.iteration(),
-                        task.delegateTo().isPresent())
-                .limitedBy(context.baselines(), place.iteration(), ready);
-        try (HostAliases.Hold _ = context.machines().take(ready.on())) {
+        ApprovalCheck approval = new ApprovalCheck(context, plan, number, place.iteration(), host.name(), ready);
+        try (HostAliases.Hold _ = context.machines().take(ready)) {
             return new ModuleCallRun<>(
                             context,
                             partitions,
                             place,
                             ready,
-                            plannedActs,
+                            approval,
                             noLog
                                     || task.register()
                                             .filter(play.names().secrets()::contains)
@@ -367,6 +361,7 @@ final class HostTaskRun {
 
     private HostResult failed(Event.TaskPlace place, Failure failure, TimeSource.Stopwatch watch) {
         Failure masked = context.settings().secrets().mask(failure);
+        context.approval().recordFailure(place, failure);
         context.emit(new Event.TaskFailed(context.now(), place, masked));
         end(place, Event.TaskEnd.FAILED, masked.what(), watch);
         return new HostResult.Failed(host.name(), masked);

@@ -40,7 +40,8 @@ final class ModuleCallRun<A extends Record, S> {
     private final Event.TaskPlace place;
     private final CallResolution.Ready<A, S> ready;
     private final Module<A, S> module;
-    private final PlannedActs plannedActs;
+    private final ApprovalCheck approval;
+    private final boolean shared;
     private final boolean secretResult;
     private final GuardCheck guardCheck;
     private final PlayGuardTasks guard;
@@ -56,7 +57,7 @@ final class ModuleCallRun<A extends Record, S> {
             HostPartitions partitions,
             Event.TaskPlace place,
             CallResolution.Ready<A, S> ready,
-            PlannedActs plannedActs,
+            ApprovalCheck approval,
             boolean secretResult,
             PlayGuardTasks guard,
             TaskGuards services) {
@@ -67,9 +68,10 @@ final class ModuleCallRun<A extends Record, S> {
         this.place = place;
         this.ready = ready;
         this.module = ready.module();
-        this.plannedActs = plannedActs;
+        this.approval = approval;
+        this.shared = services.isShared();
         this.secretResult = secretResult;
-        this.exclusive = !plannedActs.isShared();
+        this.exclusive = !shared;
         this.guardCheck = new GuardCheck(services, ready);
         this.call = ready.call();
         this.changeId = ChangeId.create(context.settings().run());
@@ -103,8 +105,7 @@ final class ModuleCallRun<A extends Record, S> {
         }
         return switch (module.diff(state, call)) {
             case Change.None<S>() -> {
-                if ((plannedActs.isShared() || context.machines().hasSeveralNames(ready.on()))
-                        && startedChange.isEmpty()) {
+                if ((shared || context.machines().hasSeveralNames(ready.on())) && startedChange.isEmpty()) {
                     context.changes().found(place.host(), ready);
                 }
                 yield succeeded(state);
@@ -190,13 +191,9 @@ final class ModuleCallRun<A extends Record, S> {
     }
 
     private AttemptResult change(S before, Change.Some<S> some) throws InterruptedException {
-        List<Act> unapproved = plannedActs.unapproved(
-                some.acts(), ready.on(), context.changes().done(ready.on()));
+        List<Act> unapproved = approval.unapproved(some.acts());
         if (!unapproved.isEmpty()) {
-            return new AttemptResult.Failed(
-                    plannedActs.refusal(
-                            ready.title(), unapproved, context.state().isChanged()),
-                    false);
+            return new AttemptResult.Failed(approval.refusal(unapproved), false);
         }
         try {
             if (!guardCheck.requestTurn(some.acts())) {

@@ -65,7 +65,7 @@ public final class PlanRunner {
                 new DelegatedTaskLocks(),
                 machines,
                 new StartedChanges(machines),
-                new Baselines(),
+                new ApprovalState(),
                 new ReportedOutcomes());
     }
 

@@ -30,7 +30,7 @@ record RunContext(
         DelegatedTaskLocks targetLocks,
         HostAliases machines,
         StartedChanges changes,
-        Baselines baselines,
+        ApprovalState approval,
         ReportedOutcomes outcomes) {
 
     TimeSource time() {

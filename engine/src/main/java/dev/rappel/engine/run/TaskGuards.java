@@ -13,6 +13,12 @@ import java.util.List;
 /** The service guards for one task iteration on one host. */
 record TaskGuards(PlayGuards play, BatchInterruptions batch, Task task, Event.TaskPlace place) {
 
+    /** Whether several hosts delegate this task and may therefore change the same resource. */
+    boolean isShared() {
+        return task.delegateTo().isPresent()
+                && play.plan().tasks().get(place.task()).hostPlans().size() > 1;
+    }
+
     /** Returns the members that interrupting these targets would take down now. */
     List<AffectedMember> affectedBy(List<Disruption.Target> targets, CallResolution.Ready<?, ?> ready)
             throws Failure, InterruptedException {

@@ -78,8 +78,8 @@ record TaskLookahead(RunContext context, Play play, PlayPlan plan, HostPartition
     }
 
     private List<Act> expected(int task, int iteration, PlannedOutcome outcome) {
-        return context.baselines()
-                .of(plan.number(), host.name())
+        return context.approval()
+                .baseline(plan.number(), host.name())
                 .flatMap(baseline -> baseline.find(task, iteration))
                 .map(Observed::acts)
                 .orElseGet(outcome::changingActs);

@@ -27,6 +27,7 @@ import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentHashMap;
@@ -73,6 +74,7 @@ final class HostConnection {
     private @Nullable HostLock held;
     private Optional<String> holder = Optional.empty();
     private boolean closed;
+    private volatile @Nullable String machineId;
     private final Deque<Unfinished> unfinished = new ConcurrentLinkedDeque<>();
 
     private final Deque<UploadShell> uploadShells = new ArrayDeque<>();
@@ -210,7 +212,7 @@ final class HostConnection {
     private void reacquireLock(Connection current, String who) throws Failure, InterruptedException {
         boolean taken = false;
         try {
-            held = locks.take(current, Optional.ofNullable(held), who);
+            held = locks.take(current, Objects.requireNonNull(machineId), Optional.ofNullable(held), who);
             taken = true;
         } finally {
             if (!taken) {
@@ -431,14 +433,15 @@ final class HostConnection {
 
     /** Locks the host for this run. The lock is reacquired after every reconnect. */
     void lock(String who) throws Failure, InterruptedException {
-        if (target.local().filter(local -> !local.exclusive()).isPresent()) {
+        if (isLockFree()) {
             return;
         }
+        String id = machineId();
         mutex.lockInterruptibly();
         try {
             Connection current = connection();
             if (held == null || !held.isHeld()) {
-                held = locks.take(current, Optional.ofNullable(held), who);
+                held = locks.take(current, id, Optional.ofNullable(held), who);
             }
             holder = Optional.of(who);
         } finally {
@@ -457,6 +460,28 @@ final class HostConnection {
         } finally {
             mutex.unlock();
         }
+    }
+
+    /** Whether this is the control machine in a run that does not lock it. It then counts as a machine of its own. */
+    private boolean isLockFree() {
+        return target.local().filter(local -> !local.exclusive()).isPresent();
+    }
+
+    /** Returns a value that is equal for all names of the machine. It is queried once, so a reboot does not change it. */
+    String machineId() throws Failure, InterruptedException {
+        String id = machineId;
+        if (id == null) {
+            id = isLockFree() ? target.name() : queryMachineId();
+            machineId = id;
+        }
+        return id;
+    }
+
+    private String queryMachineId() throws Failure, InterruptedException {
+        // Any user gets the same answer, so use a shell that is already open.
+        RunAs user = newest.keySet().stream().findAny().orElse(RunAs.LOGIN);
+        ScriptOutput output = run(user, MachineIdScript.SCRIPT, RemoteShell.MAX_OUTPUT_BYTES);
+        return output.status() == 0 ? output.outText().strip() : target.name();
     }
 
     /** Kills processes left behind by dead runs. The host must be locked. */

@@ -78,6 +78,11 @@ public final class HostConnections implements Hosts, AutoCloseable {
     }
 
     @Override
+    public String machineId(String host) throws Failure, InterruptedException {
+        return connection(host).machineId();
+    }
+
+    @Override
     public List<String> clear(String host) throws Failure, InterruptedException {
         return connection(host).clear();
     }

@@ -82,6 +82,10 @@ final class HostLock {
         echo "$1 locked"
         """;
 
+    enum Reason implements Failure.Reason {
+        HOLDER_NOT_VISIBLE
+    }
+
     private final Connection connection;
     private final String machine;
     private final RemoteCommand exec;
@@ -192,6 +196,7 @@ final class HostLock {
                                 Failure.Kind.LOCKED,
                                 "another run is in progress on "
                                         + connection.target().name())
+                        .reason(Reason.HOLDER_NOT_VISIBLE)
                         .why("the lock holder's process is not visible to " + connection.user())
                         .help("wait for it to finish")));
     }

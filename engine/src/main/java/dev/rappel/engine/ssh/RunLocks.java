@@ -6,6 +6,8 @@ import dev.rappel.engine.text.Failure;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
 
 /**
  * The host locks of one run. If an inventory has two names for one machine, both names share a single lock.
@@ -20,6 +22,12 @@ final class RunLocks {
     /** The locks, by nonce. */
     private final Map<String, HostLock> held = new ConcurrentHashMap<>();
 
+    /** The latest lock on each machine, by {@link HostConnection#machineId}. */
+    private final Map<String, HostLock> byMachine = new ConcurrentHashMap<>();
+
+    /** Held while one name locks its machine, so that the other names find the lock complete. */
+    private final Map<String, Lock> acquiring = new ConcurrentHashMap<>();
+
     /**
      * Locks the connected host. If the lock is held by a run that was started on this machine and has died, it is
      * forcibly released, because the host may take a long time to notice the lost connection.
@@ -28,7 +36,27 @@ final class RunLocks {
      * @param holder describes this run to others that find the host locked
      * @throws Failure of kind LOCKED if another run holds the lock; names the holder and start time
      */
-    HostLock take(Connection connection, Optional<HostLock> before, String holder)
+    HostLock take(Connection connection, String machineId, Optional<HostLock> before, String holder)
+            throws Failure, InterruptedException {
+        Lock first = acquiring.computeIfAbsent(machineId, _ -> new ReentrantLock());
+        Optional<HostLock> ofOtherName;
+        first.lockInterruptibly();
+        try {
+            ofOtherName = Optional.ofNullable(byMachine.get(machineId)).filter(HostLock::isHeld);
+            if (ofOtherName.isEmpty()) {
+                HostLock lock = acquire(connection, before, holder, ofOtherName);
+                byMachine.put(machineId, lock);
+                return lock;
+            }
+        } finally {
+            first.unlock();
+        }
+        // Clones of a running machine have its ID, so the host must confirm that it is locked.
+        return acquire(connection, before, holder, ofOtherName);
+    }
+
+    private HostLock acquire(
+            Connection connection, Optional<HostLock> before, String holder, Optional<HostLock> ofOtherName)
             throws Failure, InterruptedException {
         String machine =
                 before.map(HostLock::machine).orElse(connection.target().name());
@@ -53,6 +81,11 @@ final class RunLocks {
                 if (!(ours || current.isGone()) || tries == MAX_ATTEMPTS || !current.kill(connection, !ours)) {
                     throw current.refusal(connection);
                 }
+            } catch (Failure failure) {
+                // One user may be unable to see the processes of another.
+                return ofOtherName
+                        .filter(own -> failure.is(HostLock.Reason.HOLDER_NOT_VISIBLE) && own.isHeld())
+                        .orElseThrow(() -> failure);
             } finally {
                 if (!taken) {
                     held.remove(lock.word());

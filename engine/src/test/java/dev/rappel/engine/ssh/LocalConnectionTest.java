@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.rappel.engine.module.HostAccess;
+import dev.rappel.engine.module.Parallel;
 import dev.rappel.engine.module.PortReason;
 import dev.rappel.engine.module.RunAs;
 import dev.rappel.engine.module.Script;
@@ -91,6 +92,21 @@ final class LocalConnectionTest {
             assertThatThrownBy(() -> second.lock("here", "bob"))
                     .isInstanceOfSatisfying(
                             Failure.class, failure -> assertThat(failure.kind()).isEqualTo(Failure.Kind.LOCKED));
+        }
+    }
+
+    @Test
+    void names_of_one_machine_share_its_lock() throws Exception {
+        List<String> names = List.of("a", "b", "c", "d");
+        List<SshTarget> targets = names.stream()
+                .map(name -> SshTarget.of(name, name).withLocal(new SshTarget.Local(directory, true)))
+                .toList();
+        try (HostConnections hosts = HostConnections.open(targets, KeyPassphraseSource.NONE)) {
+            List<String> ids = new Parallel(names.size()).map(names, name -> {
+                hosts.lock(name, "ann");
+                return hosts.machineId(name) + " " + hosts.machine(name);
+            });
+            assertThat(ids).containsOnly(ids.getFirst());
         }
     }
 

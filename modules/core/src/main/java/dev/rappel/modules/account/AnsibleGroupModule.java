@@ -2,10 +2,10 @@ package dev.rappel.modules.account;
 
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Change;
-import dev.rappel.engine.module.Module;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.ModuleSpec;
 import dev.rappel.engine.module.ObservationMethod;
+import dev.rappel.engine.module.Remover;
 import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.value.Value;
 import dev.rappel.modules.ResultBuilder;
@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Locale;
 
 /** Ansible's {@code group}: the native module with Ansible's result. */
-public final class AnsibleGroupModule implements Module<GroupArguments, GroupModule.Group> {
+public final class AnsibleGroupModule implements Remover<GroupArguments, GroupModule.Group> {
     public static final ModuleSpec<GroupArguments> SPEC = ModuleSpec.of(
             "ansible.builtin.group", GroupArguments.class, GroupModule.SPEC.doc(), GroupModule.SPEC.example());
 
@@ -32,6 +32,11 @@ public final class AnsibleGroupModule implements Module<GroupArguments, GroupMod
     @Override
     public boolean changesAnything(ModuleCall<GroupArguments> call, List<Act> acts) {
         return groups.changesAnything(call, acts);
+    }
+
+    @Override
+    public List<String> removals(ModuleCall<GroupArguments> call) {
+        return groups.removals(call);
     }
 
     @Override

@@ -3,10 +3,10 @@ package dev.rappel.modules.account;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Change;
 import dev.rappel.engine.module.HostAccess;
-import dev.rappel.engine.module.Module;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.ModuleSpec;
 import dev.rappel.engine.module.ObservationMethod;
+import dev.rappel.engine.module.Remover;
 import dev.rappel.engine.module.Step;
 import dev.rappel.engine.module.StepRunner;
 import dev.rappel.engine.module.Undo;
@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** Ansible's {@code user}: the native module with Ansible's defaults, further arguments and result. */
-public final class AnsibleUserModule implements Module<AnsibleUserArguments, AnsibleUserModule.Account> {
+public final class AnsibleUserModule implements Remover<AnsibleUserArguments, AnsibleUserModule.Account> {
     private static final String KIND = "kind";
 
     /**
@@ -91,6 +91,12 @@ public final class AnsibleUserModule implements Module<AnsibleUserArguments, Ans
     @Override
     public boolean changesAnything(ModuleCall<AnsibleUserArguments> call, List<Act> acts) {
         return true;
+    }
+
+    @Override
+    public List<String> removals(ModuleCall<AnsibleUserArguments> call) {
+        return UserModule.removals(
+                call.args().state(), call.args().name(), call.args().remove());
     }
 
     @Override

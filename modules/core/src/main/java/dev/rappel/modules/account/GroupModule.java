@@ -4,10 +4,10 @@ import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Change;
 import dev.rappel.engine.module.DeclaredOutput;
 import dev.rappel.engine.module.Effect;
-import dev.rappel.engine.module.Module;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.ModuleSpec;
 import dev.rappel.engine.module.ObservationMethod;
+import dev.rappel.engine.module.Remover;
 import dev.rappel.engine.module.ScriptResult;
 import dev.rappel.engine.module.Step;
 import dev.rappel.engine.module.Undo;
@@ -23,7 +23,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /** Creates, changes or removes a group. */
-public final class GroupModule implements Module<GroupArguments, GroupModule.Group> {
+public final class GroupModule implements Remover<GroupArguments, GroupModule.Group> {
     /** The operation named in the error message "only root may …". */
     static final String ROOT = "change users and groups";
 
@@ -92,6 +92,13 @@ public final class GroupModule implements Module<GroupArguments, GroupModule.Gro
     @Override
     public boolean changesAnything(ModuleCall<GroupArguments> call, List<Act> acts) {
         return acts.getFirst().kind() == Act.Kind.CREATE;
+    }
+
+    @Override
+    public List<String> removals(ModuleCall<GroupArguments> call) {
+        return call.args().state() == GroupArguments.State.ABSENT
+                ? List.of("group " + call.args().name())
+                : List.of();
     }
 
     @Override

@@ -3,10 +3,10 @@ package dev.rappel.modules.account;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Change;
 import dev.rappel.engine.module.DeclaredOutput;
-import dev.rappel.engine.module.Module;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.ModuleSpec;
 import dev.rappel.engine.module.ObservationMethod;
+import dev.rappel.engine.module.Remover;
 import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.ScriptResult;
 import dev.rappel.engine.module.Step;
@@ -28,7 +28,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Creates, changes or removes a user. */
-public final class UserModule implements Module<UserArguments, UserModule.User> {
+public final class UserModule implements Remover<UserArguments, UserModule.User> {
     private static final Duration TIMEOUT = Duration.ofMinutes(1);
     private static final String SSH_PUBLIC_KEY = "ssh_public_key";
 
@@ -185,6 +185,11 @@ public final class UserModule implements Module<UserArguments, UserModule.User> 
     }
 
     @Override
+    public List<String> removals(ModuleCall<UserArguments> call) {
+        return removals(call.args().state(), call.args().name(), call.args().remove());
+    }
+
+    @Override
     public Change<User> diff(User state, ModuleCall<UserArguments> call) {
         return diff(state, call.args(), Extras.NONE);
     }
@@ -220,6 +225,12 @@ public final class UserModule implements Module<UserArguments, UserModule.User> 
                     Change.Lifted.BY_ACTS);
         }
         return new Change.Some<>(acts, state, UNKNOWN_UNTIL_APPLIED);
+    }
+
+    static List<String> removals(GroupArguments.State state, String name, boolean withHome) {
+        return state == GroupArguments.State.ABSENT
+                ? List.of("user " + name + (withHome ? " with its home directory" : ""))
+                : List.of();
     }
 
     private static Act removal(Entry entry, UserArguments args, Extras extras) {

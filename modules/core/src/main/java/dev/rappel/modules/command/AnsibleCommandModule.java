@@ -5,10 +5,10 @@ import dev.rappel.engine.module.Change;
 import dev.rappel.engine.module.DisruptingCommand;
 import dev.rappel.engine.module.Effect;
 import dev.rappel.engine.module.HostAccess;
-import dev.rappel.engine.module.Module;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.ModuleSpec;
 import dev.rappel.engine.module.ObservationMethod;
+import dev.rappel.engine.module.Remover;
 import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.ScriptResult;
 import dev.rappel.engine.module.Step;
@@ -27,7 +27,7 @@ import java.util.stream.Stream;
  * Ansible's {@code command}, {@code shell}, {@code raw} and {@code script}. A command that fails is a result, which
  * the task's conditions may accept. What the command line stops or restarts is guarded without being declared.
  */
-public final class AnsibleCommandModule<A extends Record & AnsibleCommand> implements Module<A, AnsibleCommandState> {
+public final class AnsibleCommandModule<A extends Record & AnsibleCommand> implements Remover<A, AnsibleCommandState> {
     public static final ModuleSpec<AnsibleCommandArguments> COMMAND = ModuleSpec.of(
             "ansible.builtin.command", AnsibleCommandArguments.class, "Runs a command without a shell.", """
             - command: appctl init
@@ -146,6 +146,14 @@ public final class AnsibleCommandModule<A extends Record & AnsibleCommand> imple
     @Override
     public boolean changesAnything(ModuleCall<A> call, List<Act> acts) {
         return !acts.isEmpty() || !isReadOnly(call);
+    }
+
+    @Override
+    public List<String> removals(ModuleCall<A> call) {
+        AnsibleCommand.Context context = call.args().context();
+        return context.removes().isEmpty() || call.secret().contains("removes")
+                ? List.of()
+                : List.of(context.resolve(context.removes()));
     }
 
     @Override

@@ -3,9 +3,9 @@ package dev.rappel.modules.command;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Change;
 import dev.rappel.engine.module.HostAccess;
-import dev.rappel.engine.module.Module;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.ObservationMethod;
+import dev.rappel.engine.module.Remover;
 import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.Step;
 import dev.rappel.engine.module.Undo;
@@ -19,7 +19,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /** The common base of {@code command} and {@code shell}. */
-abstract class CommandOrShellModule<A extends Record & CommandOrShellArguments> implements Module<A, CommandState> {
+abstract class CommandOrShellModule<A extends Record & CommandOrShellArguments> implements Remover<A, CommandState> {
     private static final Set<String> RESULT =
             Set.of("rc", "stdout", "stderr", "stdout_lines", "stderr_lines", "start", "seconds");
     private static final int MAX_OUTPUT_LINES = 20;
@@ -96,6 +96,11 @@ abstract class CommandOrShellModule<A extends Record & CommandOrShellArguments> 
     @Override
     public boolean changesAnything(ModuleCall<A> call, List<Act> acts) {
         return !call.args().options().readOnly();
+    }
+
+    @Override
+    public List<String> removals(ModuleCall<A> call) {
+        return kind(call.args().options()) == Act.Kind.REMOVE ? List.of(subject(call)) : List.of();
     }
 
     @Override

@@ -2,10 +2,10 @@ package dev.rappel.modules.file;
 
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Change;
-import dev.rappel.engine.module.Module;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.ModuleSpec;
 import dev.rappel.engine.module.ObservationMethod;
+import dev.rappel.engine.module.Remover;
 import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.value.Value;
 import dev.rappel.modules.file.path.HostPath;
@@ -20,7 +20,7 @@ import java.util.Optional;
 import java.util.SequencedMap;
 
 /** Creates, changes or removes a file, directory or link. */
-public final class FileModule implements Module<FileArguments, PathState> {
+public final class FileModule implements Remover<FileArguments, PathState> {
     @Override
     public ModuleSpec<FileArguments> spec() {
         return FileSpecs.FILE;
@@ -63,6 +63,13 @@ public final class FileModule implements Module<FileArguments, PathState> {
                                 .isPresent()
                 ? state.filledLater()
                 : state;
+    }
+
+    @Override
+    public List<String> removals(ModuleCall<FileArguments> call) {
+        return call.args().kind() == FileArguments.State.ABSENT
+                ? List.of(path(call).text())
+                : List.of();
     }
 
     @Override

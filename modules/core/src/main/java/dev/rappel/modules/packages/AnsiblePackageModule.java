@@ -7,6 +7,7 @@ import dev.rappel.engine.module.Module;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.ModuleSpec;
 import dev.rappel.engine.module.ObservationMethod;
+import dev.rappel.engine.module.Remover;
 import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
@@ -17,7 +18,7 @@ import java.util.Set;
 
 /** Ansible's {@code package}, which passes the task to the module for the host's package manager. */
 public final class AnsiblePackageModule
-        implements Module<AnsiblePackageArguments, AnsiblePackageModule.Delegate<?, ?>> {
+        implements Remover<AnsiblePackageArguments, AnsiblePackageModule.Delegate<?, ?>> {
     public static final ModuleSpec<AnsiblePackageArguments> SPEC =
             ModuleSpec.of("ansible.builtin.package", AnsiblePackageArguments.class, """
         Installs, upgrades or removes packages with the host's package manager.\
@@ -101,6 +102,11 @@ public final class AnsiblePackageModule
     @Override
     public boolean mayDisrupt(Set<String> argumentNames) {
         return true;
+    }
+
+    @Override
+    public List<String> removals(ModuleCall<AnsiblePackageArguments> call) {
+        return call.args().apt().removals(call.args().selection());
     }
 
     @Override

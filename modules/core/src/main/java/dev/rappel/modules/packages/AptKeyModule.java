@@ -5,6 +5,7 @@ import dev.rappel.engine.module.Change;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.ModuleSpec;
+import dev.rappel.engine.module.Remover;
 import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.ScriptResult;
 import dev.rappel.engine.module.Step;
@@ -23,7 +24,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Ansible's {@code apt_key}, for hosts that still have the deprecated apt-key(8). */
-public final class AptKeyModule extends ConfigModule<AptKeyArguments, Optional<AptKeyModule.Keys>> {
+public final class AptKeyModule extends ConfigModule<AptKeyArguments, Optional<AptKeyModule.Keys>>
+        implements Remover<AptKeyArguments, Optional<AptKeyModule.Keys>> {
     private static final String SCRIPT = ScriptFactory.text(AptKeyModule.class, "apt-key.sh");
     private static final int LONG_ID_LENGTH = 16;
 
@@ -142,6 +144,13 @@ public final class AptKeyModule extends ConfigModule<AptKeyArguments, Optional<A
 
     private static boolean has(List<Key> keys, String id) {
         return keys.stream().anyMatch(key -> key.isValidAs(id));
+    }
+
+    @Override
+    public List<String> removals(ModuleCall<AptKeyArguments> call) {
+        return call.args().state() == Presence.ABSENT
+                ? List.of("apt key " + call.args().id().orElse("of the given source"))
+                : List.of();
     }
 
     @Override

@@ -3,10 +3,10 @@ package dev.rappel.modules.packages;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Change;
 import dev.rappel.engine.module.HostAccess;
-import dev.rappel.engine.module.Module;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.ModuleSpec;
 import dev.rappel.engine.module.ObservationMethod;
+import dev.rappel.engine.module.Remover;
 import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.ScriptResult;
 import dev.rappel.engine.module.Step;
@@ -26,7 +26,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /** Ansible's {@code apt}. It starts apt only if dpkg's database cannot tell that nothing is left to do. */
-public final class AptModule implements Module<AptArguments, AptState> {
+public final class AptModule implements Remover<AptArguments, AptState> {
     private static final String CACHE_UPDATED = "cache_updated";
     private static final String STDOUT = "stdout";
     private static final String CLEANED = "cleaned";
@@ -83,6 +83,11 @@ public final class AptModule implements Module<AptArguments, AptState> {
     @Override
     public boolean mayDisrupt(Set<String> argumentNames) {
         return true;
+    }
+
+    @Override
+    public List<String> removals(ModuleCall<AptArguments> call) {
+        return call.args().options().removals(call.args().selection());
     }
 
     @Override

@@ -2,6 +2,8 @@ package dev.rappel.modules.packages;
 
 import dev.rappel.engine.value.DefaultValue;
 import dev.rappel.engine.value.Doc;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 
 /** The arguments that only apt takes. */
@@ -105,5 +107,14 @@ public record AptOptions(
 
     boolean upgrades() {
         return !upgrade.equals("no");
+    }
+
+    /** Names what a task with these options removes if it finds it. */
+    List<String> removals(PackageSelection selection) {
+        List<String> removals = new ArrayList<>(selection.removals());
+        if (clean || autoclean) {
+            removals.add("downloaded packages");
+        }
+        return removals;
     }
 }

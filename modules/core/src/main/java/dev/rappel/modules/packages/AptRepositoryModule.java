@@ -4,6 +4,7 @@ import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.ModuleSpec;
+import dev.rappel.engine.module.Remover;
 import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.ScriptResult;
 import dev.rappel.engine.module.Step;
@@ -20,7 +21,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** Adds or removes a source in apt's one-line format. */
-public final class AptRepositoryModule extends ConfigModule<AptRepositoryArguments, AptRepositoryModule.Sources> {
+public final class AptRepositoryModule extends ConfigModule<AptRepositoryArguments, AptRepositoryModule.Sources>
+        implements Remover<AptRepositoryArguments, AptRepositoryModule.Sources> {
     /**
      * The observed sources.
      *
@@ -91,6 +93,13 @@ public final class AptRepositoryModule extends ConfigModule<AptRepositoryArgumen
     @Override
     public boolean changesAnything(ModuleCall<AptRepositoryArguments> call, List<Act> acts) {
         return true;
+    }
+
+    @Override
+    public List<String> removals(ModuleCall<AptRepositoryArguments> call) {
+        return call.args().state() == Presence.ABSENT
+                ? List.of("apt repository " + call.args().source())
+                : List.of();
     }
 
     @Override

@@ -4,6 +4,7 @@ import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.ModuleSpec;
+import dev.rappel.engine.module.Remover;
 import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.ScriptResult;
 import dev.rappel.engine.text.Failure;
@@ -19,7 +20,8 @@ import java.util.List;
 import java.util.Optional;
 
 /** Writes or removes a source file in apt's deb822 format, with its signing key. */
-public final class Deb822RepositoryModule extends ConfigModule<Deb822Arguments, Deb822RepositoryModule.Repository> {
+public final class Deb822RepositoryModule extends ConfigModule<Deb822Arguments, Deb822RepositoryModule.Repository>
+        implements Remover<Deb822Arguments, Deb822RepositoryModule.Repository> {
     /**
      * The observed repository.
      *
@@ -87,6 +89,11 @@ public final class Deb822RepositoryModule extends ConfigModule<Deb822Arguments, 
                 observed.file().after(earlier),
                 observed.keyFiles().stream().map(file -> file.after(earlier)).toList(),
                 observed.key());
+    }
+
+    @Override
+    public List<String> removals(ModuleCall<Deb822Arguments> call) {
+        return call.args().state() == Presence.ABSENT ? List.of(call.args().path() + " and its key") : List.of();
     }
 
     @Override

@@ -3,10 +3,10 @@ package dev.rappel.modules.packages;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Change;
 import dev.rappel.engine.module.HostAccess;
-import dev.rappel.engine.module.Module;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.ModuleSpec;
 import dev.rappel.engine.module.ObservationMethod;
+import dev.rappel.engine.module.Remover;
 import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Set;
 
 /** Ansible's {@code dnf} and {@code yum}, on top of the native module. */
-public final class DnfModule implements Module<DnfArguments, PackagePlan> {
+public final class DnfModule implements Remover<DnfArguments, PackagePlan> {
     public static final ModuleSpec<DnfArguments> SPEC =
             ModuleSpec.of("ansible.builtin.dnf", DnfArguments.class, """
         Installs, upgrades or removes packages with dnf or yum.\
@@ -70,6 +70,11 @@ public final class DnfModule implements Module<DnfArguments, PackagePlan> {
     @Override
     public boolean mayDisrupt(Set<String> argumentNames) {
         return true;
+    }
+
+    @Override
+    public List<String> removals(ModuleCall<DnfArguments> call) {
+        return call.args().selection().removals();
     }
 
     @Override

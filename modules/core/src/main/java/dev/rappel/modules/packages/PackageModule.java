@@ -4,10 +4,10 @@ import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Change;
 import dev.rappel.engine.module.DeclaredOutput;
 import dev.rappel.engine.module.HostAccess;
-import dev.rappel.engine.module.Module;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.ModuleSpec;
 import dev.rappel.engine.module.ObservationMethod;
+import dev.rappel.engine.module.Remover;
 import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.Step;
 import dev.rappel.engine.module.StepRunner;
@@ -24,7 +24,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /** Installs, updates or removes packages. */
-public final class PackageModule implements Module<PackageArguments, PackagePlan> {
+public final class PackageModule implements Remover<PackageArguments, PackagePlan> {
     private static final Duration QUERY_TIMEOUT = Duration.ofMinutes(1);
     private static final Duration SIMULATION_TIMEOUT = Duration.ofMinutes(10);
     private static final String CHANGES = "changes";
@@ -108,6 +108,13 @@ public final class PackageModule implements Module<PackageArguments, PackagePlan
     @Override
     public boolean changesAnything(ModuleCall<PackageArguments> call, List<Act> acts) {
         return true;
+    }
+
+    @Override
+    public List<String> removals(ModuleCall<PackageArguments> call) {
+        return call.args().state() == PackageArguments.State.ABSENT
+                ? PackageTransaction.describe(call.args().name())
+                : List.of();
     }
 
     @Override

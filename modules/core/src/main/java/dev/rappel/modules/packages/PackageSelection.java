@@ -5,6 +5,7 @@ import dev.rappel.engine.value.Doc;
 import dev.rappel.modules.CommaSeparated;
 import dev.rappel.modules.EnvironmentNames;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -44,6 +45,18 @@ public record PackageSelection(
         if (!deadline.isPositive()) {
             throw new IllegalArgumentException("`deadline` must be greater than 0");
         }
+    }
+
+    /** Names the packages that the task removes if they are installed. */
+    List<String> removals() {
+        List<String> removals = new ArrayList<>();
+        if (state.matches("absent|removed")) {
+            removals.addAll(PackageTransaction.describe(names()));
+        }
+        if (autoremove) {
+            removals.add("packages that are no longer needed");
+        }
+        return removals;
     }
 
     List<String> names() {

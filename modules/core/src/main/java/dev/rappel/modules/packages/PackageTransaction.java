@@ -55,6 +55,11 @@ final class PackageTransaction {
                 .withAddedEffects(effects);
     }
 
+    /** Names packages for a plan. */
+    static List<String> describe(List<String> packages) {
+        return packages.stream().map(name -> "package " + name).toList();
+    }
+
     /** Returns the rollback of the simulated changes. */
     static Undo undo(PackagePlan before, SequencedMap<String, Value> environment, Duration deadline) {
         List<String> back = new ArrayList<>();

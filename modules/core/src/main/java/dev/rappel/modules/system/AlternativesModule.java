@@ -5,6 +5,7 @@ import dev.rappel.engine.module.Change;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.ModuleSpec;
+import dev.rappel.engine.module.Remover;
 import dev.rappel.engine.module.ScriptResult;
 import dev.rappel.engine.module.Step;
 import dev.rappel.engine.text.Failure;
@@ -17,7 +18,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Installs, selects or removes an alternative. */
-public final class AlternativesModule extends ConfigModule<AlternativesArguments, AlternativesModule.Observed> {
+public final class AlternativesModule extends ConfigModule<AlternativesArguments, AlternativesModule.Observed>
+        implements Remover<AlternativesArguments, AlternativesModule.Observed> {
     private static final String QUERY = ScriptFactory.text(AlternativesModule.class, "alternatives.sh");
     private static final int DEFAULT_PRIORITY = 50;
 
@@ -75,6 +77,14 @@ public final class AlternativesModule extends ConfigModule<AlternativesArguments
 
     private static String subject(AlternativesArguments args) {
         return "alternative " + args.name();
+    }
+
+    @Override
+    public List<String> removals(ModuleCall<AlternativesArguments> call) {
+        AlternativesArguments args = call.args();
+        return args.state() == AlternativesArguments.State.ABSENT
+                ? List.of(args.path() + " from " + subject(args))
+                : List.of();
     }
 
     @Override

@@ -6,6 +6,7 @@ import dev.rappel.engine.module.Effect;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.ModuleSpec;
+import dev.rappel.engine.module.Remover;
 import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.ScriptResult;
 import dev.rappel.engine.module.Step;
@@ -26,7 +27,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** Enables or disables locales in {@code /etc/locale.gen} and generates them. */
-public final class LocaleGenModule extends ConfigModule<LocaleGenArguments, LocaleGenModule.Locales> {
+public final class LocaleGenModule extends ConfigModule<LocaleGenArguments, LocaleGenModule.Locales>
+        implements Remover<LocaleGenArguments, LocaleGenModule.Locales> {
     private static final String FILE = "/etc/locale.gen";
 
     /**
@@ -85,6 +87,13 @@ public final class LocaleGenModule extends ConfigModule<LocaleGenArguments, Loca
             }
         });
         return new Locales(observed.file().after(earlier), generated);
+    }
+
+    @Override
+    public List<String> removals(ModuleCall<LocaleGenArguments> call) {
+        return call.args().state() == Presence.ABSENT
+                ? List.of("locales " + String.join(", ", call.args().name()))
+                : List.of();
     }
 
     @Override

@@ -5,6 +5,7 @@ import dev.rappel.engine.module.Change;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.ModuleSpec;
+import dev.rappel.engine.module.Remover;
 import dev.rappel.engine.module.ScriptResult;
 import dev.rappel.engine.module.Step;
 import dev.rappel.engine.text.Failure;
@@ -24,7 +25,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Loads or unloads a kernel module, now and at boot. */
-public final class ModprobeModule extends ConfigModule<ModprobeArguments, ModprobeModule.KernelModule> {
+public final class ModprobeModule extends ConfigModule<ModprobeArguments, ModprobeModule.KernelModule>
+        implements Remover<ModprobeArguments, ModprobeModule.KernelModule> {
     private static final String QUERY = ScriptFactory.text(ModprobeModule.class, "modprobe.sh");
     private static final String LOAD_DIRECTORY = "/etc/modules-load.d/";
     private static final String OPTIONS_DIRECTORY = "/etc/modprobe.d/";
@@ -95,6 +97,11 @@ public final class ModprobeModule extends ConfigModule<ModprobeArguments, Modpro
 
     private static String subject(ModprobeArguments args) {
         return "kernel module " + args.name();
+    }
+
+    @Override
+    public List<String> removals(ModuleCall<ModprobeArguments> call) {
+        return call.args().state() == Presence.ABSENT ? List.of(subject(call.args())) : List.of();
     }
 
     @Override

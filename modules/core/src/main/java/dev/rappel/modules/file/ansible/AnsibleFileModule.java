@@ -4,6 +4,7 @@ import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.ModuleSpec;
 import dev.rappel.engine.module.ObservationMethod;
+import dev.rappel.engine.module.Remover;
 import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.value.Value;
 import dev.rappel.modules.ScriptFactory;
@@ -22,7 +23,8 @@ import java.util.List;
 import java.util.Optional;
 
 /** Ansible's {@code file}. */
-public final class AnsibleFileModule extends PathModule<AnsibleFileArguments, AnsibleFileModule.Target> {
+public final class AnsibleFileModule extends PathModule<AnsibleFileArguments, AnsibleFileModule.Target>
+        implements Remover<AnsibleFileArguments, PathModule.State<AnsibleFileModule.Target>> {
     public static final ModuleSpec<AnsibleFileArguments> SPEC = ModuleSpec.of(
             "ansible.builtin.file",
             AnsibleFileArguments.class,
@@ -100,6 +102,15 @@ public final class AnsibleFileModule extends PathModule<AnsibleFileArguments, An
         parameters.addAll(args.times().queryParameters(args.is(AnsibleFileArguments.State.TOUCH)));
         return new PathSnapshot.Request(List.of(self, target.subject()), args.recurse(), DETAILS, parameters)
                 .observe(args.attributes().deadline(), snapshot -> new State<>(target, snapshot));
+    }
+
+    @Override
+    public List<String> removals(ModuleCall<AnsibleFileArguments> call) {
+        AnsibleFileArguments args = call.args();
+        if (args.is(AnsibleFileArguments.State.ABSENT)) {
+            return List.of(args.path());
+        }
+        return args.force() && args.src().isPresent() ? List.of(args.path() + " (replaced by a link)") : List.of();
     }
 
     @Override

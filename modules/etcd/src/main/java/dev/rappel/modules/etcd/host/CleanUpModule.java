@@ -4,10 +4,10 @@ import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Change;
 import dev.rappel.engine.module.DeclaredOutput;
 import dev.rappel.engine.module.HostAccess;
-import dev.rappel.engine.module.Module;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.ModuleSpec;
 import dev.rappel.engine.module.ObservationMethod;
+import dev.rappel.engine.module.Remover;
 import dev.rappel.engine.module.ScriptResult;
 import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.text.Failure;
@@ -35,7 +35,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /** Removes old binaries and configuration backups that earlier changes left on a host. */
-final class CleanUpModule implements Module<CleanUpArguments, CleanUpModule.State> {
+final class CleanUpModule implements Remover<CleanUpArguments, CleanUpModule.State> {
     /** A file or directory, with its size. */
     record Leftover(String path, long bytes) {
         boolean isRemovedData() {
@@ -130,6 +130,11 @@ final class CleanUpModule implements Module<CleanUpArguments, CleanUpModule.Stat
                 .map(line -> line.split("\t", 2))
                 .map(parts -> new Leftover(parts[1], Long.parseLong(parts[0]) << 10))
                 .toList();
+    }
+
+    @Override
+    public List<String> removals(ModuleCall<CleanUpArguments> call) {
+        return List.of("the files that are left from earlier changes to etcd");
     }
 
     @Override

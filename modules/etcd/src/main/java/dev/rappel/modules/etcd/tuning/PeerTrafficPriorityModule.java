@@ -3,10 +3,10 @@ package dev.rappel.modules.etcd.tuning;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Change;
 import dev.rappel.engine.module.HostAccess;
-import dev.rappel.engine.module.Module;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.ModuleSpec;
 import dev.rappel.engine.module.ObservationMethod;
+import dev.rappel.engine.module.Remover;
 import dev.rappel.engine.module.ScriptResult;
 import dev.rappel.engine.module.Step;
 import dev.rappel.engine.module.Undo;
@@ -28,7 +28,8 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /** Prioritizes etcd's peer traffic over its client traffic. */
-public final class PeerTrafficPriorityModule implements Module<PeerTrafficPriorityArguments, PeerTrafficPriorityState> {
+public final class PeerTrafficPriorityModule
+        implements Remover<PeerTrafficPriorityArguments, PeerTrafficPriorityState> {
     public static final ModuleSpec<PeerTrafficPriorityArguments> SPEC =
             ModuleSpec.of("etcd.traffic", PeerTrafficPriorityArguments.class, """
                 Prioritizes peer traffic over client traffic, so that members stay connected while clients \
@@ -80,6 +81,11 @@ public final class PeerTrafficPriorityModule implements Module<PeerTrafficPriori
         ScriptResult reply = host.run(ScriptFactory.reading(
                 ScriptFactory.text(PeerTrafficPriorityModule.class, "traffic.sh"), parameters.toArray(String[]::new)));
         return PeerTrafficPriorityState.parse(reply, peers, clients);
+    }
+
+    @Override
+    public List<String> removals(ModuleCall<PeerTrafficPriorityArguments> call) {
+        return call.args().state() == State.ABSENT ? List.of(PeerTrafficPriorityUnit.NAME) : List.of();
     }
 
     @Override

@@ -1,0 +1,77 @@
+package dev.rappel.engine.report;
+
+import dev.rappel.engine.module.Act;
+import dev.rappel.engine.plan.Cause;
+import dev.rappel.engine.plan.PlayPlan;
+import dev.rappel.engine.plan.TaskPlan;
+import dev.rappel.engine.text.TerminalCapabilities.TextStyle;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * Renders what the allowances of a play approve beyond the acts that the plan shows.
+ *
+ * @param runs whether the plan has any work; without it, nothing can cause more
+ */
+record MoreWorkText(OutputSanitizer style, boolean runs) {
+    /** Says why these plays may do more than the plan shows; empty if they may not. */
+    Optional<String> reason(List<PlayPlan> plays) {
+        List<String> causes = new ArrayList<>();
+        if (growsAfter(Cause.SIDE_EFFECT, plays)) {
+            causes.add("a command or other side effect");
+        }
+        if (growsAfter(Cause.ALIAS_CHANGE, plays)) {
+            causes.add("another name of the same machine");
+        }
+        return causes.isEmpty()
+                ? Optional.empty()
+                : Optional.of(String.join(", or ", causes) + " may cause more work than shown");
+    }
+
+    private boolean growsAfter(Cause cause, List<PlayPlan> plays) {
+        return runs
+                && plays.stream()
+                        .flatMap(play -> play.tasks().stream())
+                        .flatMap(task -> task.hostPlans().stream())
+                        .anyMatch(host -> host.allowance().growsAfter(cause));
+    }
+
+    List<String> note(PlayPlan play) {
+        return reason(List.of(play)).map(this::line).orElse(List.of());
+    }
+
+    /** Returns one line for each removal that the play approves but does not show as an act. */
+    List<String> removals(PlayPlan play) {
+        if (!runs) {
+            return List.of();
+        }
+        Map<String, Set<String>> hostsByName = new LinkedHashMap<>();
+        for (TaskPlan task : play.tasks()) {
+            for (TaskPlan.HostPlan host : task.hostPlans()) {
+                Set<String> shown = host.changingActs()
+                        .filter(act -> act.kind() == Act.Kind.REMOVE)
+                        .map(Act::subject)
+                        .collect(Collectors.toSet());
+                host.allowance().removals().stream()
+                        .filter(name -> !shown.contains(name))
+                        .forEach(name -> hostsByName
+                                .computeIfAbsent(name, _ -> new LinkedHashSet<>())
+                                .add(host.host()));
+            }
+        }
+        List<String> lines = new ArrayList<>();
+        hostsByName.forEach((name, hosts) ->
+                lines.addAll(line("may remove " + name + "  on " + HostNameRanges.brief(List.copyOf(hosts)))));
+        return lines;
+    }
+
+    private List<String> line(String text) {
+        return style.wrap(0, "  " + style.paint(TextStyle.UNKNOWN, "?") + " ", style.line(text));
+    }
+}

@@ -1,0 +1,61 @@
+package dev.rappel.engine.run;
+
+import dev.rappel.engine.module.Act;
+import dev.rappel.engine.plan.Allowance;
+import dev.rappel.engine.plan.CallResolution;
+import dev.rappel.engine.plan.Evidence;
+import dev.rappel.engine.plan.PlayPlan;
+import dev.rappel.engine.text.Failure;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Checks the acts of one call against its {@link Allowance}, with what the run has done on the machine as evidence. If
+ * the call was observed while the host waited for its turn, the acts must pass a second time, and then the changes
+ * before that {@link Baseline} explain only what it has seen.
+ *
+ * @param host the host that the task runs for
+ */
+record ApprovalCheck(
+        RunContext context, PlayPlan play, int task, int iteration, String host, CallResolution.Ready<?, ?> ready) {
+
+    /** Returns the acts that were not approved. */
+    List<Act> unapproved(List<Act> needed) {
+        if (needed.stream().noneMatch(act -> act.kind().changes())) {
+            return List.of();
+        }
+        Allowance allowance = allowance();
+        if (allowance.unapproved(needed, Evidence.UNCHANGED).isEmpty()) {
+            return List.of();
+        }
+        List<PastChange> changes = PastChange.on(context, ready.on());
+        EvidenceCollector evidence = new EvidenceCollector(
+                play, task, ready, changes, context.approval().lastFailure(host));
+        List<Act> unexplained = allowance.unapproved(needed, evidence.collect(needed, _ -> true));
+        List<Act> unobserved = baseline()
+                .map(baseline -> allowance
+                        .plus(baseline.explained(changes))
+                        .unapproved(needed, evidence.collect(needed, baseline::precedes)))
+                .orElse(List.of());
+        return Stream.concat(unexplained.stream(), unobserved.stream())
+                .distinct()
+                .toList();
+    }
+
+    /** Returns the failure for acts that were not approved. */
+    Failure refusal(List<Act> unapproved) {
+        return new ApprovalRefusal(allowance())
+                .of(ready.title(), unapproved, context.state().isChanged());
+    }
+
+    private Allowance allowance() {
+        return play.tasks().get(task).allowanceOn(host).forIteration(iteration);
+    }
+
+    private Optional<Baseline> baseline() {
+        return context.approval()
+                .baseline(play.number(), host)
+                .filter(baseline -> baseline.hasObserved(task, iteration, ready));
+    }
+}

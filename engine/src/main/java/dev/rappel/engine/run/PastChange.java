@@ -1,0 +1,42 @@
+package dev.rappel.engine.run;
+
+import dev.rappel.engine.event.Event;
+import dev.rappel.engine.module.Act;
+import dev.rappel.engine.module.Undo;
+import java.util.List;
+
+/**
+ * A change of this run, reduced to what approval needs to know.
+ *
+ * @param on the inventory name under which it reached its machine
+ * @param sideEffects whether it may have done more than its acts declare
+ */
+record PastChange(Event.TaskPlace place, String on, List<Act> acts, boolean sideEffects, boolean irreversible) {
+    PastChange {
+        acts = List.copyOf(acts);
+    }
+
+    /** Returns the changes in effect on a host's machine, oldest first. */
+    static List<PastChange> on(RunContext context, String host) {
+        return context.changes().done(host).stream().map(PastChange::of).toList();
+    }
+
+    /** Returns the changes on all hosts. */
+    static List<PastChange> all(RunContext context) {
+        return context.changes().all().stream().map(PastChange::of).toList();
+    }
+
+    private static PastChange of(StartedChange change) {
+        return new PastChange(
+                change.place(),
+                change.on(),
+                change.acts(),
+                change.changesAnything(),
+                change.undo() instanceof Undo.Impossible);
+    }
+
+    /** Whether it may have written any file. Commands and package scripts may, but starts, stops and reboots do not. */
+    boolean isCommand() {
+        return sideEffects && acts.stream().noneMatch(act -> act.kind() == Act.Kind.INTERRUPT || act.startsService());
+    }
+}
