@@ -10,7 +10,9 @@ import dev.rappel.engine.plan.LearnedValues;
 import dev.rappel.engine.plan.ObservedResult;
 import dev.rappel.engine.plan.Planner;
 import dev.rappel.engine.plan.PlayPlan;
+import dev.rappel.engine.plan.ReversalPlanner;
 import dev.rappel.engine.plan.StrategyHostSorter;
+import dev.rappel.engine.playbook.model.Play;
 import dev.rappel.engine.playbook.model.Playbook;
 import dev.rappel.engine.run.PlanRunner;
 import dev.rappel.engine.run.RunSettings;
@@ -52,6 +54,16 @@ public record Session(Inventory inventory, CallResolver calls, Hosts hosts, int 
      */
     public Planned plan(List<Playbook> playbooks, HostSorter order, List<String> unreachable)
             throws Failure, InterruptedException {
+        if (calls.isReverting()) {
+            List<Play> plays = playbooks.stream()
+                    .flatMap(playbook -> playbook.plays().stream())
+                    .toList();
+            return new Planned(
+                    new ReversalPlanner(plays, inventory, calls, hosts, forks).plan(),
+                    new LearnedValues(),
+                    false,
+                    List.of());
+        }
         Planner planner = new Planner(inventory, calls, hosts, order, forks, unreachable);
         List<PlayPlan> plays = planner.plan(playbooks);
         return calls.reopenReversedChanges(plays)

@@ -35,6 +35,8 @@ final class EngineArchitectureTest {
             .definedBy("dev.rappel.engine.playbook..")
             .layer("module")
             .definedBy("dev.rappel.engine.module..")
+            .layer("ledger")
+            .definedBy("dev.rappel.engine.ledger..")
             .layer("plan")
             .definedBy("dev.rappel.engine.plan..")
             .layer("event")
@@ -61,19 +63,21 @@ final class EngineArchitectureTest {
             .mayOnlyAccessLayers("value", "text")
             .whereLayer("playbook")
             .mayOnlyAccessLayers("expr", "template", "inventory", "module", "value", "text")
+            .whereLayer("ledger")
+            .mayOnlyAccessLayers("module", "value", "text")
             .whereLayer("plan")
-            .mayOnlyAccessLayers("playbook", "module", "inventory", "expr", "template", "value", "text")
+            .mayOnlyAccessLayers("ledger", "playbook", "module", "inventory", "expr", "template", "value", "text")
             .whereLayer("event")
-            .mayOnlyAccessLayers("plan", "module", "value", "text")
+            .mayOnlyAccessLayers("ledger", "plan", "module", "value", "text")
             .whereLayer("run")
             .mayOnlyAccessLayers(
-                    "plan", "event", "playbook", "module", "inventory", "expr", "template", "value", "text")
+                    "ledger", "plan", "event", "playbook", "module", "inventory", "expr", "template", "value", "text")
             .whereLayer("fleet")
-            .mayOnlyAccessLayers("run", "event", "plan", "playbook", "module", "inventory", "value", "text")
+            .mayOnlyAccessLayers("ledger", "run", "event", "plan", "playbook", "module", "inventory", "value", "text")
             .whereLayer("ssh")
             .mayOnlyAccessLayers("module", "value", "text")
             .whereLayer("report")
-            .mayOnlyAccessLayers("fleet", "event", "plan", "module", "inventory", "value", "text");
+            .mayOnlyAccessLayers("ledger", "fleet", "event", "plan", "module", "inventory", "value", "text");
 
     @ArchTest
     static final ArchRule packages_are_free_of_cycles =

@@ -11,7 +11,7 @@ import dev.rappel.engine.fleet.ClusterRecord.State;
 import dev.rappel.engine.fleet.Rollout;
 import dev.rappel.engine.fleet.RunningService;
 import dev.rappel.engine.fleet.ServiceHealth;
-import dev.rappel.engine.plan.FinishedChange;
+import dev.rappel.engine.ledger.Entry;
 import dev.rappel.engine.plan.Plan;
 import dev.rappel.engine.text.Failure;
 import java.nio.file.Path;
@@ -101,8 +101,8 @@ record ClusterChanges(
     private ClusterRecord run(ClusterRecord running, PlanCreation.Result.Created made, Path run)
             throws Failure, InterruptedException {
         List<RunningService> units = new CopyOnWriteArrayList<>(running.services());
-        for (FinishedChange change : made.plan().resumed().finished()) {
-            change.acts().forEach(act -> units.addAll(ServiceHealth.unitsOf(change.host(), act)));
+        for (Entry change : made.plan().resumed().entries()) {
+            change.acts().forEach(act -> units.addAll(ServiceHealth.unitsOf(change.on(), act)));
         }
         Event.RunEnded ended = runner.run(made, run, event -> {
             view.on(running.name(), event);

@@ -13,7 +13,6 @@ import dev.rappel.engine.plan.ObservedResult;
 import dev.rappel.engine.plan.OfflineTaskCheck;
 import dev.rappel.engine.plan.Plan;
 import dev.rappel.engine.plan.PlanRequest;
-import dev.rappel.engine.plan.ResumeState;
 import dev.rappel.engine.ssh.HostConnections;
 import dev.rappel.engine.text.DiagnosticCollector;
 import dev.rappel.engine.text.Failure;
@@ -26,7 +25,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
-import java.util.Set;
 
 /**
  * Creates a plan for both {@code plan} and {@code run}: reads the files, reports all errors,
@@ -191,8 +189,6 @@ public final class PlanCreation implements AutoCloseable {
                 become || request.become(),
                 secrets,
                 loaded.playbooks(),
-                resumed.map(run -> run.missedFollowUps().changes()).orElse(Set.of()),
-                resumed.map(RecordedRun::resumeState).orElse(ResumeState.NONE),
                 sandbox.map(limits -> limits.confinement(all)));
         if (!problems.hasErrors()) {
             OfflineTaskCheck.errors(loaded.playbooks(), calls, inventory.get(), secrets)
@@ -206,7 +202,7 @@ public final class PlanCreation implements AutoCloseable {
                 loaded,
                 inventory.get(),
                 connections.used(),
-                calls,
+                resumed.isPresent() ? calls.resuming(resumed.get().ledger(secrets)) : calls,
                 sandbox.isPresent() ? sandbox.get().connect() : connect(connections, request),
                 secrets,
                 connectionOptions.forks(request.config()));

@@ -137,7 +137,7 @@ public record PlaybookSession(
                         PlanInputHashes.of(loaded, inventory, plays),
                         plays,
                         new IdentityProbe(inventory, calls, connections).of(plays, forks),
-                        calls.resumeState(),
+                        calls.ledger(),
                         false),
                 planned.values(),
                 planned.speaks(),

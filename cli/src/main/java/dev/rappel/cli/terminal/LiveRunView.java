@@ -101,7 +101,7 @@ public final class LiveRunView implements EventListener, AutoCloseable {
     @Override
     public synchronized void on(Event event) {
         switch (event) {
-            case Event.TaskStarted(var _, Event.TaskPlace place) -> running.put(place, new RunningTask());
+            case Event.TaskStarted(var _, Event.TaskPlace place, var _) -> running.put(place, new RunningTask());
             case Event.Progress(var _, Event.TaskPlace place, String what) ->
                 running.computeIfAbsent(place, _ -> new RunningTask()).detail = what;
             case Event.ActStarted e ->

@@ -1,5 +1,10 @@
 package dev.rappel.engine.event;
 
+import dev.rappel.engine.ledger.BatchFailure;
+import dev.rappel.engine.ledger.Entry;
+import dev.rappel.engine.ledger.Interruption;
+import dev.rappel.engine.ledger.Invocation;
+import dev.rappel.engine.ledger.Place;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.GuardVerdict;
 import dev.rappel.engine.module.RollbackRecipe;
@@ -13,6 +18,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /** An event in a run. */
 public sealed interface Event {
@@ -27,7 +33,15 @@ public sealed interface Event {
      * @param host the host that the task runs for
      * @param title the task's name on that host
      */
-    record TaskPlace(int play, int task, int iteration, String host, String title) {}
+    record TaskPlace(int play, int task, int iteration, String host, String title) {
+        public static TaskPlace of(Place place) {
+            return new TaskPlace(place.play(), place.task(), place.iteration(), place.host(), place.title());
+        }
+
+        public Place inLedger() {
+            return new Place(play, task, iteration, host, title);
+        }
+    }
 
     /** The outcome of a task on a host. */
     enum TaskEnd {
@@ -88,7 +102,12 @@ public sealed interface Event {
     /** All tasks of a play are done on a host. */
     record HostDone(Instant at, int play, String host) implements Event {}
 
-    record TaskStarted(Instant at, TaskPlace place) implements Event {}
+    /** @param invocation the call, if it could be resolved; it is written only to the journal */
+    record TaskStarted(Instant at, TaskPlace place, Optional<Invocation> invocation) implements Event {
+        public TaskStarted(Instant at, TaskPlace place) {
+            this(at, place, Optional.empty());
+        }
+    }
 
     /** A progress update, such as what a module is waiting for. */
     record Progress(Instant at, TaskPlace place, String text) implements Event {}
@@ -117,12 +136,34 @@ public sealed interface Event {
      * @param user the user that the task runs as; empty for the login user
      * @param acts the acts to run, in order
      * @param undo how to roll the change back
+     * @param sideEffects whether the acts may do more than they declare
+     * @param checkpoint what the service guards have recorded for a rollback, by service
      */
     record ChangeStarted(
-            Instant at, TaskPlace place, String on, String module, Optional<String> user, List<Act> acts, Undo undo)
+            Instant at,
+            TaskPlace place,
+            String on,
+            String module,
+            Optional<String> user,
+            List<Act> acts,
+            Undo undo,
+            boolean sideEffects,
+            Optional<Value.MapValue> checkpoint)
             implements Event {
         public ChangeStarted {
             acts = List.copyOf(acts);
+        }
+
+        /** Creates the event as older journals have it, where only an irreversible change is known to have side effects. */
+        public ChangeStarted(
+                Instant at,
+                TaskPlace place,
+                String on,
+                String module,
+                Optional<String> user,
+                List<Act> acts,
+                Undo undo) {
+            this(at, place, on, module, user, acts, undo, undo instanceof Undo.Impossible, Optional.empty());
         }
     }
 
@@ -132,8 +173,27 @@ public sealed interface Event {
      * @param number the zero-based index of the act in its change
      * @param remedy whether the act is a remedy that the guard required, rather than part of the
      *     change
+     * @param exclusive whether the module's guard has allowed it on the condition that other hosts stay up
+     * @param interruptions the members that it takes down
      */
-    record ActStarted(Instant at, TaskPlace place, int number, Act act, boolean remedy) implements Event {}
+    record ActStarted(
+            Instant at,
+            TaskPlace place,
+            int number,
+            Act act,
+            boolean remedy,
+            boolean exclusive,
+            List<Interruption> interruptions)
+            implements Event {
+        public ActStarted {
+            interruptions = List.copyOf(interruptions);
+        }
+
+        /** Creates the event for an act that takes no member down. */
+        public ActStarted(Instant at, TaskPlace place, int number, Act act, boolean remedy) {
+            this(at, place, number, act, remedy, false, List.of());
+        }
+    }
 
     /**
      * @param receipt present for the last act of a change that modifies the host
@@ -179,23 +239,75 @@ public sealed interface Event {
      */
     record TaskEnded(Instant at, TaskPlace place, TaskEnd end, String note, Duration took) implements Event {}
 
-    /** A task has failed on a host. A rollback of the host follows. */
-    record TaskFailed(Instant at, TaskPlace place, Failure failure) implements Event {}
+    /**
+     * A task has failed on a host. A rescue or a rollback follows.
+     *
+     * @param rescuable whether a {@code rescue} may handle the failure
+     */
+    record TaskFailed(Instant at, TaskPlace place, Failure failure, boolean rescuable) implements Event {
+        public TaskFailed(Instant at, TaskPlace place, Failure failure) {
+            this(at, place, failure, false);
+        }
+    }
+
+    /** An event that only the ledger needs. Views ignore it. */
+    sealed interface Bookkeeping extends Event {}
+
+    /**
+     * An attempt to change a host has failed.
+     *
+     * @param lost whether the host is unreachable, so that the outcome is unknown
+     */
+    record ChangeFailed(Instant at, long entry, boolean lost) implements Bookkeeping {}
+
+    /** A guard has seen an interrupted member serve again. */
+    record MemberReturned(Instant at, TaskPlace place, Interruption.Member member) implements Bookkeeping {}
+
+    /**
+     * A batch has stopped at a failure that nothing rescues.
+     *
+     * @param rollsBack false if the operator has asked to leave everything as it is
+     */
+    record BatchFailed(Instant at, BatchFailure failure, boolean rollsBack) implements Bookkeeping {}
+
+    /** The rollback of these ledger entries has finished a phase. */
+    record UndoProgressed(Instant at, List<Long> entries, Entry.Reversal reached) implements Bookkeeping {
+        public UndoProgressed {
+            entries = List.copyOf(entries);
+        }
+    }
 
     record UndoStarted(Instant at, String host, int acts) implements Event {}
 
-    record UndoStepStarted(Instant at, TaskPlace place, Step step) implements Event {}
+    /** @param entry the ledger entry that the step reverts; absent in older journals */
+    record UndoStepStarted(Instant at, TaskPlace place, Step step, OptionalLong entry) implements Event {
+        public UndoStepStarted(Instant at, TaskPlace place, Step step) {
+            this(at, place, step, OptionalLong.empty());
+        }
+    }
 
     /**
      * @param stuck why the rollback failed; empty if the host was restored
      * @param left the failed irreversible tasks, whose partial effects are unknown
-     * @param partly whether earlier changes were kept because undoing them would need another
-     *     interruption
+     * @param partly whether some changes were kept on purpose
+     * @param pointOfNoReturn whether changes were kept because an irreversible act relies on them
      */
-    record UndoEnded(Instant at, String host, Optional<Failure> stuck, List<String> left, boolean partly, Duration took)
+    record UndoEnded(
+            Instant at,
+            String host,
+            Optional<Failure> stuck,
+            List<String> left,
+            boolean partly,
+            boolean pointOfNoReturn,
+            Duration took)
             implements Event {
         public UndoEnded {
             left = List.copyOf(left);
+        }
+
+        public UndoEnded(
+                Instant at, String host, Optional<Failure> stuck, List<String> left, boolean partly, Duration took) {
+            this(at, host, stuck, left, partly, false, took);
         }
     }
 

@@ -23,6 +23,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 
@@ -72,8 +75,29 @@ record EventFieldReader(JsonNode node) {
                 : new Value.MapValue(new LinkedHashMap<>());
     }
 
+    Optional<Value.MapValue> optionalFields(String field) {
+        return node.has(field) ? Optional.of(fields(field)) : Optional.empty();
+    }
+
+    <E extends Enum<E>> Set<E> enumValues(String field, Class<E> type) {
+        return texts(field).stream()
+                .map(name -> Enum.valueOf(type, name.toUpperCase(Locale.ROOT)))
+                .collect(Collectors.toSet());
+    }
+
+    EventFieldReader object(String field) {
+        return new EventFieldReader(node.path(field));
+    }
+
+    <T> List<T> list(String field, Function<EventFieldReader, T> reader) {
+        return objects(field).map(reader).toList();
+    }
+
     Plan plan(String field) {
-        return PlanJson.read(node.path(field));
+        Plan plan = PlanJson.read(node.path(field));
+        return node.path(field).has("ledger")
+                ? plan.resuming(LedgerJson.ledger(object(field).object("ledger")))
+                : plan;
     }
 
     TaskPlace place() {

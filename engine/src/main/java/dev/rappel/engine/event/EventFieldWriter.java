@@ -22,6 +22,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiConsumer;
 
 /** Writes the fields of one event; {@link EventFieldReader} reads them back. */
 final class EventFieldWriter {
@@ -94,8 +96,55 @@ final class EventFieldWriter {
         return this;
     }
 
+    EventFieldWriter value(String field, Optional<? extends Value> value) {
+        value.ifPresent(present -> value(field, present));
+        return this;
+    }
+
+    /** Writes a digest or a built-in name, which masking must not alter. */
+    EventFieldWriter identifier(String field, String identifier) {
+        node.put(field, identifier);
+        return this;
+    }
+
+    EventFieldWriter numbers(String field, List<Long> numbers) {
+        numbers.forEach(node.putArray(field)::add);
+        return this;
+    }
+
+    EventFieldWriter enumValues(String field, Set<? extends Enum<?>> constants) {
+        constants.stream()
+                .map(constant -> constant.name().toLowerCase(Locale.ROOT))
+                .sorted()
+                .forEach(node.putArray(field)::add);
+        return this;
+    }
+
+    <T> EventFieldWriter object(String field, T object, BiConsumer<EventFieldWriter, T> fields) {
+        node.set(field, nested(object, fields));
+        return this;
+    }
+
+    <T> EventFieldWriter objects(String field, List<T> objects, BiConsumer<EventFieldWriter, T> fields) {
+        ArrayNode list = node.putArray(field);
+        objects.forEach(object -> list.add(nested(object, fields)));
+        return this;
+    }
+
+    private <T> ObjectNode nested(T object, BiConsumer<EventFieldWriter, T> fields) {
+        EventFieldWriter nested = new EventFieldWriter(secrets, journal);
+        fields.accept(nested, object);
+        return nested.node();
+    }
+
     EventFieldWriter plan(String field, Plan plan) {
-        node.set(field, new PlanJson(secrets).write(plan));
+        ObjectNode written = new PlanJson(secrets).write(plan);
+        if (journal) {
+            EventFieldWriter ledger = new EventFieldWriter(secrets, true);
+            LedgerJson.write(ledger, plan.resumed());
+            written.set("ledger", ledger.node());
+        }
+        node.set(field, written);
         return this;
     }
 
@@ -128,7 +177,7 @@ final class EventFieldWriter {
     EventFieldWriter acts(String field, List<Act> acts) {
         ArrayNode list = node.putArray(field);
         ActJson actJson = new ActJson(secrets);
-        acts.forEach(act -> list.add(journal ? actJson.write(act) : brief(act)));
+        acts.forEach(act -> list.add(journal ? actJson.writeWithDisruptions(act) : brief(act)));
         return this;
     }
 

@@ -3,11 +3,14 @@ package dev.rappel.engine.event;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.rappel.engine.event.Event.TaskEnd;
+import dev.rappel.engine.ledger.Entry;
+import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.text.KnownSecrets;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /**
  * Serializes each event as a JSON object, with {@code event} and {@code at} first and a fixed field
@@ -30,7 +33,7 @@ public final class EventJson {
     }
 
     static EventJson forJournal(KnownSecrets secrets) {
-        return new EventJson(secrets, true);
+        return new EventJson(secrets.sealing(), true);
     }
 
     public ObjectNode write(Event event) {
@@ -75,7 +78,10 @@ public final class EventJson {
                         .bool("well", e.succeeded());
             case Event.HostDone e ->
                 to.event("host_done", e).number("play", e.play()).text("host", e.host());
-            case Event.TaskStarted e -> to.event("task_started", e).place(e.place());
+            case Event.TaskStarted e -> {
+                to.event("task_started", e).place(e.place());
+                e.invocation().filter(_ -> journal).ifPresent(call -> to.object("call", call, LedgerJson::write));
+            }
             case Event.Progress e -> to.event("says", e).place(e.place()).text("text", e.text());
             case Event.Output e ->
                 to.event("output", e)
@@ -85,7 +91,7 @@ public final class EventJson {
                         .number("skipped", e.skipped());
             case Event.Message e ->
                 to.event("message", e).place(e.place()).text("text", e.text()).number("verbosity", e.verbosity());
-            case Event.ChangeStarted e ->
+            case Event.ChangeStarted e -> {
                 to.event("change_started", e)
                         .place(e.place())
                         .text("on", e.on())
@@ -93,14 +99,22 @@ public final class EventJson {
                         .text("user", e.user())
                         .acts("acts", e.acts())
                         .undo("undo", e.undo());
+                if (journal) {
+                    to.bool("side_effects", e.sideEffects()).value("checkpoint", e.checkpoint());
+                }
+            }
             case Event.GuardAsked e ->
                 to.event("guarded", e).place(e.place()).act("act", e.act()).verdict(e.verdict());
-            case Event.ActStarted e ->
+            case Event.ActStarted e -> {
                 to.event("act_started", e)
                         .place(e.place())
                         .number("number", e.number())
                         .act("act", e.act())
                         .mark("remedy", e.remedy());
+                if (journal) {
+                    to.mark("exclusive", e.exclusive()).objects("members", e.interruptions(), LedgerJson::write);
+                }
+            }
             case Event.ActEnded e ->
                 to.event("act_ended", e)
                         .place(e.place())
@@ -124,11 +138,26 @@ public final class EventJson {
                         .text("note", e.note())
                         .seconds("took", e.took());
             case Event.TaskFailed e ->
-                to.event("task_failed", e).place(e.place()).failure("failure", e.failure());
+                to.event("task_failed", e)
+                        .place(e.place())
+                        .failure("failure", e.failure())
+                        .mark("rescuable", journal && e.rescuable());
+            case Event.ChangeFailed e ->
+                to.event("change_failed", e).number("entry", e.entry()).mark("lost", e.lost());
+            case Event.MemberReturned e ->
+                to.event("member_returned", e).place(e.place()).object("member", e.member(), LedgerJson::write);
+            case Event.BatchFailed e ->
+                LedgerJson.write(to.event("batch_failed", e).bool("rolls_back", e.rollsBack()), e.failure());
+            case Event.UndoProgressed e ->
+                to.event("undo_progressed", e).numbers("entries", e.entries()).enumValue("reached", e.reached());
             case Event.UndoStarted e ->
                 to.event("undo_started", e).text("host", e.host()).number("acts", e.acts());
-            case Event.UndoStepStarted e ->
+            case Event.UndoStepStarted e -> {
                 to.event("undo_step", e).place(e.place()).step("step", e.step());
+                if (journal) {
+                    e.entry().ifPresent(id -> to.number("entry", id));
+                }
+            }
             case Event.UndoEnded e -> {
                 to.event("undo_ended", e)
                         .text("host", e.host())
@@ -137,7 +166,9 @@ public final class EventJson {
                 if (!e.left().isEmpty()) {
                     to.texts("left", e.left());
                 }
-                to.mark("partly", e.partly()).seconds("took", e.took());
+                to.mark("partly", e.partly())
+                        .mark("point_of_no_return", e.pointOfNoReturn())
+                        .seconds("took", e.took());
             }
             case Event.RollbackChanged e -> to.event("rollback_changed", e).rollback("rollback", e.rollback());
             case Event.SoakStarted e ->
@@ -215,7 +246,11 @@ public final class EventJson {
                 new Event.BatchEnded(
                         at, e.count("play"), e.count("number"), e.texts("hosts"), e.seconds("took"), e.bool("well"));
             case "host_done" -> new Event.HostDone(at, e.count("play"), e.text("host"));
-            case "task_started" -> new Event.TaskStarted(at, e.place());
+            case "task_started" ->
+                new Event.TaskStarted(
+                        at,
+                        e.place(),
+                        node.has("call") ? Optional.of(LedgerJson.invocation(e.object("call"))) : Optional.empty());
             case "says" -> new Event.Progress(at, e.place(), e.text("text"));
             case "message" -> new Event.Message(at, e.place(), e.text("text"), e.count("verbosity"));
             case "change_started" ->
@@ -226,10 +261,19 @@ public final class EventJson {
                         e.text("module"),
                         e.optionalText("user"),
                         e.acts("acts"),
-                        e.undo("undo"));
+                        e.undo("undo"),
+                        node.has("side_effects") ? e.bool("side_effects") : e.undo("undo") instanceof Undo.Impossible,
+                        e.optionalFields("checkpoint"));
             case "guarded" -> new Event.GuardAsked(at, e.place(), e.act("act"), e.verdict());
             case "act_started" ->
-                new Event.ActStarted(at, e.place(), e.count("number"), e.act("act"), e.bool("remedy"));
+                new Event.ActStarted(
+                        at,
+                        e.place(),
+                        e.count("number"),
+                        e.act("act"),
+                        e.bool("remedy"),
+                        e.bool("exclusive"),
+                        e.list("members", LedgerJson::interruption));
             case "act_ended" ->
                 new Event.ActEnded(
                         at,
@@ -245,9 +289,22 @@ public final class EventJson {
             case "task_ended" ->
                 new Event.TaskEnded(
                         at, e.place(), e.enumValue("end", TaskEnd.class), e.text("note"), e.seconds("took"));
-            case "task_failed" -> new Event.TaskFailed(at, e.place(), e.failure("failure"));
+            case "task_failed" -> new Event.TaskFailed(at, e.place(), e.failure("failure"), e.bool("rescuable"));
+            case "change_failed" -> new Event.ChangeFailed(at, e.number("entry"), e.bool("lost"));
+            case "member_returned" -> new Event.MemberReturned(at, e.place(), LedgerJson.member(e.object("member")));
+            case "batch_failed" -> new Event.BatchFailed(at, LedgerJson.failure(e), e.bool("rolls_back"));
+            case "undo_progressed" ->
+                new Event.UndoProgressed(
+                        at,
+                        e.list("entries", id -> id.node().longValue()),
+                        e.enumValue("reached", Entry.Reversal.class));
             case "undo_started" -> new Event.UndoStarted(at, e.text("host"), e.count("acts"));
-            case "undo_step" -> new Event.UndoStepStarted(at, e.place(), e.step("step"));
+            case "undo_step" ->
+                new Event.UndoStepStarted(
+                        at,
+                        e.place(),
+                        e.step("step"),
+                        node.has("entry") ? OptionalLong.of(e.number("entry")) : OptionalLong.empty());
             case "undo_ended" ->
                 new Event.UndoEnded(
                         at,
@@ -255,6 +312,7 @@ public final class EventJson {
                         e.optionalFailure("failure"),
                         e.texts("left"),
                         e.bool("partly"),
+                        e.bool("point_of_no_return"),
                         e.seconds("took"));
             case "rollback_changed" -> new Event.RollbackChanged(at, e.rollback("rollback"));
             case "soaking" -> new Event.SoakStarted(at, e.count("play"), e.seconds("time"));

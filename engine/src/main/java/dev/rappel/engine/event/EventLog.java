@@ -5,13 +5,14 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * Dispatches the events of a run in order: first to the journal, then to the run state, then to the
+ * Dispatches the events of a run in order: first to the journal, then to the run state and the ledger, then to the
  * listener. Thread-safe.
  */
 public final class EventLog {
     private final Journal journal;
     private final EventQueue queue;
     private final RunState state = new RunState();
+    private final LedgerFold ledger = new LedgerFold();
 
     public EventLog(Journal journal, EventListener listener) {
         this.journal = journal;
@@ -21,6 +22,11 @@ public final class EventLog {
     /** The state of the hosts after all events so far. */
     public RunState state() {
         return state;
+    }
+
+    /** The ledger after all events so far. */
+    public LedgerFold ledger() {
+        return ledger;
     }
 
     public Journal journal() {
@@ -76,6 +82,7 @@ public final class EventLog {
 
     private void dispatch(Event event) {
         state.apply(event);
+        ledger.apply(event);
         queue.add(event);
     }
 

@@ -18,7 +18,7 @@ import java.util.Optional;
  * {@code format} version.
  */
 public final class Journal implements AutoCloseable {
-    static final int FORMAT = 2;
+    static final int FORMAT = 3;
 
     /**
      * Disk space reserved in a separate file, so that the end of the run can be recorded even when

@@ -1,8 +1,6 @@
 package dev.rappel.engine.event;
 
-import dev.rappel.engine.plan.EarlierChange;
 import java.util.List;
-import java.util.Set;
 import java.util.function.UnaryOperator;
 
 /**
@@ -11,12 +9,11 @@ import java.util.function.UnaryOperator;
  * changed.
  *
  * @param tasks one line per task and host
- * @param changes the changes that these tasks depend on
+ *
  */
-public record MissedFollowUps(List<String> tasks, Set<EarlierChange> changes) {
+public record MissedFollowUps(List<String> tasks) {
     public MissedFollowUps {
         tasks = List.copyOf(tasks);
-        changes = Set.copyOf(changes);
     }
 
     /**

@@ -21,6 +21,7 @@ public record NextCommand(Purpose purpose, List<String> arguments, List<Rollback
         RESUME,
         RUN_AGAIN,
         ROLLBACK,
+        UNDO,
         PLAN
     }
 

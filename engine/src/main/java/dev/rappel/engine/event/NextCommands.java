@@ -21,16 +21,23 @@ public final class NextCommands {
     private final PlanRequest request;
     private final List<Path> files;
     private final KnownSecrets secrets;
+    private final boolean undoes;
 
     public NextCommands(Plan plan, KnownSecrets secrets) {
         this(
                 plan.request(),
                 plan.files().stream().map(file -> Path.of(file.path())).toList(),
-                secrets);
+                secrets,
+                !plan.resumed().undoing().isEmpty());
     }
 
     /** @param files the absolute paths of the files that the request was read from; empty in its working directory */
     public NextCommands(PlanRequest request, List<Path> files, KnownSecrets secrets) {
+        this(request, files, secrets, false);
+    }
+
+    private NextCommands(PlanRequest request, List<Path> files, KnownSecrets secrets, boolean undoes) {
+        this.undoes = undoes;
         this.request = request;
         this.files = List.copyOf(files);
         this.secrets = secrets;
@@ -40,6 +47,9 @@ public final class NextCommands {
     public List<NextCommand> afterStop(String run, RunState state) {
         List<NextCommand> commands = new ArrayList<>();
         commands.add(resume(run));
+        if (undoes) {
+            return commands;
+        }
         // A new run would skip the tasks that react to a change which this one has made.
         if (state.missedFollowUps().tasks().isEmpty()) {
             commands.add(repeat(NextCommand.Purpose.RUN_AGAIN, "run"));
@@ -48,6 +58,9 @@ public final class NextCommands {
             state.rollback()
                     .flatMap(rollback -> rollback(rollback, state.changingHosts()))
                     .ifPresent(commands::add);
+            if (state.isLeftForUndo() && state.rollback().isEmpty()) {
+                commands.add(undo(run));
+            }
         }
         return commands;
     }
@@ -58,16 +71,25 @@ public final class NextCommands {
     }
 
     public NextCommand resume(String run) {
-        List<String> arguments = new ArrayList<>(List.of("resume", run));
+        return ofRun(NextCommand.Purpose.RESUME, "resume", run);
+    }
+
+    public NextCommand undo(String run) {
+        return ofRun(NextCommand.Purpose.UNDO, "undo", run);
+    }
+
+    private NextCommand ofRun(NextCommand.Purpose purpose, String verb, String run) {
+        List<String> arguments = new ArrayList<>(List.of(verb, run));
         request.extra().stream().filter(this::hasSecret).forEach(extra -> arguments.addAll(List.of("-e", extra)));
-        return command(NextCommand.Purpose.RESUME, arguments, List.of());
+        return command(purpose, arguments, List.of());
     }
 
     private NextCommand repeat(NextCommand.Purpose purpose, String verb) {
         return command(purpose, arguments(verb, request(playbooks(), request.extra(), true)), List.of());
     }
 
-    private Optional<NextCommand> rollback(RollbackRecipe rollback, List<String> changingHosts) {
+    /** Returns the command that applies a recipe; empty if that needs unfinished hosts and there are none. */
+    public Optional<NextCommand> rollback(RollbackRecipe rollback, List<String> changingHosts) {
         List<String> variables = new ArrayList<>(rollback.variables());
         if (rollback.hostsVariable().isPresent()) {
             if (changingHosts.isEmpty()) {

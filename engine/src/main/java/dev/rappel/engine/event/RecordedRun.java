@@ -1,9 +1,11 @@
 package dev.rappel.engine.event;
 
 import dev.rappel.engine.event.Event.HostSummary;
+import dev.rappel.engine.ledger.Ledger;
+import dev.rappel.engine.ledger.Outline;
+import dev.rappel.engine.plan.Outlines;
 import dev.rappel.engine.plan.Plan;
 import dev.rappel.engine.plan.PlayPlan;
-import dev.rappel.engine.plan.ResumeState;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.text.KnownSecrets;
 import java.nio.file.Path;
@@ -120,9 +122,37 @@ public record RecordedRun(Event.RunStarted start, List<Event> events) {
                 : new NextCommands(plan(), new KnownSecrets()).afterStop(name(), RunState.after(events));
     }
 
-    /** Returns the state for resuming this run: its finished changes and current phase. */
-    public ResumeState resumeState() {
-        return ResumeStateReader.read(plan(), events);
+    /**
+     * Returns the ledger, with the secrets restored that are known by now.
+     *
+     * @throws Failure of kind REFUSED if its digests were computed with another key
+     */
+    public Ledger ledger(KnownSecrets secrets) throws Failure {
+        Ledger ledger = LedgerFold.of(events);
+        if (ledger.outline().equals(Outline.NONE)) {
+            return LegacyHostNames.restore(ledger, plan(), secrets).with(Outlines.of(plan(), secrets.key()));
+        }
+        if (!ledger.outline().key().equals(secrets.key().fingerprint())) {
+            throw Failure.of(Failure.Kind.REFUSED, "cannot match the tasks of " + name() + " with the playbook")
+                    .why("its journal was written with another digest.key; nothing was touched")
+                    .help("copy digest.key from the state directory in which that run was started");
+        }
+        return unseal(ledger, secrets);
+    }
+
+    /** Restores the secrets in a stored ledger that have become known since it was read. */
+    public static Ledger unseal(Ledger ledger, KnownSecrets secrets) {
+        return LedgerJson.unseal(ledger, secrets);
+    }
+
+    /** Whether the run was going to change a host, has changed one, or continues a run that has. */
+    public boolean hasChanges() {
+        return plan().changes() || !LedgerFold.of(events).entries().isEmpty();
+    }
+
+    /** Whether it is an {@code undo} of another run. */
+    public boolean isUndo() {
+        return !plan().resumed().undoing().isEmpty();
     }
 
     /**

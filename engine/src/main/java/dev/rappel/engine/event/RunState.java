@@ -4,10 +4,11 @@ import dev.rappel.engine.event.Event.HostStatus;
 import dev.rappel.engine.event.Event.HostSummary;
 import dev.rappel.engine.event.Event.TaskEnd;
 import dev.rappel.engine.event.Event.TaskPlace;
+import dev.rappel.engine.ledger.Entry;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.RollbackRecipe;
-import dev.rappel.engine.plan.EarlierChange;
 import dev.rappel.engine.plan.Plan;
+import dev.rappel.engine.plan.PlannedOutcome;
 import dev.rappel.engine.plan.PlayPlan;
 import dev.rappel.engine.plan.TaskPlan;
 import dev.rappel.engine.plan.TaskPlan.Followed;
@@ -23,7 +24,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 
 /**
  * The state of a run's hosts, derived from its events alone, either live or from the journal.
@@ -77,6 +77,7 @@ public final class RunState {
     private List<PlayPlan> plays = List.of();
     private Optional<Plan> plan = Optional.empty();
     private Optional<RollbackRecipe> rollback = Optional.empty();
+    private boolean leftForUndo;
 
     /** The state after these events. */
     public static RunState after(List<Event> events) {
@@ -95,6 +96,12 @@ public final class RunState {
                 plan = Optional.of(started.plan());
                 plays = started.plan().plays();
                 plays.forEach(play -> play.hosts().forEach(this::of));
+                started.plan().resumed().entries().stream()
+                        .filter(Entry::isOpen)
+                        .forEach(entry -> {
+                            of(entry.place().host()).acts++;
+                            of(entry.place().host()).status = HostStatus.PARTLY;
+                        });
                 for (PlayPlan play : plays) {
                     for (TaskPlan task : play.tasks()) {
                         Followed change = new Followed(play.number(), task.number());
@@ -110,6 +117,7 @@ public final class RunState {
                 started.hosts().forEach(this::enterPlay);
             }
             case Event.ActStarted started when started.act().kind().changes() && !started.remedy() -> start(started);
+            case Event.BatchFailed failed -> leftForUndo |= !failed.rollsBack();
             case Event.RollbackChanged changed -> rollback = changed.rollback();
             case Event.ChangeStarted started ->
                 changingHosts.add(started.place().host());
@@ -118,6 +126,7 @@ public final class RunState {
             case Event.HostDone done -> {
                 changingHosts.remove(done.host());
                 of(done.host()).finished.clear();
+                of(done.host()).open.clear(); // what a rescued failure has left
                 of(done.host()).status = HostStatus.DONE;
             }
             case Event.UndoStarted started -> {
@@ -137,6 +146,7 @@ public final class RunState {
                     host.changed.removeAll(host.undoing);
                 }
                 host.undoing.clear();
+                leftForUndo |= ended.pointOfNoReturn();
                 host.status = undone(ended, host.status);
             }
             case Event.RunEnded ended -> ended.hosts().forEach(host -> of(host.host()).status = host.standing());
@@ -225,9 +235,19 @@ public final class RunState {
         return rollback;
     }
 
+    /** Whether a failure has deliberately left changes in place that {@code undo} can revert. */
+    synchronized boolean isLeftForUndo() {
+        return leftForUndo;
+    }
+
     /** The hosts that have started a change in the current play and have not finished the play. */
     synchronized List<String> changingHosts() {
         return List.copyOf(changingHosts);
+    }
+
+    /** Whether the host is in a play of this run. */
+    public synchronized boolean takesPart(String host) {
+        return hosts.containsKey(host);
     }
 
     /** Returns the hosts with the given status. */
@@ -253,7 +273,7 @@ public final class RunState {
         List<String> lines = new ArrayList<>();
         hosts.forEach((name, host) -> host.open.forEach((place, acts) -> {
             if (!acts.isEmpty()) {
-                lines.add(name + "  " + line(place.title(), List.copyOf(acts.values())));
+                lines.add(name + "  " + Entry.line(place.title(), List.copyOf(acts.values())));
             }
         }));
         return lines;
@@ -262,7 +282,7 @@ public final class RunState {
     /** Returns the tasks that a new run would skip if this one ended now. */
     public synchronized MissedFollowUps missedFollowUps() {
         List<String> lines = new ArrayList<>();
-        Set<EarlierChange> changes = new HashSet<>();
+
         for (PlayPlan play : plays) {
             for (TaskPlan task : play.tasks()) {
                 for (TaskPlan.HostPlan hostPlan : task.hostPlans()) {
@@ -272,24 +292,18 @@ public final class RunState {
                             .toList();
                     Followed own = new Followed(play.number(), task.number());
                     if (!changed.isEmpty()
+                            && !hostPlan.iterations().stream().allMatch(PlannedOutcome.Same.class::isInstance)
                             && host.reached.getOrDefault(own, 0)
                                     < hostPlan.iterations().size()) {
                         lines.add(hostPlan.host() + "  \"" + task.title() + "\"");
-                        changed.forEach(one ->
-                                changes.add(EarlierChange.of(hostPlan.host(), plays.get(one.play()), one.task())));
                     }
                 }
             }
         }
-        return new MissedFollowUps(lines, changes);
+        return new MissedFollowUps(lines);
     }
 
     private static Followed task(TaskPlace place) {
         return new Followed(place.play(), place.task());
-    }
-
-    /** Formats a task and its started acts as one line. */
-    public static String line(String title, List<Act> started) {
-        return started.stream().map(Act::line).distinct().collect(Collectors.joining("; ", "\"" + title + "\": ", ""));
     }
 }

@@ -64,6 +64,11 @@ public record Act(
         return new Act(kind, subject, resolved, description, difference, disrupts, steps, effects);
     }
 
+    /** Returns a copy whose description has one more line. */
+    public Act withNote(String note) {
+        return new Act(kind, subject, place, (description + "\n" + note).strip(), difference, disrupts, steps, effects);
+    }
+
     /** Returns a copy with its effects replaced. */
     public Act withEffects(List<? extends Effect> known) {
         return new Act(kind, subject, place, description, difference, disrupts, steps, List.copyOf(known));

@@ -11,6 +11,7 @@ import dev.rappel.engine.module.Disruption;
 import dev.rappel.engine.module.Effect;
 import dev.rappel.engine.module.FileContent;
 import dev.rappel.engine.module.Script;
+import dev.rappel.engine.module.ServiceStart;
 import dev.rappel.engine.module.Step;
 import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.module.Upload;
@@ -65,6 +66,34 @@ public final class ActJson {
         return node;
     }
 
+    /** Also writes what the act interrupts and starts, which the guards of a later rollback need. */
+    public ObjectNode writeWithDisruptions(Act act) {
+        ObjectNode node = write(act);
+        act.effects(Disruption.class)
+                .filter(disruption -> disruption.extent() != Disruption.Extent.OUTAGE)
+                .forEach(disruption -> node.withArrayProperty("interrupts")
+                        .add(target(disruption.target())
+                                .put("extent", disruption.extent().name())));
+        act.effects(ServiceStart.class)
+                .forEach(start -> node.withArrayProperty("starts").add(target(start.target())));
+        return node;
+    }
+
+    private ObjectNode target(Disruption.Target target) {
+        return switch (target) {
+            case Disruption.Unit(String name) -> JSON.objectNode().set("unit", values.text(name));
+            case Disruption.Container(String name) -> JSON.objectNode().set("container", values.text(name));
+            case Disruption.WholeHost() -> JSON.objectNode();
+        };
+    }
+
+    private static Disruption.Target target(JsonNode node) {
+        if (node.has("unit")) {
+            return new Disruption.Unit(text(node, "unit"));
+        }
+        return node.has("container") ? new Disruption.Container(text(node, "container")) : new Disruption.WholeHost();
+    }
+
     public static Act act(JsonNode node) {
         Optional<Act.Difference> difference = node.has("difference")
                 ? Optional.of(new Act.Difference(
@@ -99,6 +128,10 @@ public final class ActJson {
             // The target is not saved: no guard is asked about an outage.
             effects.add(new Disruption(new Disruption.WholeHost(), Disruption.Extent.OUTAGE));
         }
+        act.path("interrupts")
+                .forEach(one ->
+                        effects.add(new Disruption(target(one), Disruption.Extent.valueOf(text(one, "extent")))));
+        act.path("starts").forEach(one -> effects.add(new ServiceStart(target(one))));
         return effects;
     }
 

@@ -1,5 +1,6 @@
 package dev.rappel.engine.plan;
 
+import dev.rappel.engine.ledger.Interruption;
 import dev.rappel.engine.module.RunAs;
 import dev.rappel.engine.module.ServiceMember;
 import java.util.List;
@@ -15,6 +16,11 @@ public record AffectedMember(String service, ServiceMember member, String host, 
     /** Identifies a cluster. Members that cannot be queried count as one cluster per service. */
     public record ClusterKey(String service, Optional<String> id) {}
 
+    /** Returns the data that identifies this member across runs. */
+    public Interruption.Member identity() {
+        return new Interruption.Member(service, host, member.unit(), member.clusterId());
+    }
+
     public ClusterKey cluster() {
         return new ClusterKey(service, member.clusterId());
     }
@@ -29,9 +35,7 @@ public record AffectedMember(String service, ServiceMember member, String host, 
 
     /** Whether both describe the same member, possibly found at different times. */
     public boolean isSameMember(AffectedMember other) {
-        return service.equals(other.service)
-                && host.equals(other.host)
-                && member.unit().equals(other.member.unit());
+        return identity().isSame(other.identity());
     }
 
     /** Returns the other members in the list that are known to belong to this member's cluster. */

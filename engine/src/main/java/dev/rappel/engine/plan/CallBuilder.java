@@ -279,7 +279,6 @@ final class CallBuilder<A extends Record> {
             String title,
             String on,
             RunAs privileges,
-            boolean changedEarlier,
             SourceSpan span,
             Supplier<SequencedMap<String, String>> excludedHosts,
             Function<String, Optional<A>> elsewhere) {
@@ -305,27 +304,28 @@ final class CallBuilder<A extends Record> {
                         excludedHosts),
                 title,
                 on,
-                privileges,
-                changedEarlier);
+                privileges);
     }
 
     private <S> CallResolution ready(
-            Module<A, S> module,
-            ModuleCall<A> call,
-            String title,
-            String on,
-            RunAs privileges,
-            boolean changedEarlier) {
-        return new CallResolution.Ready<>(
-                module, call, title, on, privileges, changedEarlier, () -> digest(on), Optional.empty());
+            Module<A, S> module, ModuleCall<A> call, String title, String on, RunAs privileges) {
+        CallIdentity identity = new CallIdentity(0, "", this::digest, () -> legacyDigest(on));
+        return new CallResolution.Ready<>(module, call, title, on, privileges, identity, Resumption.NONE);
     }
 
-    /**
-     * Returns a digest of the arguments. Secrets are excluded, because a short secret could be recovered from its
-     * hash.
-     */
-    private String digest(String on) {
-        ValueJson json = new ValueJson(secrets);
+    /** Returns a keyed digest of the arguments, which does not depend on what is masked. */
+    private String digest() {
+        StringBuilder text = new StringBuilder(spec.name());
+        new TreeMap<>(given)
+                .forEach((name, value) ->
+                        text.append(' ').append(name).append('=').append(ValueJson.revealing(value)));
+        new TreeMap<>(contents).forEach((_, content) -> text.append(' ').append(content.sha256()));
+        return secrets.key().digest(text.toString());
+    }
+
+    /** Returns the digest that journals of format 2 hold: unkeyed, and therefore without secrets. */
+    private String legacyDigest(String on) {
+        ValueJson json = new ValueJson(secrets.withoutPublicNames());
         StringBuilder text = new StringBuilder(spec.name()).append(' ').append(on);
         new TreeMap<>(given)
                 .forEach((name, value) ->

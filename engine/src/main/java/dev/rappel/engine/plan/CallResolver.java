@@ -2,6 +2,11 @@ package dev.rappel.engine.plan;
 
 import dev.rappel.engine.inventory.ConnectionSettings;
 import dev.rappel.engine.inventory.Host;
+import dev.rappel.engine.ledger.Alignment;
+import dev.rappel.engine.ledger.Entry;
+import dev.rappel.engine.ledger.Interruption;
+import dev.rappel.engine.ledger.Ledger;
+import dev.rappel.engine.ledger.Place;
 import dev.rappel.engine.module.Module;
 import dev.rappel.engine.module.ModuleSpec;
 import dev.rappel.engine.module.Modules;
@@ -13,15 +18,12 @@ import dev.rappel.engine.playbook.model.Playbook;
 import dev.rappel.engine.playbook.model.Task;
 import dev.rappel.engine.playbook.model.TemplatedValue;
 import dev.rappel.engine.playbook.model.TemplatedValueEvaluator;
+import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.text.KnownSecrets;
-import dev.rappel.engine.text.SecretMasker;
 import dev.rappel.engine.text.SourceSpan;
 import dev.rappel.engine.value.EvaluationResult;
 import dev.rappel.engine.value.NameBindings;
-import dev.rappel.engine.value.SecretTexts;
 import dev.rappel.engine.value.Value;
-import java.util.HashSet;
-import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -50,9 +52,6 @@ public final class CallResolver {
     private final ResumedTasks resumed;
     private final Optional<Confinement> confinement;
 
-    /** The hosts that each task changed in the run being resumed. */
-    private final IdentityHashMap<Task, Set<String>> changedEarlier = new IdentityHashMap<>();
-
     private final LocalFileDigestCache contents = new LocalFileDigestCache();
     private final Map<String, Module<?, ?>> instances = new ConcurrentHashMap<>();
     private final Map<SourceSpan, CallBuilder.Decoded> decoded = new ConcurrentHashMap<>();
@@ -68,13 +67,11 @@ public final class CallResolver {
             Map<String, ConnectionSettings> connections,
             boolean becomeByDefault,
             KnownSecrets secrets) {
-        this(modules, connections, becomeByDefault, secrets, List.of(), Set.of(), ResumeState.NONE, Optional.empty());
+        this(modules, connections, becomeByDefault, secrets, List.of(), Optional.empty());
     }
 
     /**
      * @param playbooks the playbooks to run
-     * @param changes the changes made by the run being resumed
-     * @param resumed the remaining state from that run's journal
      * @param confinement present in a rehearsal
      */
     public CallResolver(
@@ -83,27 +80,53 @@ public final class CallResolver {
             boolean becomeByDefault,
             KnownSecrets secrets,
             List<Playbook> playbooks,
-            Set<EarlierChange> changes,
-            ResumeState resumed,
+            Optional<Confinement> confinement) {
+        this(
+                modules,
+                connections,
+                becomeByDefault,
+                secrets,
+                playbooks.stream()
+                        .flatMap(playbook -> playbook.plays().stream())
+                        .toList(),
+                Ledger.EMPTY,
+                confinement);
+    }
+
+    private CallResolver(
+            Modules modules,
+            Map<String, ConnectionSettings> connections,
+            boolean becomeByDefault,
+            KnownSecrets secrets,
+            List<Play> plays,
+            Ledger ledger,
             Optional<Confinement> confinement) {
         this.confinement = confinement;
-        this.plays = playbooks.stream().flatMap(p -> p.plays().stream()).toList();
-        for (EarlierChange change : changes) {
-            change.in(plays)
-                    .forEach(task -> changedEarlier
-                            .computeIfAbsent(task, _ -> new HashSet<>())
-                            .add(change.host()));
-        }
+        this.plays = plays;
         this.modules = modules;
         this.connections = Map.copyOf(connections);
         this.becomeByDefault = becomeByDefault;
         this.secrets = secrets;
-        List<ResumeState.TaskResult> phases = resumed.results().stream()
-                .filter(result -> modules.find(result.module())
+        this.resumed = new ResumedTasks(plays, ledger);
+    }
+
+    /**
+     * Returns a resolver for a run that continues this ledger.
+     *
+     * @throws Failure of kind REFUSED if the playbooks have been edited so that its tasks cannot be identified
+     */
+    public CallResolver resuming(Ledger ledger) throws Failure {
+        Ledger aligned = Alignment.align(ledger, Outlines.of(plays, secrets.key()));
+        return new CallResolver(
+                modules,
+                connections,
+                becomeByDefault,
+                secrets,
+                plays,
+                aligned.withPhases(phase -> modules.find(phase.module())
                         .filter(spec -> module(spec).choosesPhase())
-                        .isPresent())
-                .toList();
-        this.resumed = new ResumedTasks(plays, new ResumeState(resumed.finished(), phases, resumed.batches()));
+                        .isPresent()),
+                confinement);
     }
 
     /** Whether this is a rehearsal, which cannot be resumed or repeated. */
@@ -116,9 +139,32 @@ public final class CallResolver {
         return confinement.map(limits -> limits.hosts().contains(host)).orElse(true);
     }
 
-    /** Returns the state of the run being resumed. */
-    public ResumeState resumeState() {
-        return resumed.state();
+    /** Returns the ledger that a run starts from. */
+    public Ledger ledger() {
+        Ledger ledger = resumed.ledger();
+        return ledger.isResumed() ? ledger : ledger.with(Outlines.of(plays, secrets.key()));
+    }
+
+    /** Whether the run reverts changes instead of running the playbooks. */
+    public boolean isReverting() {
+        return resumed.ledger().isReverting();
+    }
+
+    /** Returns the members that a killed run was restarting. The resumed run waits for them before it goes on. */
+    List<Interruption.Member> restartingMembers(int play) {
+        return resumed.ledger().entries().stream()
+                .filter(entry -> entry.isOpen() && entry.place().play() == play && resumed.isPinned(entry))
+                .flatMap(entry -> entry.interruptions().stream())
+                .filter(Interruption::down)
+                .map(Interruption::member)
+                .toList();
+    }
+
+    /** Returns the hosts that a killed run has begun a rolling play on, in the order in which the resumed run takes them. */
+    List<String> pinnedHosts(int play) {
+        return resumed.ledger().pinnedBatches(play).stream()
+                .flatMap(List::stream)
+                .toList();
     }
 
     /**
@@ -170,7 +216,7 @@ public final class CallResolver {
 
     /** Whether a task changed a host in the run being resumed. */
     public boolean isChangedEarlier(Task task, String host) {
-        return changedEarlier.getOrDefault(task, Set.of()).contains(host);
+        return resumed.hasChanged(task, host);
     }
 
     /** The modules and service guards that tasks are resolved against. */
@@ -247,13 +293,15 @@ public final class CallResolver {
                 now -> with.apply(now).withUnknownItem().learned(),
                 now -> with.apply(now).skipped().orElse(reason)));
         return switch (with.apply(learned).loop().orElse(null)) {
-            case null -> List.of(new Iteration(UnaryOperator.identity(), now -> resolve(play, task, host, 0, now)));
+            case null ->
+                List.of(new Iteration(UnaryOperator.identity(), now -> resolve(play, task, host, LoopItem.NONE, now)));
             case EvaluationResult.Known(Value value) -> {
                 Value.ListValue items = new Value.ListValue(TaskEvaluation.elements(value));
+                List<LoopItem> identities = LoopItem.of(items, secrets.key());
                 yield IntStream.range(0, items.items().size())
                         .mapToObj(i -> new Iteration(
                                 now -> TaskEvaluation.withItem(now, items, i),
-                                now -> resolve(play, task, host, i, now)))
+                                now -> resolve(play, task, host, identities.get(i), now)))
                         .toList();
             }
             case EvaluationResult.Unknown(var names) -> unlessSkipped.apply(new CallResolution.Later(names));
@@ -280,7 +328,7 @@ public final class CallResolver {
         };
     }
 
-    private CallResolution resolve(Play play, Task task, Host host, int iteration, NameBindings learned) {
+    private CallResolution resolve(Play play, Task task, Host host, LoopItem iteration, NameBindings learned) {
         NameBindings names = task.scope().bindings(host, learned, secrets::add);
         Optional<CallResolution> blocker = IncludeConditionEvaluator.firstUnmet(task, host, learned)
                 .or(() -> ConditionEvaluator.firstUnmet(task.when(), names));
@@ -318,33 +366,36 @@ public final class CallResolver {
 
     private static boolean isFinished(CallResolution resolution) {
         return resolution instanceof CallResolution.Ready<?, ?> ready
-                && ready.finished().isPresent();
+                && ready.resumption().finished().isPresent();
     }
 
     private CallResolution resolveResuming(
-            Play play, Task task, Host host, int iteration, NameBindings learned, NameBindings names) {
+            Play play, Task task, Host host, LoopItem iteration, NameBindings learned, NameBindings names) {
         CallResolution resolution = resolve(task.module(), play, task, host, learned, names);
-        if (!(resolution instanceof CallResolution.Ready<?, ?> ready)) {
+        if (!(resolution instanceof CallResolution.Ready<?, ?> resolved)) {
             return resolution;
         }
+        CallResolution.Ready<?, ?> ready = resolved.inLoop(iteration.index(), iteration.identity());
         return confinement.isPresent()
                 ? confinement.get().confine(ready)
-                : resuming(ready, task, host.name(), iteration);
+                : ready.resuming(resumed.phase(task, host.name()), resumed.of(task, host.name(), ready));
     }
 
-    private CallResolution resuming(CallResolution.Ready<?, ?> ready, Task task, String host, int iteration) {
-        Optional<ResumedCall> finished = resumed.finished(task, host, iteration, secrets.mask(ready.title()), ready)
-                .filter(_ -> !ready.module().repeatsOnResume())
-                // Journals hold no secrets, so later tasks would get a mask instead of the
-                // result.
-                .filter(call ->
-                        task.register().isEmpty() || !isMasked(call.change().done()));
-        return ready.resuming(resumed.result(task, host), finished);
-    }
-
-    private boolean isMasked(Value.MapValue result) {
-        return SecretTexts.isIn(result)
-                || new ValueJson(secrets).write(result).toString().contains(SecretMasker.MASK);
+    /** Resolves the call that made a change, ignoring its conditions; empty if the task no longer makes that call. */
+    public Optional<CallResolution.Ready<?, ?>> callOf(Entry entry, Play play, Host host, NameBindings learned) {
+        if (entry.place().task() == Place.REMOVED) {
+            return Optional.empty();
+        }
+        Task task = play.tasks().get(entry.place().task());
+        for (Iteration iteration : iterations(play, task, host, learned)) {
+            NameBindings bound = iteration.bind(learned);
+            if (resolve(task.module(), play, task, host, bound, task.scope().bindings(host, bound, secrets::add))
+                            instanceof CallResolution.Ready<?, ?> ready
+                    && ready.identity().hasSameArguments(entry.invocation(), ready.on())) {
+                return Optional.of(ready);
+            }
+        }
+        return Optional.empty();
     }
 
     private <A extends Record> CallResolution resolve(
@@ -389,7 +440,6 @@ public final class CallResolver {
                 title(task, names),
                 on,
                 privileges,
-                isChangedEarlier(task, host.name()),
                 task.span(),
                 play::excludedHosts,
                 other -> other.equals(here) || other.equals(host.name())

@@ -46,7 +46,7 @@ public record Confinement(Set<String> hosts, Path outputDirectory, Consumer<Skip
             return ready;
         }
         return writer.redirectOutput(ready.call().args(), outputDirectory)
-                .<CallResolution>map(args -> ready.with(ready.call().withArgs(args), ready.finished()))
+                .<CallResolution>map(args -> ready.with(ready.call().withArgs(args)))
                 .orElseGet(() -> skip(ready.title(), ready.on(), Reason.LOCAL_OUTPUT));
     }
 }

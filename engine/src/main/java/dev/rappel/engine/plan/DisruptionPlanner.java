@@ -112,6 +112,12 @@ final class DisruptionPlanner {
         if (calls.isEmpty() && stoppedByHost.isEmpty()) {
             return plan;
         }
+        // The run waits for a member that a killed run was restarting, and rolls its host back if it stays down.
+        finder.calls()
+                .restartingMembers(plan.number())
+                .forEach(member -> startedOn
+                        .computeIfAbsent(new Disruption.Unit(member.unit()), _ -> new HashSet<>())
+                        .add(member.host()));
         return new PlaySimulation(plan, finder, partitions, paths, calls, access).run(order);
     }
 
@@ -173,6 +179,7 @@ final class DisruptionPlanner {
             Leaders leaders = new Leaders(handovers);
             Comparator<String> byRole = Comparator.comparingInt(host -> startsFirst(host) ? -1 : leaders.rank(host));
             List<String> hosts = new ArrayList<>();
+            List<String> pinned = plan.rolls() ? finder.calls().pinnedHosts(plan.number()) : List.of();
             for (String name : partitions.names()) {
                 Set<String> members = Set.copyOf(partitions.hosts(name));
                 List<String> partition =
@@ -182,6 +189,9 @@ final class DisruptionPlanner {
                             .flatMap(tier -> tier.stream().sorted(byRole))
                             .toList();
                 }
+                partition = Stream.concat(pinned.stream().filter(members::contains), partition.stream())
+                        .distinct()
+                        .toList();
                 hosts.addAll(partition);
                 boolean serial = play.strategy().isSerial(partition.size());
                 for (List<String> batch : play.strategy().batches(partition)) {

@@ -1,8 +1,12 @@
 package dev.rappel.engine.plan;
 
+import dev.rappel.engine.ledger.Entry;
+import dev.rappel.engine.ledger.Interruption;
+import dev.rappel.engine.ledger.Place;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Disruption;
 import dev.rappel.engine.module.GuardSettings;
+import dev.rappel.engine.module.GuardVerdict;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.RunAs;
 import dev.rappel.engine.module.Script;
@@ -38,14 +42,77 @@ public record MemberFinder(CallResolver calls, Play play, LearnedValues values) 
     public List<AffectedMember> affectedBy(
             List<Disruption.Target> targets, HostAccess host, Task task, CallResolution.Ready<?, ?> ready)
             throws Failure, InterruptedException {
-        GuardSettings settings =
-                new Settings(task.scope(), name -> Optional.of(ready.call().on(name)));
+        return affectedBy(targets, host, ready.privileges(), settings(task, ready));
+    }
+
+    /** Returns the settings for a task's call. */
+    public GuardSettings settings(Task task, CallResolution.Ready<?, ?> ready) {
+        return new Settings(task.scope(), name -> Optional.of(ready.call().on(name)));
+    }
+
+    /** Returns the settings for a recorded change, whose task or call may no longer be in the playbook. */
+    public GuardSettings settings(Entry entry, Optional<CallResolution.Ready<?, ?>> ready) {
+        int task = entry.place().task();
+        return task == Place.REMOVED
+                ? settings()
+                : new Settings(
+                        play.tasks().get(task).scope(),
+                        name -> ready.map(known -> known.call().on(name)));
+    }
+
+    public List<AffectedMember> affectedBy(
+            List<Disruption.Target> targets, HostAccess host, RunAs privileges, GuardSettings settings)
+            throws Failure, InterruptedException {
         if (!targets.isEmpty()) {
             for (ServiceGuard guard : calls.modules().guards()) {
                 guard.requireDataSurvives(host, targets, settings);
             }
         }
-        return find(calls.modules().guards(), targets, host, ready.privileges(), settings);
+        return find(calls.modules().guards(), targets, host, privileges, settings);
+    }
+
+    /** Finds a member that an earlier run has interrupted; empty if it is down and its guard cannot wait for it. */
+    public Optional<AffectedMember> recall(Interruption interruption, HostAccess host, GuardSettings settings)
+            throws Failure, InterruptedException {
+        Interruption.Member member = interruption.member();
+        List<ServiceGuard> guards = calls.modules().guards().stream()
+                .filter(guard -> guard.service().equals(member.service()))
+                .toList();
+        for (ServiceGuard guard : guards) {
+            Optional<ServiceMember> found = guard.findMember(host, member.unit(), member.clusterId(), settings);
+            if (found.isPresent()) {
+                return Optional.of(
+                        new AffectedMember(member.service(), found.get(), member.host(), interruption.user()));
+            }
+        }
+        return find(guards, List.of(new Disruption.WholeHost()), host, interruption.user(), settings).stream()
+                .filter(found -> found.identity().isSame(member))
+                .findFirst();
+    }
+
+    /** Returns what each guard needs to judge a later rollback to the host's present state, by service. */
+    public Value.MapValue checkpoint(HostAccess host, GuardSettings settings) throws InterruptedException {
+        SequencedMap<String, Value> byService = new LinkedHashMap<>();
+        for (ServiceGuard guard : calls.modules().guards()) {
+            try {
+                guard.checkpoint(host, settings).ifPresent(value -> byService.put(guard.service(), value));
+            } catch (Failure unknown) {
+                // A host whose service cannot be examined must still be repairable.
+            }
+        }
+        return new Value.MapValue(byService);
+    }
+
+    /** Returns the first guard's reason not to return to a {@link #checkpoint}. */
+    public Optional<GuardVerdict.Denied> refusalToRevert(
+            Value.MapValue checkpoint, HostAccess host, GuardSettings settings) throws Failure, InterruptedException {
+        for (ServiceGuard guard : calls.modules().guards()) {
+            if (checkpoint.fields().get(guard.service()) instanceof Value.MapValue own
+                    && guard.canRevertTo(host, own, settings) instanceof GuardVerdict.Denied denied) {
+                return Optional.of(denied);
+            }
+        }
+        return Optional.empty();
     }
 
     /** All members of the selected services on a host, for ordering hosts before their tasks are evaluated. */

@@ -1,5 +1,6 @@
 package dev.rappel.engine.plan;
 
+import dev.rappel.engine.ledger.Ledger;
 import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;
@@ -13,7 +14,7 @@ import java.util.stream.Stream;
  * @param files the SHA-256 of every local file used, sorted by absolute path
  * @param plays the plays in execution order
  * @param identities the service instances that the plan is bound to
- * @param resumed the state of the run being resumed
+ * @param resumed the ledger that a run of this plan starts from
  * @param legacy whether it was saved by a version that recorded neither identities nor the details
  *     of acts
  */
@@ -24,7 +25,7 @@ public record Plan(
         List<FileHash> files,
         List<PlayPlan> plays,
         List<HostIdentity> identities,
-        ResumeState resumed,
+        Ledger resumed,
         boolean legacy) {
     public Plan {
         files = List.copyOf(files);
@@ -34,7 +35,11 @@ public record Plan(
 
     /** Creates a plan that has no service identities and does not resume a run. */
     public Plan(String id, Instant made, PlanRequest request, List<FileHash> files, List<PlayPlan> plays) {
-        this(id, made, request, files, plays, List.of(), ResumeState.NONE, false);
+        this(id, made, request, files, plays, List.of(), Ledger.EMPTY, false);
+    }
+
+    public Plan resuming(Ledger ledger) {
+        return new Plan(id, made, request, files, plays, identities, ledger, legacy);
     }
 
     /** A local file used by the plan. */
@@ -58,14 +63,15 @@ public record Plan(
     /** Whether a run would only repeat the observations of planning. */
     public boolean isNoOp() {
         return !blocked()
+                && !resumed.hasOpenTransaction()
                 && outcomesWithoutFailure()
                         .allMatch(outcome ->
                                 outcome instanceof PlannedOutcome.Same || outcome instanceof PlannedOutcome.Skipped);
     }
 
-    /** Whether a run may change a host: with its pending work, or because one of its checks fails and is rescued. */
+    /** Whether a run may change a host: with its pending work, a rollback, or because a check fails and is rescued. */
     public boolean mayChange() {
-        return hasPendingWork() || (!isNoOp() && mayChangeOnFailure());
+        return hasPendingWork() || resumed.hasOpenTransaction() || (!isNoOp() && mayChangeOnFailure());
     }
 
     /** Whether a task that runs only on failure may change a host. */
@@ -85,7 +91,7 @@ public record Plan(
 
     /** Whether no task can modify a host, whatever state it finds. */
     public boolean isReadOnly() {
-        return !changes() && tasks().allMatch(TaskPlan::readOnly);
+        return !changes() && !resumed.hasOpenTransaction() && tasks().allMatch(TaskPlan::readOnly);
     }
 
     /** Whether any task is blocked, in which case a run is refused. */

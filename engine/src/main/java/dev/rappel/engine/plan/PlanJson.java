@@ -67,7 +67,7 @@ public final class PlanJson {
                             .put("id", i.identity().id())
                             .put("serving", i.identity().serving()));
         }
-        if (!plan.resumed().equals(ResumeState.NONE)) {
+        if (plan.resumed().isResumed()) {
             node.set("resumed", ResumeStateJson.write(plan.resumed(), texts, acts));
         }
         return node;
@@ -221,14 +221,15 @@ public final class PlanJson {
                     + node.path("format").asText() + ", but this version of rappel requires format " + FORMAT);
         }
         try {
+            List<PlayPlan> plays = readPlays(node.path("plays"));
             return new Plan(
                     text(node, "id"),
                     Instant.parse(text(node, "made")),
                     readAsked(node.path("asked")),
                     each(node.path("files"), f -> new Plan.FileHash(text(f, "path"), text(f, "sha256"))),
-                    readPlays(node.path("plays")),
+                    plays,
                     each(node.path("identities"), PlanJson::readIdentity),
-                    ResumeStateJson.read(node.path("resumed")),
+                    ResumeStateJson.read(node.path("resumed"), plays),
                     !node.has("identities"));
         } catch (DateTimeParseException e) {
             throw new IllegalArgumentException("the plan has an invalid timestamp", e);

@@ -1,5 +1,6 @@
 package dev.rappel.engine.plan;
 
+import dev.rappel.engine.ledger.TaskOutcome;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Change;
 import dev.rappel.engine.module.HostAccess;
@@ -9,6 +10,7 @@ import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.playbook.model.Task;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -88,20 +90,32 @@ record PlannedCallResult(
             CallResolution.Ready<A, S> ready,
             ResultJudge judge,
             HostObserver.Host host,
-            Before before,
+            Before planned,
             boolean elsewhere)
             throws Failure, InterruptedException {
         Module<A, S> module = ready.module();
+        // What an open transaction has done could not be predicted by the first plan either, so a failure must be
+        // reached, and rolled back, by the run.
+        Before before = ready.resumption().frontier()
+                ? new Before(planned.preceding(), true, true, planned.usesEarlierResults())
+                : planned;
         List<Act> here = before.preceding().stream().map(PrecedingAct::act).toList();
         boolean changed = (elsewhere && before.changes()) || changes(here);
         S state;
         Change<S> change;
         try {
-            Optional<CallResolution.Ready.Recalled<A, S>> recalled = ready.recall(
+            Optional<Resumption.Recalled<A, S>> recalled = ready.recall(
                     before.preceding(),
                     call -> module.predict(HostObserver.at(host, module.observe(call)), call, here));
-            if (recalled.isPresent() && !(changed && module.seesAnything(ready.call()))) {
-                return same(module, recalled.get().state(), recalled.get().ready(), judge, before);
+            switch (recalled.orElse(null)) {
+                case Resumption.Replayed<A, S>(TaskOutcome outcome) -> {
+                    return replayed(outcome, ready);
+                }
+                case Resumption.Confirmed<A, S>(var confirmed, S seen)
+                when !(changed && module.seesAnything(ready.call())) -> {
+                    return same(module, seen, confirmed, judge, before);
+                }
+                case null, default -> {}
             }
             ObservationMethod<S> observation = module.observe(ready.call());
             state = module.predict(HostObserver.at(host, observation), ready.call(), here);
@@ -130,6 +144,23 @@ record PlannedCallResult(
                         ? later(EARLIER)
                         : failed(new PlannedOutcome.Blocked(ready.title(), why, help), judge);
         };
+    }
+
+    private static PlannedCallResult replayed(TaskOutcome outcome, CallResolution.Ready<?, ?> ready) {
+        if (outcome.failed().isPresent()) {
+            return later("its recorded failure, which is not retried");
+        }
+        return ready.resumption().history().resultLost()
+                ? new PlannedCallResult(
+                        new PlannedOutcome.Same(),
+                        Optional.empty(),
+                        Optional.of(Map.of()),
+                        Optional.of(ready.changedEarlier()),
+                        false)
+                : known(
+                        new PlannedOutcome.Same(),
+                        outcome.result(),
+                        outcome.facts().fields());
     }
 
     private static boolean changes(List<Act> acts) {
@@ -217,7 +248,12 @@ record PlannedCallResult(
         if (ready.changesAnything(some.acts())) {
             unknown.add(PlannedOutcome.SIDE_EFFECTS);
         }
-        PlannedOutcome outcome = new PlannedOutcome.Acts(some.acts(), cannotUndo, unknown);
+        List<Act> acts = new ArrayList<>(some.acts());
+        ready.resumption()
+                .whyRepeated(ready)
+                .filter(_ -> cannotUndo.isPresent())
+                .ifPresent(why -> acts.addFirst(acts.removeFirst().withNote("runs again: " + why)));
+        PlannedOutcome outcome = new PlannedOutcome.Acts(acts, cannotUndo, unknown);
         boolean changed = outcome.changes() || ready.changedEarlier();
         if (some.unknown().isEmpty()) {
             Value.MapValue result = RegisteredResultBuilder.of(module.result(some.promised(), ready.call()), changed);

@@ -124,7 +124,10 @@ public final class Planner {
         if (play.strategy().rolls()) {
             order = new ArrayList<>();
             for (String part : partitions.names()) {
-                order.addAll(order(play, partitions.hosts(part)));
+                List<String> sorted = order(play, partitions.hosts(part));
+                Stream.concat(calls.pinnedHosts(number).stream().filter(Set.copyOf(sorted)::contains), sorted.stream())
+                        .distinct()
+                        .forEach(order::add);
             }
         }
         List<TaskPlan> tasks = new ArrayList<>();

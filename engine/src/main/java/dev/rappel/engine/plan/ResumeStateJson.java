@@ -4,109 +4,117 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.rappel.engine.ledger.Entry;
+import dev.rappel.engine.ledger.Invocation;
+import dev.rappel.engine.ledger.Ledger;
+import dev.rappel.engine.ledger.Outline;
+import dev.rappel.engine.ledger.Place;
 import dev.rappel.engine.module.Act;
+import dev.rappel.engine.module.ModuleCall;
+import dev.rappel.engine.module.RunAs;
+import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.value.Value;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Writes and reads the {@link ResumeState} of a plan. */
+/**
+ * The field {@code resumed} of a plan. In journals of format 2 it is all that a run knew of the run before it. Newer
+ * journals store the whole ledger, and the field remains as a summary for readers of the JSON output.
+ */
 final class ResumeStateJson {
+    private static final Undo UNRECORDED =
+            new Undo.Impossible("an older version of rappel did not record its rollback");
+
     private ResumeStateJson() {}
 
-    static ObjectNode write(ResumeState state, ValueJson values, ActJson acts) {
+    static ObjectNode write(Ledger ledger, ValueJson values, ActJson acts) {
         ObjectNode node = JsonNodeFactory.instance.objectNode();
         ArrayNode finished = node.putArray("finished");
-        for (FinishedChange change : state.finished()) {
-            ObjectNode one = finished.addObject()
-                    .put("host", change.host())
-                    .put("play", change.play())
-                    .put("task", change.task())
-                    .put("turn", change.iteration())
-                    .put("batch", change.batch());
-            one.set("title", values.text(change.title()));
-            one.putObject("module")
-                    .put("name", change.moduleUse().module())
-                    .put("index", change.moduleUse().index())
-                    .put("count", change.moduleUse().count());
-            change.arguments().ifPresent(digest -> one.put("arguments", digest));
-            ArrayNode list = one.putArray("acts");
-            change.acts().forEach(act -> list.add(acts.write(act)));
-            one.set("done", values.write(change.done()));
-            change.reversal().ifPresent(reversal -> write(reversal, one.putObject("reversal"), values));
+        for (Entry entry : ledger.entries()) {
+            if (entry.state() == Entry.State.DONE && !entry.has(Entry.Mark.OUTDATED)) {
+                Place place = entry.place();
+                ObjectNode one = finished.addObject()
+                        .put("host", place.host())
+                        .put("play", place.play())
+                        .put("task", place.task())
+                        .put("turn", place.iteration())
+                        .put("batch", entry.batch());
+                one.set("title", values.text(place.title()));
+                ArrayNode list = one.putArray("acts");
+                entry.acts().forEach(act -> list.add(acts.write(act)));
+                one.set("done", values.write(entry.progress().done().orElseGet(ModuleCall::nothing)));
+            }
         }
         ArrayNode results = node.putArray("results");
-        for (ResumeState.TaskResult result : state.results()) {
+        for (Ledger.Phase phase : ledger.phases()) {
             results.addObject()
-                    .put("host", result.host())
-                    .put("play", result.play())
-                    .put("task", result.task())
-                    .put("module", result.module())
-                    .set("result", values.write(result.result()));
+                    .put("host", phase.host())
+                    .put("play", phase.play())
+                    .put("task", phase.task())
+                    .put("module", phase.module())
+                    .set("result", values.write(phase.result()));
         }
         ArrayNode batches = node.putArray("batches");
-        for (ResumeState.Batch batch : state.batches()) {
+        for (Ledger.Batch batch : ledger.batches()) {
             ArrayNode hosts = batches.addObject().put("play", batch.play()).putArray("hosts");
             batch.hosts().forEach(hosts::add);
         }
         return node;
     }
 
-    private static void write(FinishedChange.Reversal reversal, ObjectNode node, ValueJson values) {
-        ArrayNode subjects = node.putArray("subjects");
-        reversal.subjects().forEach(subject -> subjects.add(values.text(subject)));
-        node.put("play", reversal.play()).put("task", reversal.task()).put("turn", reversal.iteration());
-    }
-
-    static ResumeState read(JsonNode node) {
-        List<FinishedChange> finished = new ArrayList<>();
+    /** @param plays the plays of the plan, which list the tasks whose handlers are still due */
+    static Ledger read(JsonNode node, List<PlayPlan> plays) {
+        List<Entry> entries = new ArrayList<>();
         for (JsonNode one : node.path("finished")) {
             List<Act> acts = new ArrayList<>();
             one.path("acts").forEach(act -> acts.add(ActJson.act(act)));
-            finished.add(new FinishedChange(
-                    one.path("host").asText(),
+            Place place = new Place(
                     one.path("play").asInt(),
                     one.path("task").asInt(),
                     one.path("turn").asInt(),
-                    one.path("batch").asInt(FinishedChange.UNKNOWN_BATCH),
-                    one.path("title").asText(),
-                    new ModuleUse(
-                            one.at("/module/name").asText(),
-                            one.at("/module/index").asInt(),
-                            one.at("/module/count").asInt()),
-                    Optional.ofNullable(one.path("arguments").textValue()),
-                    acts,
-                    fields(one.path("done")),
-                    Optional.ofNullable(one.get("reversal")).map(ResumeStateJson::reversal)));
+                    one.path("host").asText(),
+                    one.path("title").asText());
+            Optional<String> digest = Optional.ofNullable(one.path("arguments").textValue());
+            entries.add(entry(entries.size(), place, digest, one.path("batch").asInt(Entry.UNKNOWN_BATCH), acts)
+                    .withDone(fields(one.path("done"))));
         }
-        List<ResumeState.TaskResult> results = new ArrayList<>();
+        for (PlayPlan play : plays) {
+            for (TaskPlan task : play.tasks()) {
+                for (String host : task.changedEarlier()) {
+                    Place place = new Place(play.number(), task.number(), 0, host, task.title());
+                    entries.add(entry(entries.size(), place, Optional.empty(), Entry.UNKNOWN_BATCH, List.of())
+                            .with(Entry.Mark.COMMITTED));
+                }
+            }
+        }
+        List<Ledger.Phase> phases = new ArrayList<>();
         for (JsonNode one : node.path("results")) {
-            results.add(new ResumeState.TaskResult(
+            phases.add(new Ledger.Phase(
                     one.path("host").asText(),
                     one.path("play").asInt(),
                     one.path("task").asInt(),
                     one.path("module").asText(),
                     fields(one.path("result"))));
         }
-        List<ResumeState.Batch> batches = new ArrayList<>();
+        List<Ledger.Batch> batches = new ArrayList<>();
         for (JsonNode one : node.path("batches")) {
-            batches.add(new ResumeState.Batch(one.path("play").asInt(), texts(one.path("hosts"))));
+            List<String> hosts = new ArrayList<>();
+            one.path("hosts").forEach(host -> hosts.add(host.asText()));
+            batches.add(new Ledger.Batch(one.path("play").asInt(), hosts, false, false));
         }
-        return new ResumeState(finished, results, batches);
+        return new Ledger("", Outline.NONE, entries, List.of(), phases, batches, List.of(), List.of());
     }
 
-    private static FinishedChange.Reversal reversal(JsonNode node) {
-        return new FinishedChange.Reversal(
-                texts(node.path("subjects")),
-                node.path("play").asInt(),
-                node.path("task").asInt(),
-                node.path("turn").asInt());
-    }
-
-    private static List<String> texts(JsonNode array) {
-        List<String> texts = new ArrayList<>();
-        array.forEach(text -> texts.add(text.asText()));
-        return texts;
+    private static Entry entry(int id, Place place, Optional<String> digest, int batch, List<Act> acts) {
+        return new Entry(
+                        id,
+                        place,
+                        Invocation.legacy(digest, place.host(), RunAs.LOGIN),
+                        batch,
+                        new Entry.Intent(acts, UNRECORDED, false, Optional.empty()),
+                        Entry.Progress.NONE)
+                .withStarted(acts.size(), List.of());
     }
 
     private static Value.MapValue fields(JsonNode node) {

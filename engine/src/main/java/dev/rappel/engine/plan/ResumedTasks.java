@@ -1,90 +1,185 @@
 package dev.rappel.engine.plan;
 
+import dev.rappel.engine.ledger.Entry;
+import dev.rappel.engine.ledger.Invocation;
+import dev.rappel.engine.ledger.Ledger;
+import dev.rappel.engine.ledger.Place;
+import dev.rappel.engine.ledger.StoredValues;
+import dev.rappel.engine.ledger.TaskOutcome;
 import dev.rappel.engine.playbook.model.Play;
 import dev.rappel.engine.playbook.model.Task;
 import dev.rappel.engine.value.NameBindings;
 import dev.rappel.engine.value.Value;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/**
- * Matches the tasks of a playbook with those recorded by the run being resumed. The playbook may have been edited
- * since that run.
- */
+/** Looks up what the ledger of an earlier run says about the tasks of a playbook. Thread-safe. */
 final class ResumedTasks {
-    /** @param name the task's name, unrendered if it depends on the host */
-    private record Position(int play, int task, String name, boolean uniqueName, ModuleUse moduleUse) {}
+    private record Position(int play, int task) {}
+
+    private record HostTask(String host, int play, int task) {
+        static HostTask of(Place place) {
+            return new HostTask(place.host(), place.play(), place.task());
+        }
+    }
 
     private final IdentityHashMap<Task, Position> positions = new IdentityHashMap<>();
     private final ReversedChanges reversed = new ReversedChanges();
-    private final ResumeState state;
-    private final Map<String, List<FinishedChange>> finishedByHost;
+    private final Ledger ledger;
+    private final Map<String, List<Entry>> entriesByHost;
+    private final Map<Position, List<Entry>> entriesByTask;
+    private final Map<HostTask, List<TaskOutcome>> outcomes;
+    private final Map<String, List<Ledger.Phase>> phases;
 
-    ResumedTasks(List<Play> plays, ResumeState state) {
-        this.state = state;
-        this.finishedByHost = state.finished().stream().collect(Collectors.groupingBy(FinishedChange::host));
-        if (state.equals(ResumeState.NONE)) {
-            return;
-        }
-        for (int play = 0; play < plays.size(); play++) {
+    /** @param ledger aligned with the plays */
+    ResumedTasks(List<Play> plays, Ledger ledger) {
+        this.ledger = ledger;
+        List<Entry> inEffect =
+                ledger.entries().stream().filter(Entry::isInEffect).toList();
+        this.entriesByHost = inEffect.stream()
+                .collect(Collectors.groupingBy(entry -> entry.place().host()));
+        this.entriesByTask = inEffect.stream()
+                .collect(Collectors.groupingBy(entry ->
+                        new Position(entry.place().play(), entry.place().task())));
+        this.outcomes =
+                ledger.outcomes().stream().collect(Collectors.groupingBy(outcome -> HostTask.of(outcome.place())));
+        this.phases = ledger.phases().stream().collect(Collectors.groupingBy(Ledger.Phase::host));
+        for (int play = 0; play < plays.size() && ledger.isResumed(); play++) {
             List<Task> tasks = plays.get(play).tasks();
-            List<String> names = tasks.stream()
-                    .map(task -> CallResolver.title(task, _ -> new NameBindings.Unknown()))
-                    .toList();
-            List<String> modules =
-                    tasks.stream().map(task -> task.module().name()).toList();
             for (int task = 0; task < tasks.size(); task++) {
-                String name = names.get(task);
-                positions.put(
-                        tasks.get(task),
-                        new Position(
-                                play,
-                                task,
-                                name,
-                                Collections.frequency(names, name) == 1,
-                                ModuleUse.of(modules, task)));
+                positions.put(tasks.get(task), new Position(play, task));
             }
         }
     }
 
-    ResumeState state() {
-        return state;
+    Ledger ledger() {
+        return ledger;
     }
 
     ReversedChanges reversed() {
         return reversed;
     }
 
-    /** Returns the change that this iteration completed with the same arguments. */
-    Optional<ResumedCall> finished(
-            Task task, String host, int iteration, String title, CallResolution.Ready<?, ?> call) {
-        Position position = positions.get(task);
-        if (position == null) {
-            return Optional.empty();
-        }
-        return finishedByHost.getOrDefault(host, List.of()).reversed().stream()
-                .filter(change -> change.iteration() == iteration && isSameTask(change, position, title))
-                .filter(change -> change.arguments()
-                        .map(digest -> digest.equals(call.arguments().get()))
-                        // Only its name distinguishes one arbitrary command from another.
-                        .orElseGet(() -> hasName(change, position, title)
-                                || change.interrupts()
-                                || !call.changesAnything(change.acts())))
-                .findFirst()
-                .map(change ->
-                        new ResumedCall(reversed.matched(change, position.task()), other -> hadStarted(other, change)));
+    private List<Entry> entries(Position position, String host) {
+        return entriesByHost.getOrDefault(host, List.of()).stream()
+                .filter(entry -> entry.place().isInTask(position.play(), position.task()))
+                .toList();
     }
 
-    private boolean hadStarted(String host, FinishedChange change) {
-        return state.batches().stream()
-                .limit(change.batch() + 1L)
-                .anyMatch(
-                        batch -> batch.play() == change.play() && batch.hosts().contains(host));
+    /** Whether a task has changed a host, so that its handlers are notified even if it is skipped now. */
+    boolean hasChanged(Task task, String host) {
+        Position position = positions.get(task);
+        return position != null && entries(position, host).stream().anyMatch(Resumption::reportsChange);
+    }
+
+    Resumption of(Task task, String host, CallResolution.Ready<?, ?> call) {
+        Position position = positions.get(task);
+        if (position == null) {
+            return Resumption.NONE;
+        }
+        Place place =
+                new Place(position.play(), position.task(), call.identity().iteration(), host, call.title());
+        List<Entry> all = entriesByHost.getOrDefault(host, List.of());
+        List<Entry> attempts = ofItem(entries(position, host), call, Entry::place, Entry::invocation);
+        Optional<Entry> finished = attempts.reversed().stream()
+                .findFirst()
+                .filter(entry -> isFinished(entry, task, call) && !call.module().repeatsOnResume());
+        Optional<TaskOutcome> ended = ofItem(
+                        outcomes.getOrDefault(HostTask.of(place), List.of()),
+                        call,
+                        TaskOutcome::place,
+                        TaskOutcome::invocation)
+                .stream()
+                .filter(found -> call.identity().hasSameArguments(found.invocation(), call.on()))
+                .findFirst();
+        boolean resultLost = task.register().isPresent()
+                && finished.flatMap(entry -> entry.progress().done())
+                        .filter(StoredValues::isIncomplete)
+                        .isPresent();
+        // If the task has not ended, its own conditions still need the result.
+        boolean resultNeeded = resultLost && (ended.isEmpty() || reversed.isResultNeeded(place));
+        Optional<TaskOutcome> outcome = ended.filter(found ->
+                found.failed().isPresent() || (resultLost ? !resultNeeded : isReplayable(found, attempts, call)));
+        List<Entry> later = all.stream()
+                .filter(entry -> !reversed.isReopened(place) && place.isBefore(entry.place()))
+                .filter(entry ->
+                        entry.on().equals(call.on()) && !entry.has(Entry.Mark.OUTDATED) && !attempts.contains(entry))
+                .toList();
+        List<Entry> open = all.stream().filter(Entry::isOpen).toList();
+        return new Resumption(
+                attempts,
+                finished.filter(_ -> !resultNeeded),
+                outcome,
+                later,
+                !open.isEmpty()
+                        && isPinned(open.getLast())
+                        && open.getLast().place().play() == place.play()
+                        && !place.isBefore(open.getLast().place()),
+                new Resumption.History(
+                        other -> finished.filter(entry -> hadStarted(other, entry))
+                                .isPresent(),
+                        open.stream().noneMatch(entry -> entry.place().play() == place.play()),
+                        resultLost,
+                        resultNeeded,
+                        until -> reversed.skip(place, until)));
+    }
+
+    /** Whether the change was made by a run that was killed or stopped, as opposed to one that has failed since. */
+    boolean isPinned(Entry entry) {
+        return entry.batch() != Entry.UNKNOWN_BATCH
+                && ledger.batches().get(entry.batch()).pinned();
+    }
+
+    /** Selects the records of the call's loop item. An item with volatile content is recognized by its index. */
+    private static <T> List<T> ofItem(
+            List<T> records,
+            CallResolution.Ready<?, ?> call,
+            Function<T, Place> place,
+            Function<T, Invocation> invocation) {
+        CallIdentity identity = call.identity();
+        List<T> same = records.stream()
+                .filter(one -> identity.hasSameItem(place.apply(one), invocation.apply(one)))
+                .toList();
+        return !same.isEmpty()
+                ? same
+                : records.stream()
+                        .filter(one -> place.apply(one).iteration() == identity.iteration()
+                                && identity.hasSameArguments(invocation.apply(one), call.on()))
+                        .toList();
+    }
+
+    private static boolean isFinished(Entry entry, Task task, CallResolution.Ready<?, ?> call) {
+        if (entry.progress().done().isEmpty()
+                || entry.has(Entry.Mark.OUTDATED)
+                || entry.reversal() != Entry.Reversal.NONE
+                || !call.identity().hasSameArguments(entry.invocation(), call.on())) {
+            return false;
+        }
+        // Without a digest, only its name distinguishes one arbitrary command from another.
+        return entry.invocation().arguments().isPresent()
+                || entry.place().title().equals(call.title())
+                || entry.place().title().equals(CallResolver.title(task, _ -> new NameBindings.Unknown()))
+                || entry.interrupts()
+                || !call.changesAnything(entry.acts());
+    }
+
+    private static boolean isReplayable(TaskOutcome outcome, List<Entry> attempts, CallResolution.Ready<?, ?> call) {
+        return !call.module().repeatsOnResume()
+                && !StoredValues.isIncomplete(outcome.result())
+                && !StoredValues.isIncomplete(outcome.facts())
+                && attempts.reversed().stream().limit(1).noneMatch(entry -> entry.has(Entry.Mark.OUTDATED));
+    }
+
+    private boolean hadStarted(String host, Entry entry) {
+        return ledger.batches().stream()
+                .limit(entry.batch() + 1L)
+                .anyMatch(batch ->
+                        batch.play() == entry.place().play() && batch.hosts().contains(host));
     }
 
     /**
@@ -98,48 +193,31 @@ final class ResumedTasks {
         }
         boolean singleBatch =
                 !play.strategy().rolls() && play.strategy().partition().isEmpty();
-        return state.finished().reversed().stream()
-                .filter(change -> isSameTask(change, position, position.name()))
-                .filter(change -> singleBatch || batchOf(change).contains(host))
-                .map(FinishedChange::host)
+        return entriesByTask.getOrDefault(position, List.of()).reversed().stream()
+                .filter(entry -> entry.progress().done().isPresent() && !entry.has(Entry.Mark.OUTDATED))
+                .filter(entry -> singleBatch || batchOf(entry).contains(host))
+                .map(entry -> entry.place().host())
                 .distinct()
                 .filter(play.hosts()::contains)
                 .toList();
     }
 
-    private List<String> batchOf(FinishedChange change) {
-        return change.batch() == FinishedChange.UNKNOWN_BATCH
-                ? List.of(change.host())
-                : state.batches().get(change.batch()).hosts();
-    }
-
-    /**
-     * Whether the change was made by this task, which may have been moved within its play or renamed. Without a digest
-     * of the arguments to confirm it, an equal index is not sufficient.
-     */
-    private static boolean isSameTask(FinishedChange change, Position position, String title) {
-        return change.play() == position.play()
-                && ((position.uniqueName() && hasName(change, position, title))
-                        || (change.arguments().isPresent()
-                                ? change.task() == position.task()
-                                : change.moduleUse().equals(position.moduleUse())));
-    }
-
-    private static boolean hasName(FinishedChange change, Position position, String title) {
-        return change.title().equals(title) || change.title().equals(position.name());
+    private List<String> batchOf(Entry entry) {
+        return entry.batch() == Entry.UNKNOWN_BATCH
+                ? List.of(entry.place().host())
+                : ledger.batches().get(entry.batch()).hosts();
     }
 
     /** Returns the recorded result of the nearest task with the same module in the same play. */
-    Optional<Value.MapValue> result(Task task, String host) {
+    Optional<Value.MapValue> phase(Task task, String host) {
         Position position = positions.get(task);
         if (position == null) {
             return Optional.empty();
         }
-        return state.results().reversed().stream()
-                .filter(result -> result.host().equals(host)
-                        && result.play() == position.play()
-                        && result.module().equals(task.module().name()))
-                .min(Comparator.comparingInt(result -> Math.abs(result.task() - position.task())))
-                .map(ResumeState.TaskResult::result);
+        return phases.getOrDefault(host, List.of()).reversed().stream()
+                .filter(phase -> phase.play() == position.play()
+                        && phase.module().equals(task.module().name()))
+                .min(Comparator.comparingInt(phase -> Math.abs(phase.task() - position.task())))
+                .map(Ledger.Phase::result);
     }
 }

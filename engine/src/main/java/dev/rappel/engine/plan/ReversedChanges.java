@@ -1,62 +1,71 @@
 package dev.rappel.engine.plan;
 
-import java.util.Arrays;
+import dev.rappel.engine.ledger.Place;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 
 /**
- * Decides which reversed changes a resumed run skips. A change and its reversal enclose other tasks, as a stop and a
- * start enclose a migration. The pair is skipped unless the new plan has work between them. Thread-safe.
+ * Revises what a resumed run skips, once its plan is known. Thread-safe.
+ *
+ * <p>A change and its reversal enclose other tasks, as a stop and a start enclose a migration. The pair is skipped
+ * unless the plan has work between them. Likewise, a command with a secret result is skipped unless the plan has a
+ * task that it cannot evaluate without that result.
  */
 final class ReversedChanges {
-    /** The reversed changes that are skipped, with the current index of their tasks. */
-    private final Map<FinishedChange, Integer> skipped = new ConcurrentHashMap<>();
+    /** The calls that are skipped, with the last change that supersedes each. */
+    private final Map<Place, Place> skipped = new ConcurrentHashMap<>();
 
-    private final Set<FinishedChange> reopened = ConcurrentHashMap.newKeySet();
+    private final Set<Place> reopened = ConcurrentHashMap.newKeySet();
+    private final Set<Place> lostResults = ConcurrentHashMap.newKeySet();
+    private final Set<Place> neededResults = ConcurrentHashMap.newKeySet();
 
-    /** Returns the change, without its reversal if it has been reopened. */
-    FinishedChange matched(FinishedChange change, int task) {
-        if (change.reversal().isEmpty() || reopened.contains(change)) {
-            return change.withReversal(Optional.empty());
-        }
-        skipped.put(change, task);
-        return change;
+    void skip(Place call, Place until) {
+        skipped.merge(untitled(call), until, (one, other) -> one.isBefore(other) ? other : one);
+    }
+
+    boolean isReopened(Place call) {
+        return reopened.contains(untitled(call));
+    }
+
+    /** Notes that a call's result is lost, and returns whether a remaining task has turned out to need it. */
+    boolean isResultNeeded(Place call) {
+        lostResults.add(untitled(call));
+        return neededResults.contains(untitled(call));
+    }
+
+    private static Place untitled(Place call) {
+        return new Place(call.play(), call.task(), call.iteration(), call.host(), "");
     }
 
     /**
-     * Stops skipping the changes that enclose planned work.
+     * Stops skipping the calls that this plan needs after all.
      *
      * @param ignored the tasks that have work in every resumed run
      * @return whether there were any
      */
     boolean reopen(List<PlayPlan> plays, Predicate<TaskPlan> ignored) {
-        List<FinishedChange> needed = skipped.entrySet().stream()
+        List<Place> needed = skipped.entrySet().stream()
                 .filter(entry -> enclosesWork(entry.getKey(), entry.getValue(), plays, ignored))
                 .map(Map.Entry::getKey)
                 .toList();
         needed.forEach(skipped::remove);
-        return reopened.addAll(needed);
+        boolean more = neededResults.addAll(lostResults.stream()
+                .filter(call -> isFollowedByUnknown(call, plays))
+                .toList());
+        return reopened.addAll(needed) || more;
     }
 
-    /** Whether the host has work after the change, up to and including its reversal. */
-    private static boolean enclosesWork(
-            FinishedChange change, int index, List<PlayPlan> plays, Predicate<TaskPlan> ignored) {
-        FinishedChange.Reversal reversal = change.reversal().orElseThrow();
-        int moved = reversal.play() == change.play() ? index - change.task() : 0;
-        int[] first = {change.play(), index, change.iteration()};
-        int[] last = {reversal.play(), reversal.task() + moved, reversal.iteration()};
-        for (PlayPlan play : plays) {
+    /** Whether the host has work after the call, up to and including its reversal. */
+    private static boolean enclosesWork(Place call, Place until, List<PlayPlan> plays, Predicate<TaskPlan> ignored) {
+        for (PlayPlan play : plays.subList(call.play(), until.play() + 1)) {
             for (TaskPlan task : play.tasks()) {
-                List<PlannedOutcome> outcomes = ignored.test(task) ? List.of() : task.iterations(change.host());
+                List<PlannedOutcome> outcomes = ignored.test(task) ? List.of() : task.iterations(call.host());
                 for (int iteration = 0; iteration < outcomes.size(); iteration++) {
-                    int[] position = {play.number(), task.number(), iteration};
-                    if (Arrays.compare(first, position) < 0
-                            && Arrays.compare(position, last) <= 0
-                            && isWork(outcomes.get(iteration))) {
+                    Place place = new Place(play.number(), task.number(), iteration, call.host(), "");
+                    if (call.isBefore(place) && !until.isBefore(place) && isWork(outcomes.get(iteration))) {
                         return true;
                     }
                 }
@@ -69,5 +78,15 @@ final class ReversedChanges {
     private static boolean isWork(PlannedOutcome outcome) {
         return outcome instanceof PlannedOutcome.Blocked
                 || outcome.changingActs().stream().anyMatch(act -> !act.followsRole());
+    }
+
+    private static boolean isFollowedByUnknown(Place call, List<PlayPlan> plays) {
+        return plays.stream()
+                .skip(call.play())
+                .flatMap(play -> play.tasks().stream()
+                        .filter(task -> play.number() > call.play() || task.number() > call.task()))
+                .flatMap(task -> task.hostPlans().stream())
+                .flatMap(hostPlan -> hostPlan.iterations().stream())
+                .anyMatch(PlannedOutcome.Later.class::isInstance);
     }
 }

@@ -29,6 +29,7 @@ public final class ValueJson {
     private static final String FIELDS = "$fields";
     private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
 
+    private static final ValueJson UNMASKED = new ValueJson(new KnownSecrets());
     private final KnownSecrets secrets;
 
     /**
@@ -62,6 +63,25 @@ public final class ValueJson {
                 yield list;
             }
             case Value.MapValue fields -> fields(fields);
+        };
+    }
+
+    /** Serializes a value with its secrets, as input for a keyed digest. */
+    static String revealing(Value value) {
+        return UNMASKED.write(reveal(value)).toString();
+    }
+
+    private static Value reveal(Value value) {
+        return switch (value) {
+            case Value.Secret secret -> reveal(secret.reveal());
+            case Value.ListValue(var items) ->
+                new Value.ListValue(items.stream().map(ValueJson::reveal).toList());
+            case Value.MapValue(var fields) -> {
+                SequencedMap<String, Value> revealed = new LinkedHashMap<>(fields);
+                revealed.replaceAll((_, field) -> reveal(field));
+                yield new Value.MapValue(revealed);
+            }
+            case Value.Scalar _, Value.Nothing _ -> value;
         };
     }
 

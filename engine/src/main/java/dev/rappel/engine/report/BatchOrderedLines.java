@@ -43,7 +43,7 @@ final class BatchOrderedLines {
                 batch.hosts().forEach(h -> byHost.put(h, held));
                 yield newLines;
             }
-            case Event.TaskStarted(var _, Event.TaskPlace place) -> concat(onTaskStarted(place), newLines);
+            case Event.TaskStarted(var _, Event.TaskPlace place, var _) -> concat(onTaskStarted(place), newLines);
             case Event.TaskEnded(var _, Event.TaskPlace place, var _, var _, var _) -> buffer(place.host(), newLines);
             case Event.Message(var _, Event.TaskPlace place, var _, var _) -> buffer(place.host(), newLines);
             case Event.GuardAsked asked

@@ -82,7 +82,7 @@ public final class EventText implements RunText {
             case Event.GuardAsked guarded -> guarded(guarded);
             case Event.ActEnded ended -> remember(ended);
             case Event.TaskEnded ended -> ended(ended);
-            case Event.TaskFailed(var _, TaskPlace place, Failure failure) -> failed(place, failure);
+            case Event.TaskFailed failed -> failed(failed.place(), failed.failure());
             case Event.UndoStarted(var _, String host, int acts) ->
                 List.of(mark(TextStyle.WARNING, "▸") + host(host) + "  rolling back "
                         + QuantityText.count(acts, "change"));
@@ -111,6 +111,7 @@ public final class EventText implements RunText {
                     Event.BatchConfirmed _,
                     Event.Sampled _,
                     Event.RollbackChanged _,
+                    Event.Bookkeeping _,
                     Event.JournalBroken _ -> List.of();
         };
     }
@@ -282,7 +283,7 @@ public final class EventText implements RunText {
             return List.of(mark(TextStyle.ADDED, "✓")
                     + host(ended.host())
                     + "  rolled back"
-                    + (earlier ? " to its state before this play" : "")
+                    + (ended.partly() ? " in part" : earlier ? " to its state before this play" : "")
                     + ended.left().stream()
                             .map(title -> "\"" + plain(title) + "\"")
                             .reduce((a, b) -> a + " and " + b)

@@ -37,6 +37,7 @@ public final class NextCommandText {
             case RESUME -> "resume:";
             case RUN_AGAIN -> "run again:";
             case ROLLBACK -> "roll back:";
+            case UNDO -> "undo:";
             case PLAN -> "plan again:";
         };
     }

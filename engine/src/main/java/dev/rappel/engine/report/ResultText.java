@@ -53,7 +53,7 @@ public final class ResultText implements RunText {
                 plan = Optional.of(started.plan());
                 yield List.of();
             }
-            case Event.TaskStarted(var _, TaskPlace place) -> enter(place);
+            case Event.TaskStarted(var _, TaskPlace place, var _) -> enter(place);
             case Event.Message message -> logged.isEmpty() ? List.of() : add(message);
             case Event.PlayStarted _, Event.OrderDecided _ -> List.of();
             case Event.RunEnded ended

@@ -127,7 +127,9 @@ public final class RunSummaryText {
     }
 
     private String last(Event.RunEnded ended) {
-        long changed = ended.hosts().stream().filter(h -> h.changed() > 0).count();
+        long changed = ended.hosts().stream()
+                .filter(h -> h.changed() > 0 || (ended.failure().isEmpty() && h.standing() == HostStatus.PUT_BACK))
+                .count();
         String numbers = QuantityText.count(ended.hosts().size(), "host")
                 + ", "
                 + changed

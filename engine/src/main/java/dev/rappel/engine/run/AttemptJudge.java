@@ -85,7 +85,7 @@ record AttemptJudge(
                         failed.tolerable()
                                 ? new AttemptResult.Failed(shown(failed.failure()), failed.retryable())
                                 : failed);
-            case AttemptResult.Deferred _ -> new Outcome(attempt);
+            case AttemptResult.Deferred _, AttemptResult.Replayed _ -> new Outcome(attempt);
         };
     }
 
@@ -95,7 +95,7 @@ record AttemptJudge(
         Value.MapValue result = judge.ofAttempt(done.result(), number);
         ResultJudge.Verdict verdict = judge.judge(result, facts);
         if (!(verdict instanceof ResultJudge.Judged judged)) {
-            done.begun().ifPresent(StartedChange::markFailed);
+
             Failure failure = Failure.of(
                             Failure.Kind.FAILED, "cannot evaluate `changed_when` or `failed_when` of " + title)
                     .why(
@@ -112,7 +112,7 @@ record AttemptJudge(
         if (unmet.isEmpty() && !judged.hasFailed()) {
             return new Outcome(succeeded(done, judged.result(), facts));
         }
-        done.begun().ifPresent(StartedChange::markFailed);
+
         Failure failure = shown(unmet.map(condition -> unmet(condition, number))
                 .or(() -> moduleError)
                 .orElseGet(() -> judge.failure(title, judged.result())));
@@ -130,7 +130,7 @@ record AttemptJudge(
     }
 
     /** Returns a module's error as the plan reports it. The summary of a blocked call is only the task's title. */
-    private static String message(Failure failure) {
+    static String message(Failure failure) {
         return failure.kind() == Failure.Kind.REFUSED ? failure.why() : failure.getMessage();
     }
 

@@ -1,5 +1,7 @@
 package dev.rappel.engine.run;
 
+import dev.rappel.engine.ledger.Entry;
+import dev.rappel.engine.ledger.TaskOutcome;
 import dev.rappel.engine.module.Module;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
@@ -10,14 +12,14 @@ sealed interface AttemptResult {
     /**
      * @param result the value for {@code register}
      * @param facts the facts and variables that the attempt set
-     * @param begun the change that the attempt made; empty if there was nothing to do
+     * @param begun the change that the attempt made, or that a killed run made for it; empty if there was nothing to do
      */
     record Succeeded(
             Value.MapValue result,
             boolean changed,
             Value.MapValue facts,
             Optional<Module.Message> message,
-            Optional<StartedChange> begun)
+            Optional<Entry> begun)
             implements AttemptResult {}
 
     /**
@@ -30,6 +32,9 @@ sealed interface AttemptResult {
             this(failure, retryable, false);
         }
     }
+
+    /** The attempt is not made: the iteration ends as it did in the run being resumed. */
+    record Replayed(TaskOutcome outcome) implements AttemptResult {}
 
     /**
      * The attempt was postponed because it would interrupt a cluster member. The host is queued and has not been

@@ -111,7 +111,7 @@ final class BackupRetention {
             return;
         }
         SequencedMap<String, Value> limits = new LinkedHashMap<>();
-        limits.put("run_name", new Value.Text(context.settings().run()));
+        limits.put("run_name", new Value.Text(context.ledger().origin()));
         limits.put("runs", new Value.Int(policy.isOff() ? 0 : policy.runs()));
         limits.put("minutes", new Value.Int(Duration.ofDays(policy.days()).toMinutes()));
         limits.put("room", new Value.Int(Math.ceilDiv(policy.size().bytes(), 1024)));

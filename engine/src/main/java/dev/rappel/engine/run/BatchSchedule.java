@@ -1,5 +1,7 @@
 package dev.rappel.engine.run;
 
+import dev.rappel.engine.ledger.BatchFailure;
+import dev.rappel.engine.ledger.Interruption;
 import dev.rappel.engine.module.Parallel;
 import dev.rappel.engine.plan.AffectedMember;
 import dev.rappel.engine.plan.IncludeConditionEvaluator;
@@ -11,6 +13,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -32,7 +35,7 @@ import java.util.stream.IntStream;
  */
 final class BatchSchedule {
     /** Hosts that failed at a task; the batch stops there. */
-    record Failures(int task, List<HostFailure> hosts) {}
+    record Failures(int task, Map<String, Failure> byHost) {}
 
     private final PlayGuards guards;
     private final RunContext context;
@@ -40,8 +43,7 @@ final class BatchSchedule {
     private final List<String> hosts;
     private final BatchInterruptions interruptions = new BatchInterruptions();
 
-    /** The number of tasks that each host has finished. */
-    private final Map<String, Integer> progress = new HashMap<>();
+    private final Map<String, BlockFlow> flows = new HashMap<>();
 
     private final Set<Integer> doneOnce = new HashSet<>();
     private final Map<String, HostTaskRun> deferred = new ConcurrentHashMap<>();
@@ -51,14 +53,18 @@ final class BatchSchedule {
         this.context = guards.context();
         this.play = guards.play();
         this.hosts = hosts;
+        hosts.forEach(host -> flows.put(host, new BlockFlow(play.tasks(), 0)));
+    }
+
+    private BlockFlow flow(String host) {
+        return Objects.requireNonNull(flows.get(host));
     }
 
     Optional<Failures> run() throws InterruptedException {
         for (int task = 0; task < play.tasks().size(); task++) {
             int number = task;
-            List<String> due = hosts.stream()
-                    .filter(host -> progress.getOrDefault(host, 0) == number)
-                    .toList();
+            List<String> due =
+                    hosts.stream().filter(host -> flow(host).next() == number).toList();
             interruptions.admit(List.of());
             Optional<Failures> failures = due.size() == 1 ? runWave(due, task) : runTask(due, task);
             if (failures.isEmpty() && !deferred.isEmpty()) {
@@ -76,15 +82,39 @@ final class BatchSchedule {
 
     /** Whether a host has finished every task of the play. */
     boolean isDone(String host) {
-        return progress.getOrDefault(host, 0) == play.tasks().size();
+        return flow(host).next() == play.tasks().size();
+    }
+
+    /** Returns the blocks whose {@code always} is due on a host that has stopped. */
+    List<BatchFailure.OpenBlock> openBlocks(String host, boolean failed) {
+        int next = flow(host).next();
+        boolean began = failed
+                || context.ledger().open(host).stream()
+                        .anyMatch(entry -> entry.place().isInTask(guards.plan().number(), next));
+        return flow(host).openBlocks(began, failed);
+    }
+
+    /** Runs the rest of a block's {@code always} on this schedule's only host, after a failure. Returns its own failure. */
+    Optional<Failure> runAlways(BatchFailure.OpenBlock block) throws InterruptedException {
+        String host = hosts.getFirst();
+        flows.put(host, new BlockFlow(play.tasks(), block.always()));
+        interruptions.admit(hosts);
+        context.prompts().beginBatch(hosts);
+        while (flow(host).next() < block.end()) {
+            Optional<Failures> failures = runTask(hosts, flow(host).next());
+            if (failures.isPresent()) {
+                return Optional.ofNullable(failures.get().byHost().get(host));
+            }
+        }
+        return Optional.empty();
     }
 
     private Optional<Failures> startStoppedMembers() throws InterruptedException {
 
         for (String host : hosts) {
             while (!deferred.containsKey(host)
-                    && progress.getOrDefault(host, 0) <= guards.planned().lastStart(host)) {
-                Optional<Failures> failures = runWave(List.of(host), progress.getOrDefault(host, 0));
+                    && flow(host).next() <= guards.planned().lastStart(host)) {
+                Optional<Failures> failures = runWave(List.of(host), flow(host).next());
                 if (failures.isPresent()) {
                     return failures;
                 }
@@ -114,15 +144,23 @@ final class BatchSchedule {
         interruptions.admit(wave);
         List<String> running = wave;
         for (int task = firstTask; task < play.tasks().size() && !running.isEmpty(); task++) {
-            Optional<Failures> failures = runTask(running, task);
+            int number = task;
+            Optional<Failures> failures = runTask(
+                    running.stream().filter(host -> flow(host).next() == number).toList(), task);
             if (failures.isPresent()) {
                 return failures;
             }
-            running = running.stream()
-                    .filter(host -> !interruptions.openOn(host).isEmpty())
-                    .toList();
+            running =
+                    running.stream().filter(host -> hasMemberDown(host, number)).toList();
         }
         return Optional.empty();
+    }
+
+    /** Whether a task up to this one has taken down a member that is not back. */
+    private boolean hasMemberDown(String host, int task) {
+        return context.ledger().awaited(host).stream()
+                .anyMatch(entry -> entry.place().play() == guards.plan().number()
+                        && entry.place().task() <= task);
     }
 
     private Optional<Failures> runTask(List<String> due, int number) throws InterruptedException {
@@ -139,15 +177,30 @@ final class BatchSchedule {
         List<HostResult> results = parallel.each(executors, host -> runOn(host, task, number));
         Map<String, HostResult> resultByHost = new HashMap<>();
         IntStream.range(0, executors.size()).forEach(i -> resultByHost.put(executors.get(i), results.get(i)));
-        List<HostFailure> failed = new ArrayList<>();
+        Map<String, Failure> failed = new LinkedHashMap<>();
         boolean stopped = false;
         for (String host : due) {
-            switch (checkMembers(host, number, resultByHost.getOrDefault(host, new HostResult.Succeeded()))) {
-                case HostResult.Succeeded _ -> progress.put(host, number + 1);
+            // All hosts share the outcome of a `run_once` task if it is rescued.
+            HostResult shared = results.stream()
+                    .filter(result -> task.runOnce()
+                            && result instanceof HostResult.Rescuable
+                            && flow(host).canRescue())
+                    .findFirst()
+                    .orElseGet(HostResult.Succeeded::new);
+            switch (resultByHost.getOrDefault(host, shared)) {
+                case HostResult.Succeeded _ -> {
+                    flow(host).succeeded();
+                    checkMembers(host).ifPresent(failure -> failed.put(host, failure));
+                }
+                case HostResult.Rescuable(var _, var values)
+                when flow(host).canRescue() -> {
+                    values.forEach((name, value) -> context.values().put(host, name, value));
+                    flow(host).rescue();
+                }
+                case HostResult.Rescuable(Failure failure, var _) -> failed.put(host, failure);
+                case HostResult.Failed result -> failed.put(host, result.failure());
                 case HostResult.Deferred _ -> {}
                 case HostResult.Stopped _ -> stopped = true;
-                case HostResult.Failed result ->
-                    failed.add(new HostFailure(host, result.failure(), Optional.empty(), false));
             }
         }
         if (failed.isEmpty() && stopped) {
@@ -169,22 +222,23 @@ final class BatchSchedule {
                 .name());
     }
 
-    /** Fails a host that finishes the play while a temporarily interrupted member is still down. */
-    private HostResult checkMembers(String host, int task, HostResult result) {
-        if (task < play.tasks().size() - 1 || !(result instanceof HostResult.Succeeded)) {
-            return result;
+    /**
+     * Fails a host that finishes the play while a member is down that should be back. After a rescue, that includes a
+     * stopped member, because the task that starts it may have been skipped.
+     */
+    private Optional<Failure> checkMembers(String host) {
+        if (!isDone(host) || context.ledger().isHandlingFailure(host)) {
+            return Optional.empty();
         }
-        return interruptions.openOn(host).stream()
-                .filter(BatchInterruptions.Open::mustReturn)
+        return context.ledger().awaited(host).stream()
+                .flatMap(entry -> entry.interruptions().stream())
+                .filter(interruption -> interruption.down()
+                        && (interruption.temporary() || flow(host).hasRescued()))
                 .findFirst()
-                .map(BatchInterruptions.Open::member)
-                .<HostResult>map(member -> new HostResult.Failed(
-                        host,
-                        Failure.of(Failure.Kind.FAILED, member.service() + " is still down on " + member.host())
-                                .why("the service was interrupted and no later task started it")
-                                .help("start the service on that host; after a reboot, check that its unit"
-                                        + " is enabled")))
-                .orElse(result);
+                .map(Interruption::member)
+                .map(member -> Failure.of(Failure.Kind.FAILED, member.service() + " is still down on " + member.host())
+                        .why("the service was interrupted and no later task started it")
+                        .help("start the service on that host; after a reboot, check that its unit is enabled"));
     }
 
     /**
@@ -196,6 +250,9 @@ final class BatchSchedule {
                 deferred.remove(host), () -> new HostTaskRun(guards, interruptions, task, number, host));
         try {
             HostResult result = run.run();
+            if (result instanceof HostResult.Failed failed && run.isRescuable()) {
+                return new HostResult.Rescuable(failed.failure(), run.valuesForRescue());
+            }
             if (result instanceof HostResult.Deferred) {
                 deferred.put(host, run);
             } else if (result instanceof HostResult.Succeeded) {

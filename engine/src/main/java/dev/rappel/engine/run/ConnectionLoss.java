@@ -1,5 +1,6 @@
 package dev.rappel.engine.run;
 
+import dev.rappel.engine.ledger.Entry;
 import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.text.Failure;
 
@@ -16,8 +17,8 @@ record ConnectionLoss(String title, String on, Failure failure) {
      * the interrupted command. The operator is asked to check the host only if the change is irreversible, because
      * other changes are rolled back and verified.
      */
-    Failure afterReconnect(StartedChange change) {
-        change.markFailed();
+    Failure afterReconnect(Entry change) {
+
         boolean irreversible = change.undo() instanceof Undo.Impossible;
         return Failure.of(Failure.Kind.UNREACHABLE, during())
                 .why("%s; %s is reachable again and the interrupted command was killed, so %s may be partially applied"
@@ -33,8 +34,7 @@ record ConnectionLoss(String title, String on, Failure failure) {
      *
      * @param unreachable the reason why the host cannot be used
      */
-    Failure afterFailedReconnect(StartedChange change, Failure unreachable) {
-        change.lost();
+    Failure afterFailedReconnect(Failure unreachable) {
         return Failure.of(
                         unreachable.kind(),
                         during()

@@ -73,7 +73,7 @@ final class GuardCheck implements AutoCloseable {
      *
      * @param number the zero-based index of the act in its change
      */
-    Optional<AttemptResult> check(int number, Act act, StartedChange change, Guard guard, Remedy remedy)
+    Optional<AttemptResult> check(int number, Act act, Guard guard, Remedy remedy)
             throws Failure, InterruptedException {
         if (partitionLock.isEmpty()) {
             releaseClusters(); // the partition is always locked first
@@ -81,19 +81,14 @@ final class GuardCheck implements AutoCloseable {
         }
         GuardVerdict verdict = withRemedies(number, guard, remedy);
         if (verdict instanceof GuardVerdict.Allowed allowed) {
-            if (allowed.exclusive()) {
-                change.guarded();
-            } else {
+            if (!allowed.exclusive()) {
                 releasePartition();
             }
             verdict = checkServices(number, membersOf(act), allowed);
         }
         context.emit(new Event.GuardAsked(context.now(), place, act, verdict));
         return switch (verdict) {
-            case GuardVerdict.Allowed _ -> {
-                change.interrupts(membersOf(act));
-                yield Optional.empty();
-            }
+            case GuardVerdict.Allowed _ -> Optional.empty();
             case GuardVerdict.Denied denied ->
                 Optional.of(new AttemptResult.Failed(
                         Failure.of(Failure.Kind.REFUSED, ready.title() + ": " + act.line() + " is not safe now")
@@ -174,12 +169,14 @@ final class GuardCheck implements AutoCloseable {
         return partitionLock.isPresent() || !clusterLocks.isEmpty();
     }
 
-    /** Waits for the recovery of the cluster members interrupted by this act or by earlier acts on the same host. */
-    void awaitMembers(Act act, StartedChange change) throws Failure, InterruptedException {
-        services.interrupted(act, membersOf(act));
-        if (services.awaitMembers()) {
-            change.memberReturned();
-        }
+    /** Whether the module's last verdict relies on other hosts staying up. */
+    boolean holdsPartition() {
+        return partitionLock.isPresent();
+    }
+
+    /** Waits for the recovery of the cluster members interrupted by the last act or by earlier acts on the same host. */
+    void awaitMembers() throws Failure, InterruptedException {
+        services.awaitMembers();
         releaseClusters();
     }
 

@@ -1,5 +1,6 @@
 package dev.rappel.engine.run;
 
+import dev.rappel.engine.ledger.Entry;
 import dev.rappel.engine.text.Failure;
 import java.util.ArrayList;
 import java.util.List;
@@ -71,7 +72,7 @@ record HostFailure(String host, Failure failure, Optional<Failure> stuck, boolea
     }
 
     /** Adds help that lists the changes to check once the unreachable host is back. */
-    HostFailure withPendingChanges(List<StartedChange> changes) {
+    HostFailure withPendingChanges(List<Entry> changes) {
         return new HostFailure(host, failure.help(withPendingChanges(failure.help(), changes)), stuck, putBack);
     }
 
@@ -80,7 +81,7 @@ record HostFailure(String host, Failure failure, Optional<Failure> stuck, boolea
      *
      * @param changes the changes that should have been rolled back
      */
-    HostFailure stuck(Failure why, List<StartedChange> changes) {
+    HostFailure stuck(Failure why, List<Entry> changes) {
         boolean lost = why.kind() == Failure.Kind.UNREACHABLE;
         return new HostFailure(
                 host, failure, Optional.of(lost ? why.help(withPendingChanges(why.help(), changes)) : why), false);
@@ -94,7 +95,25 @@ record HostFailure(String host, Failure failure, Optional<Failure> stuck, boolea
         return isUnreachable() || stuck.isPresent() ? this : new HostFailure(host, failure, stuck, true);
     }
 
-    private String withPendingChanges(String first, List<StartedChange> changes) {
+    /** Returns this failure with that of an {@code always} task, whose cleanup a person must now finish. */
+    HostFailure withFailedAlways(Failure always) {
+        Failure unfinished = Failure.of(Failure.Kind.STUCK, "an `always` task failed")
+                .reason(Cleanup.FAILED)
+                .why(always.getMessage())
+                .help("finish the `always` tasks on " + host + " manually");
+        return new HostFailure(
+                host,
+                failure,
+                Optional.of(stuck.map(first -> Rollback.merge(List.of(first, unfinished)))
+                        .orElse(unfinished)),
+                false);
+    }
+
+    private enum Cleanup implements Failure.Reason {
+        FAILED
+    }
+
+    private String withPendingChanges(String first, List<Entry> changes) {
         StringBuilder help = new StringBuilder(first);
         help.append(help.isEmpty() ? "" : "\n")
                 .append("once ")
@@ -124,7 +143,12 @@ record HostFailure(String host, Failure failure, Optional<Failure> stuck, boolea
         Failure why = failed.stuck().orElse(failed.failure());
         return Failure.of(
                         Failure.Kind.STUCK,
-                        failed.host() + ": " + failed.failure().what() + ", and it could not be rolled back")
+                        failed.host() + ": " + failed.failure().what()
+                                + switch (why.reason()) {
+                                    case HostRollback.Withheld _ -> ", and it was not rolled back";
+                                    case Cleanup _ -> "";
+                                    default -> ", and it could not be rolled back";
+                                })
                 .why(
                         failed.failure().why().isEmpty()
                                 ? why.getMessage()

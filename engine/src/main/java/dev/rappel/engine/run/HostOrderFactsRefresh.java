@@ -51,7 +51,7 @@ final class HostOrderFactsRefresh {
                                 .help(failure.help())
                                 .evidence(failure.evidence());
                     case HostResult.Stopped _ -> throw new InterruptedException();
-                    case HostResult.Succeeded _, HostResult.Deferred _ -> {}
+                    case HostResult.Succeeded _, HostResult.Deferred _, HostResult.Rescuable _ -> {}
                 }
             }
         }

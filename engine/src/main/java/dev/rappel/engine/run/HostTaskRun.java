@@ -2,9 +2,13 @@ package dev.rappel.engine.run;
 
 import dev.rappel.engine.event.Event;
 import dev.rappel.engine.inventory.Host;
+import dev.rappel.engine.ledger.Entry;
+import dev.rappel.engine.ledger.Invocation;
+import dev.rappel.engine.ledger.TaskOutcome;
 import dev.rappel.engine.module.Module;
 import dev.rappel.engine.module.ModuleCall;
-import dev.rappel.engine.module.Undo;
+import dev.rappel.engine.module.Probe;
+import dev.rappel.engine.module.ServiceClient;
 import dev.rappel.engine.plan.CallResolution;
 import dev.rappel.engine.plan.CallResolver;
 import dev.rappel.engine.plan.FollowUps;
@@ -14,6 +18,7 @@ import dev.rappel.engine.plan.RegisteredResultBuilder;
 import dev.rappel.engine.plan.ResultJudge;
 import dev.rappel.engine.plan.TaskEvaluation;
 import dev.rappel.engine.plan.ValueJson;
+import dev.rappel.engine.playbook.model.BlockSection;
 import dev.rappel.engine.playbook.model.Play;
 import dev.rappel.engine.playbook.model.Task;
 import dev.rappel.engine.text.Diagnostic;
@@ -25,10 +30,12 @@ import dev.rappel.engine.value.Value;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.Set;
 
 /** Runs one task on one host: each loop iteration in order, with retries. */
 final class HostTaskRun {
@@ -52,6 +59,9 @@ final class HostTaskRun {
     private final Deque<CallResolver.Iteration> pendingIterations = new ArrayDeque<>();
 
     private int nextIteration;
+
+    /** The result of the iteration that has failed, if a {@code rescue} may handle that failure. */
+    private Optional<Value.MapValue> rescuable = Optional.empty();
 
     /** Whether the current iteration was deferred. */
     private boolean queued;
@@ -78,6 +88,25 @@ final class HostTaskRun {
         return all;
     }
 
+    /** Whether the task has failed in a way that a {@code rescue} may handle. */
+    boolean isRescuable() {
+        return rescuable.isPresent();
+    }
+
+    /** Returns the values for later tasks after a rescued failure. */
+    SequencedMap<String, Value> valuesForRescue() {
+        Value.MapValue result = rescuable.orElseThrow();
+        results.add(result);
+        SequencedMap<String, Value> failedTask = new LinkedHashMap<>();
+        failedTask.put(
+                "name", new Value.Text(CallResolver.title(task, evaluation().names())));
+        failedTask.put("action", new Value.Text(task.module().name()));
+        SequencedMap<String, Value> all = learnedValues();
+        all.put(BlockSection.FAILED_TASK, new Value.MapValue(failedTask));
+        all.put(BlockSection.FAILED_RESULT, task.results().format().ofIteration(result));
+        return all;
+    }
+
     /**
      * Runs all iterations. After {@link HostResult.Deferred}, the next call continues with the
      * deferred one.
@@ -94,7 +123,26 @@ final class HostTaskRun {
                 return result;
             }
         }
-        return notifyHandlers();
+        return awaitResumedMembers().orElseGet(this::notifyHandlers);
+    }
+
+    /** Waits for the members that a killed run has interrupted, since this task may have had nothing left to do. */
+    private Optional<HostResult> awaitResumedMembers() throws InterruptedException {
+        List<Entry> open =
+                context.state().plan().resumed().isResumed() ? context.ledger().open(host.name()) : List.of();
+        if (open.isEmpty()
+                || context.ledger().isOwn(open.getLast())
+                || !open.getLast().place().isInTask(plan.number(), number)) {
+            return Optional.empty();
+        }
+        Event.TaskPlace place = Event.TaskPlace.of(open.getLast().place());
+        TimeSource.Stopwatch watch = context.time().stopwatch();
+        try {
+            new TaskGuards(guards, interruptions, task, place).awaitMembers();
+            return Optional.empty();
+        } catch (Failure failure) {
+            return Optional.of(failed(place, failure, watch));
+        }
     }
 
     private HostResult notifyHandlers() {
@@ -151,10 +199,17 @@ final class HostTaskRun {
                 : CallResolver.title(task, evaluation().names());
         Event.TaskPlace place = place(index, title);
         TimeSource.Stopwatch watch = context.time().stopwatch();
-        context.emit(new Event.TaskStarted(context.now(), place));
+        context.emit(new Event.TaskStarted(
+                context.now(),
+                place,
+                resolution instanceof CallResolution.Ready<?, ?> ready
+                        ? Optional.of(invocation(ready))
+                        : Optional.empty()));
         context.background().phase(host.name(), place.title(), task.module().name(), plan.rolls());
         try {
-            precheck().before(place, queued);
+            if (!context.ledger().isHandlingFailure(host.name())) {
+                precheck().before(place, queued);
+            }
         } catch (Failure drifted) {
             return failed(place, drifted, watch);
         }
@@ -165,15 +220,43 @@ final class HostTaskRun {
                 yield new HostResult.Succeeded();
             }
             case CallResolution.Later(var names) ->
-                failed(
+                failedRescuably(
                         place,
                         Failure.of(Failure.Kind.REFUSED, place.title())
                                 .why("undefined on this host: " + String.join(", ", names))
                                 .help("the task that sets the variable did not run on " + host.name()),
+                        Optional.empty(),
                         watch);
-            case CallResolution.Invalid(Diagnostic diagnostic) -> failed(place, invalidTask(place, diagnostic), watch);
+            case CallResolution.Invalid(Diagnostic diagnostic) ->
+                failedRescuably(place, invalidTask(place, diagnostic), Optional.empty(), watch);
             case CallResolution.Ready<?, ?> ready -> runAttempts(place, iteration, ready, watch);
         };
+    }
+
+    private Invocation invocation(CallResolution.Ready<?, ?> ready) {
+        Set<Invocation.Trait> traits = EnumSet.noneOf(Invocation.Trait.class);
+        Record arguments = ready.call().args();
+        if (!ready.mayChangeHost()) {
+            traits.add(Invocation.Trait.READ_ONLY);
+        }
+        if (arguments instanceof Probe probe
+                ? probe.checksService()
+                : task.retry().isPresent() || (!ready.mayChangeHost() && ServiceClient.isIn(arguments.getClass()))) {
+            traits.add(Invocation.Trait.PROBE);
+        }
+        if (task.register().isPresent()) {
+            traits.add(Invocation.Trait.REGISTERS);
+        }
+        if (ready.module().choosesPhase()) {
+            traits.add(Invocation.Trait.CHOOSES_PHASE);
+        }
+        return new Invocation(
+                Optional.of(ready.identity().item()),
+                Optional.of(ready.identity().digest().get()),
+                ready.on(),
+                context.machines().of(ready.on()),
+                ready.privileges(),
+                traits);
     }
 
     private static Failure invalidTask(Event.TaskPlace place, Diagnostic diagnostic) {
@@ -196,8 +279,8 @@ final class HostTaskRun {
             // Stopped between retries: if an attempt started a change and failed, the task has
             // failed. A task that
             // was only polling has not.
-            boolean started = context.changes().begun(host.name()).stream()
-                    .anyMatch(b -> b.place().equals(place));
+            boolean started = context.ledger().open(host.name()).stream()
+                    .anyMatch(entry -> entry.place().equals(place.inLedger()));
             if (lastFailure.isEmpty() || !started) {
                 throw stopped;
             }
@@ -225,6 +308,10 @@ final class HostTaskRun {
             int maxAttempts = judge.maxAttempts();
             AttemptResult done = attempt(place, ready, judge.judge().hidesResult());
             AttemptJudge.Outcome outcome = judge.judge(done, n);
+            if (done instanceof AttemptResult.Succeeded success
+                    && (outcome.ignored().isPresent() || outcome.attempt() instanceof AttemptResult.Failed)) {
+                success.begun().ifPresent(context::markFailed);
+            }
             lastFailure = (done instanceof AttemptResult.Failed
                                     || outcome.failedResult().isPresent())
                             && outcome.attempt() instanceof AttemptResult.Failed failed
@@ -238,6 +325,9 @@ final class HostTaskRun {
                     reportSuccess(place, ready.on(), success, watch);
                     return new HostResult.Succeeded();
                 }
+                case AttemptResult.Replayed(TaskOutcome recorded) -> {
+                    return replay(place, ready.on(), recorded, watch);
+                }
                 case AttemptResult.Deferred _ -> {
                     context.emit(new Event.Progress(
                             context.now(), place, "queued: the members of a cluster are interrupted one at a time"));
@@ -247,7 +337,9 @@ final class HostTaskRun {
                 case AttemptResult.Failed(Failure failure, boolean retry, boolean _) -> {
                     outcome.failedResult().ifPresent(result -> reportResult(place, result, ModuleCall.nothing()));
                     if (!retry || n >= maxAttempts) {
-                        return failed(place, failure, watch);
+                        return done instanceof AttemptResult.Failed own && !own.tolerable()
+                                ? failed(place, failure, watch)
+                                : failedRescuably(place, failure, outcome.failedResult(), watch);
                     }
                     context.emit(new Event.Progress(
                             context.now(), place, "attempt " + n + " of " + maxAttempts + ": " + failure.getMessage()));
@@ -258,7 +350,7 @@ final class HostTaskRun {
                 return true;
             });
             if (iteration.prepare(seenByIteration()) instanceof CallResolution.Ready<?, ?> retry) {
-                ready = retry.withoutFinished();
+                ready = retry.forRetry();
             }
         }
     }
@@ -293,14 +385,30 @@ final class HostTaskRun {
         }
     }
 
+    private HostResult replay(Event.TaskPlace place, String on, TaskOutcome recorded, TimeSource.Stopwatch watch) {
+        if (recorded.failed().isEmpty()) {
+            reportSuccess(
+                    place,
+                    on,
+                    new AttemptResult.Succeeded(
+                            recorded.result(), false, recorded.facts(), Optional.empty(), Optional.empty()),
+                    watch);
+            return new HostResult.Succeeded();
+        }
+        TaskOutcome.Failed failed = recorded.failed().get();
+        Optional<Value.MapValue> result =
+                Optional.of(recorded.result()).filter(known -> !known.fields().isEmpty());
+        result.ifPresent(known -> reportResult(place, known, ModuleCall.nothing()));
+        return failed.rescuable()
+                ? failedRescuably(place, failed.failure(), result, watch)
+                : failed(place, failed.failure(), watch);
+    }
+
     private void reportSuccess(
             Event.TaskPlace place, String on, AttemptResult.Succeeded success, TimeSource.Stopwatch watch) {
         reportResult(place, success.result(), success.facts());
         results.add(success.result());
-        // The task has declared that its command changed nothing, so a rollback is complete without it.
-        success.begun()
-                .filter(change -> !success.changed() && change.undo() instanceof Undo.Impossible && !change.disrupts())
-                .ifPresent(change -> context.changes().commit(host.name(), change));
+
         if (task.results().delegateFacts()) {
             success.facts().fields().forEach((name, value) -> context.values().put(on, name, value));
         } else {
@@ -359,10 +467,17 @@ final class HostTaskRun {
         context.emit(new Event.TaskEnded(context.now(), place, end, note, watch.elapsed()));
     }
 
+    /** Ends with a failure of the task itself, as opposed to a guard's refusal, an unapproved act or a lost host. */
+    private HostResult failedRescuably(
+            Event.TaskPlace place, Failure failure, Optional<Value.MapValue> result, TimeSource.Stopwatch watch) {
+        rescuable = result.or(() -> Optional.of(RegisteredResultBuilder.failed(AttemptJudge.message(failure))));
+        return failed(place, failure, watch);
+    }
+
     private HostResult failed(Event.TaskPlace place, Failure failure, TimeSource.Stopwatch watch) {
         Failure masked = context.settings().secrets().mask(failure);
         context.approval().recordFailure(place, failure);
-        context.emit(new Event.TaskFailed(context.now(), place, masked));
+        context.emit(new Event.TaskFailed(context.now(), place, masked, isRescuable()));
         end(place, Event.TaskEnd.FAILED, masked.what(), watch);
         return new HostResult.Failed(host.name(), masked);
     }

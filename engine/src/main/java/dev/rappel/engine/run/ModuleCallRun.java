@@ -1,6 +1,8 @@
 package dev.rappel.engine.run;
 
 import dev.rappel.engine.event.Event;
+import dev.rappel.engine.ledger.Entry;
+import dev.rappel.engine.ledger.TaskOutcome;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Change;
 import dev.rappel.engine.module.ChangeId;
@@ -9,12 +11,13 @@ import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.Module;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.Undo;
-import dev.rappel.engine.plan.ActSignature;
+import dev.rappel.engine.plan.AffectedMember;
 import dev.rappel.engine.plan.CallResolution;
 import dev.rappel.engine.plan.HostObserver;
 import dev.rappel.engine.plan.HostPartitions;
 import dev.rappel.engine.plan.PrecedingAct;
 import dev.rappel.engine.plan.RegisteredResultBuilder;
+import dev.rappel.engine.plan.Resumption;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.DurationText;
 import dev.rappel.engine.value.Value;
@@ -50,7 +53,8 @@ final class ModuleCallRun<A extends Record, S> {
     private ModuleCall<A> call;
     private boolean changed;
     private boolean exclusive;
-    private Optional<StartedChange> startedChange = Optional.empty();
+    /** The change that this attempt has made, or has found finished by the run being resumed. */
+    private Optional<Entry> change = Optional.empty();
 
     ModuleCallRun(
             RunContext context,
@@ -81,22 +85,9 @@ final class ModuleCallRun<A extends Record, S> {
         context.outcomes().discard(place);
         S state;
         try {
-            Optional<CallResolution.Ready.Recalled<A, S>> recalled =
-                    ready.finished().isEmpty()
-                            ? Optional.empty()
-                            : ready.recall(
-                                    context.changes().done(ready.on()).stream()
-                                            .flatMap(change -> change.acts().stream()
-                                                    .map(act -> new PrecedingAct(
-                                                            change.place().host(),
-                                                            change.place().play(),
-                                                            act)))
-                                            .toList(),
-                                    done -> retryOnce(() -> context.stop()
-                                            .interruptibly(() -> HostObserver.at(this::host, module.observe(done)))));
+            Optional<AttemptResult> recalled = recall();
             if (recalled.isPresent()) {
-                call = recalled.get().ready().call();
-                return succeeded(recalled.get().state());
+                return recalled.get();
             }
             state = observeInterruptibly();
         } catch (Failure failure) {
@@ -105,9 +96,7 @@ final class ModuleCallRun<A extends Record, S> {
         }
         return switch (module.diff(state, call)) {
             case Change.None<S>() -> {
-                if ((shared || context.machines().hasSeveralNames(ready.on())) && startedChange.isEmpty()) {
-                    context.changes().found(place.host(), ready);
-                }
+                adopt(ready.resumption().attempts().reversed().stream().findFirst(), state);
                 yield succeeded(state);
             }
             case Change.Blocked<S>(String why, String help, Change.Lifted lifted) ->
@@ -123,6 +112,37 @@ final class ModuleCallRun<A extends Record, S> {
                 }
             }
         };
+    }
+
+    /** Returns the result if the run being resumed has already completed the call. */
+    private Optional<AttemptResult> recall() throws Failure, InterruptedException {
+        if (!ready.resumption().isRecallable()) {
+            return Optional.empty();
+        }
+        List<PrecedingAct> preceding = context.ownChangesOn(ready.on()).stream()
+                .flatMap(entry -> entry.acts().stream()
+                        .map(act -> new PrecedingAct(
+                                entry.place().host(), entry.place().play(), act)))
+                .toList();
+        return ready.recall(
+                        preceding,
+                        done -> retryOnce(() ->
+                                context.stop().interruptibly(() -> HostObserver.at(this::host, module.observe(done)))))
+                .map(recalled -> switch (recalled) {
+                    case Resumption.Replayed<A, S>(TaskOutcome outcome) -> new AttemptResult.Replayed(outcome);
+                    case Resumption.Confirmed<A, S>(var confirmed, S state) -> {
+                        call = confirmed.call();
+                        adopt(ready.resumption().finished(), state);
+                        yield succeeded(state);
+                    }
+                });
+    }
+
+    /** Takes over a change, so that its process is watched and a failed condition marks it as failed. */
+    private void adopt(Optional<Entry> entry, S state) {
+        change = entry;
+        entry.ifPresent(found -> context.handles()
+                .expect(found, module.process(state, call).map(name -> new StartedProcess(name, this::running))));
     }
 
     /**
@@ -187,24 +207,26 @@ final class ModuleCallRun<A extends Record, S> {
                 changed,
                 new Value.MapValue(names),
                 module.message(state, call),
-                startedChange);
+                change);
     }
 
     private AttemptResult change(S before, Change.Some<S> some) throws InterruptedException {
-        List<Act> unapproved = approval.unapproved(some.acts());
+        // The plan shows `always` tasks as they follow a success; it cannot know what a failure leaves for them.
+        List<Act> unapproved =
+                context.ledger().isHandlingFailure(place.host()) ? List.of() : approval.unapproved(some.acts());
         if (!unapproved.isEmpty()) {
             return new AttemptResult.Failed(approval.refusal(unapproved), false);
         }
+        Undo undo = changeId.bind(module.undo(before, call, some));
+        Optional<Value.MapValue> checkpoint;
         try {
             if (!guardCheck.requestTurn(some.acts())) {
                 return new AttemptResult.Deferred();
             }
+            checkpoint = services.checkpoint(ready, undo);
         } catch (Failure failure) {
             return failed(failure);
         }
-        Undo undo = changeId.bind(module.undo(before, call, some));
-        StartedChange inProgress = new StartedChange(services, ready, undo, earlier -> differs(some.acts(), earlier));
-        startedChange = Optional.of(inProgress);
         context.emit(new Event.ChangeStarted(
                 context.now(),
                 place,
@@ -212,10 +234,12 @@ final class ModuleCallRun<A extends Record, S> {
                 module.spec().name(),
                 ready.privileges().user(),
                 some.acts(),
-                undo));
+                undo,
+                ready.changesAnything(some.acts()),
+                checkpoint));
         for (int i = 0; i < some.acts().size(); i++) {
             context.stop().check();
-            Optional<AttemptResult> failed = act(i, some.acts(), inProgress);
+            Optional<AttemptResult> failed = act(i, some.acts());
             if (failed.isPresent()) {
                 return failed.get();
             }
@@ -223,9 +247,14 @@ final class ModuleCallRun<A extends Record, S> {
         AttemptResult verified = verify();
         if (verified instanceof AttemptResult.Failed(Failure failure, boolean _, boolean _)
                 && failure.kind() == Failure.Kind.FAILED) {
-            inProgress.markFailed();
+            started().ifPresent(context::markFailed);
         }
         return verified;
+    }
+
+    /** Returns this attempt's entry in the ledger; empty until a modifying act has started. */
+    private Optional<Entry> started() {
+        return context.ledger().current(place);
     }
 
     /**
@@ -238,42 +267,11 @@ final class ModuleCallRun<A extends Record, S> {
         if (secretResult) {
             fields.replaceAll((_, value) -> new Value.Secret(value));
         }
-        return new Event.Receipt(ready.arguments().get(), new Value.MapValue(fields));
-    }
-
-    /** Returns how the host differs from its state before these acts; empty if it was restored. */
-    private Optional<String> differs(List<Act> planned, List<Act> earlier) throws Failure, InterruptedException {
-        S seen = HostObserver.at(this::host, module.observe(ready.call()));
-        // Earlier changes are rolled back too, but these acts were planned with them in place.
-        S then = module.predict(seen, ready.call(), earlier);
-        return switch (module.diff(then, ready.call())) {
-            case Change.None<S>() -> Optional.of("the task's change is still in place");
-            // The results of earlier tasks were rolled back with their changes.
-            case Change.Blocked<S>(String why, String _, var lifted) ->
-                lifted != Change.Lifted.NEVER && !earlier.isEmpty() ? Optional.empty() : Optional.of(why);
-            case Change.Some<S>(List<Act> fresh, S _, var _) ->
-                fresh.size() == planned.size()
-                                && planned.stream().allMatch(p -> fresh.stream().anyMatch(f -> isSame(p, f)))
-                        ? Optional.empty()
-                        : Optional.of("the task would now make different changes: "
-                                + String.join(
-                                        "; ", fresh.stream().map(Act::line).toList()));
-        };
-    }
-
-    /**
-     * Whether two acts are equivalent. Their steps are ignored, because steps may name users and groups that the
-     * rollback has removed.
-     */
-    private static boolean isSame(Act one, Act other) {
-        return ActSignature.sameTarget(one, other)
-                && one.difference().equals(other.difference())
-                && one.details().equals(other.details());
+        return new Event.Receipt(ready.identity().digest().get(), new Value.MapValue(fields));
     }
 
     /** Performs one act; returns empty on success. */
-    private Optional<AttemptResult> act(int number, List<Act> acts, StartedChange inProgress)
-            throws InterruptedException {
+    private Optional<AttemptResult> act(int number, List<Act> acts) throws InterruptedException {
         Act act = acts.get(number);
         boolean changes = act.kind().changes();
         TimeSource.Stopwatch watch = context.time().stopwatch();
@@ -282,27 +280,28 @@ final class ModuleCallRun<A extends Record, S> {
             // reconnect.
             TaskHostAccess host = host().applying(changeId);
             if (act.disrupts()) {
-                Optional<AttemptResult> denied =
-                        guarded(host.interrupting(guardCheck.membersOf(act)), number, act, inProgress);
+                Optional<AttemptResult> denied = guarded(host.interrupting(guardCheck.membersOf(act)), number, act);
                 if (denied.isPresent()) {
                     return denied;
                 }
             } else {
-                begin(number, act, inProgress);
+                begin(number, act);
                 done(changes ? module.act(host, call, act) : retryOnce(() -> runCheck(act)));
             }
         } catch (Failure failure) {
             if (failure.kind() == Failure.Kind.FAILED) {
-                inProgress.markFailed();
+                started().ifPresent(context::markFailed);
                 if (guardCheck.membersOf(act).isEmpty()
-                        && inProgress.interruptedMembers().isEmpty()) {
+                        && started().stream()
+                                .allMatch(entry -> entry.interruptions().isEmpty())) {
                     return Optional.of(new AttemptResult.Failed(failure, true, true));
                 }
             }
-            if (!inProgress.acts().contains(act) || failure.kind() != Failure.Kind.UNREACHABLE) {
+            if (started().filter(entry -> entry.acts().contains(act)).isEmpty()
+                    || failure.kind() != Failure.Kind.UNREACHABLE) {
                 return Optional.of(failed(failure));
             }
-            Optional<Failure> lost = afterLoss(failure, inProgress);
+            Optional<Failure> lost = afterLoss(failure);
             if (lost.isPresent()) {
                 return Optional.of(new AttemptResult.Failed(lost.get(), false));
             }
@@ -327,42 +326,45 @@ final class ModuleCallRun<A extends Record, S> {
         }
         try {
             context.emitDurably(ended);
-            guardCheck.awaitMembers(act, inProgress);
+            guardCheck.awaitMembers();
             return Optional.empty();
         } catch (Failure failure) {
             return Optional.of(new AttemptResult.Failed(failure, false));
         }
     }
 
-    private void begin(int number, Act act, StartedChange inProgress) throws Failure {
-        Event started = new Event.ActStarted(context.now(), place, number, act, false);
+    private void begin(int number, Act act) throws Failure {
+        List<AffectedMember> members = guardCheck.membersOf(act);
+        Event started = new Event.ActStarted(
+                context.now(),
+                place,
+                number,
+                act,
+                false,
+                act.disrupts() && guardCheck.holdsPartition(),
+                services.interruptions(act, members));
         if (!act.kind().changes()) {
             context.emit(started);
             return;
         }
         context.outcomes().discard(place);
         context.emitDurably(started);
-        if (inProgress.acts().isEmpty()) {
-            context.changes().begin(place.host(), inProgress);
-        }
-        inProgress.add(act);
+        Entry entry = started().orElseThrow();
+        context.handles().put(entry, ready);
+        members.forEach(member -> context.handles().put(entry, member));
     }
 
     /** Performs a disruptive act while the guard's verdict is valid; returns empty on success. */
-    private Optional<AttemptResult> guarded(TaskHostAccess host, int number, Act act, StartedChange inProgress)
+    private Optional<AttemptResult> guarded(TaskHostAccess host, int number, Act act)
             throws Failure, InterruptedException {
         for (int attempt = 1; ; attempt++) {
             GuardVerdictExpiry expiry = GuardVerdictExpiry.from(host, attempt, act.steps());
             Optional<AttemptResult> denied = guardCheck.check(
-                    number,
-                    act,
-                    inProgress,
-                    () -> retryOnce(() -> guardVerdict(act)),
-                    remedy -> module.act(host(), call, remedy));
+                    number, act, () -> retryOnce(() -> guardVerdict(act)), remedy -> module.act(host(), call, remedy));
             if (denied.isPresent()) {
                 return denied;
             }
-            begin(number, act, inProgress);
+            begin(number, act);
             try {
                 done(module.act(guardCheck.isExclusive() ? host.allowed(expiry) : host, call, act));
                 return Optional.empty();
@@ -370,21 +372,12 @@ final class ModuleCallRun<A extends Record, S> {
                 if (!expiry.isExpired()) {
                     throw failure;
                 }
-                refused(number, act, inProgress);
+                context.emitDurably(new Event.ActRefused(context.now(), place, number));
                 if (attempt == GuardVerdictExpiry.MAX_ATTEMPTS) {
                     return Optional.of(new AttemptResult.Failed(expiry.tooSlow(ready.title()), false));
                 }
                 host.reportProgress(expiry.retryMessage());
             }
-        }
-    }
-
-    /** Records that the host rejected an act without running any of it. */
-    private void refused(int number, Act act, StartedChange inProgress) throws Failure {
-        context.emitDurably(new Event.ActRefused(context.now(), place, number));
-        inProgress.refused(act);
-        if (inProgress.acts().isEmpty()) {
-            context.changes().notBegun(place.host(), inProgress);
         }
     }
 
@@ -406,18 +399,21 @@ final class ModuleCallRun<A extends Record, S> {
      *
      * @return the failure, or empty if the act completed
      */
-    private Optional<Failure> afterLoss(Failure loss, StartedChange inProgress) throws InterruptedException {
+    private Optional<Failure> afterLoss(Failure loss) throws InterruptedException {
+        Entry entry = started().orElseThrow();
         ConnectionLoss connectionLoss = new ConnectionLoss(ready.title(), ready.on(), loss);
         new Reconnector(context, place, ready.on()).markLost(loss);
         try {
             HostAccess _ = host();
         } catch (Failure error) {
-            return Optional.of(connectionLoss.afterFailedReconnect(inProgress, error));
+            context.emit(new Event.ChangeFailed(context.now(), entry.id(), true));
+            return Optional.of(connectionLoss.afterFailedReconnect(error));
         }
         if (converges()) {
             return Optional.empty();
         }
-        return Optional.of(connectionLoss.afterReconnect(inProgress));
+        context.markFailed(entry);
+        return Optional.of(connectionLoss.afterReconnect(entry));
     }
 
     /**
@@ -474,7 +470,7 @@ final class ModuleCallRun<A extends Record, S> {
         }
         return switch (module.diff(after, call)) {
             case Change.None<S>() -> {
-                startedChange.ifPresent(o -> o.started(started(after)));
+                adopt(started(), after);
                 yield succeeded(after);
             }
             case Change.Some<S> some ->
@@ -489,13 +485,9 @@ final class ModuleCallRun<A extends Record, S> {
         return String.join("; ", acts.stream().map(Act::line).toList());
     }
 
-    private Optional<StartedChange.Started> started(S after) {
-        return module.process(after, call).map(name -> new StartedChange.Started(name, this::running));
-    }
-
-    private StartedChange.Running running() throws Failure, InterruptedException {
+    private StartedProcess.Running running() throws Failure, InterruptedException {
         S now = retryOnce(this::observe);
-        return new StartedChange.Running(
+        return new StartedProcess.Running(
                 module.process(now, call),
                 module.diff(now, call) instanceof Change.Blocked<S>(String why, String help, var _)
                         ? Optional.of(Failure.of(Failure.Kind.FAILED, place.title())

@@ -1,6 +1,7 @@
 package dev.rappel.engine.run;
 
 import dev.rappel.engine.event.Event;
+import dev.rappel.engine.ledger.Entry;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Undo;
 import java.util.List;
@@ -18,17 +19,20 @@ record PastChange(Event.TaskPlace place, String on, List<Act> acts, boolean side
 
     /** Returns the changes in effect on a host's machine, oldest first. */
     static List<PastChange> on(RunContext context, String host) {
-        return context.changes().done(host).stream().map(PastChange::of).toList();
+        return context.ownChangesOn(host).stream().map(PastChange::of).toList();
     }
 
     /** Returns the changes on all hosts. */
     static List<PastChange> all(RunContext context) {
-        return context.changes().all().stream().map(PastChange::of).toList();
+        return context.ledger().all().stream()
+                .filter(context.ledger()::isOwn)
+                .map(PastChange::of)
+                .toList();
     }
 
-    private static PastChange of(StartedChange change) {
+    private static PastChange of(Entry change) {
         return new PastChange(
-                change.place(),
+                Event.TaskPlace.of(change.place()),
                 change.on(),
                 change.acts(),
                 change.changesAnything(),

@@ -6,7 +6,10 @@ import dev.rappel.engine.event.EventLog;
 import dev.rappel.engine.event.Journal;
 import dev.rappel.engine.event.NextCommand;
 import dev.rappel.engine.event.NextCommands;
+import dev.rappel.engine.event.RecordedRun;
 import dev.rappel.engine.inventory.Inventory;
+import dev.rappel.engine.ledger.Entry;
+import dev.rappel.engine.ledger.Ledger;
 import dev.rappel.engine.module.Hosts;
 import dev.rappel.engine.module.Parallel;
 import dev.rappel.engine.module.Threads;
@@ -64,7 +67,8 @@ public final class PlanRunner {
                 new DisruptionMutex(),
                 new DelegatedTaskLocks(),
                 machines,
-                new StartedChanges(machines),
+                new ChangeHandles(),
+                new UnreachableHosts(),
                 new ApprovalState(),
                 new ReportedOutcomes());
     }
@@ -127,10 +131,16 @@ public final class PlanRunner {
         return lines.stream().map(context.settings().secrets()::mask).toList();
     }
 
-    private Event.RunEnded execute(Plan plan, List<Playbook> playbooks) {
+    private Event.RunEnded execute(Plan approved, List<Playbook> playbooks) {
+        Ledger ledger = approved.resumed();
+        // Planning has resolved more variables, and with them more secrets.
+        Plan plan = ledger.isResumed()
+                ? approved.resuming(
+                        RecordedRun.unseal(ledger, context.settings().secrets()))
+                : approved;
         TimeSource.Stopwatch watch = context.time().stopwatch();
         List<Play> plays = playbooks.stream().flatMap(p -> p.plays().stream()).toList();
-        hosts(plan).forEach(context.changes()::open);
+        context.handles().setPlays(plays);
         context.emit(new Event.RunStarted(
                 context.now(),
                 context.settings().run(),
@@ -195,8 +205,13 @@ public final class PlanRunner {
         hosts.removeAll(context.state().hosts(Event.HostStatus.STUCK));
         hosts.removeAll(context.state().hosts(Event.HostStatus.UNREACHABLE));
         return hosts.stream()
-                .flatMap(host -> context.changes().committed(host).stream())
-                .map(c -> new BackupRetention.ClosedChange(c.place(), c.on(), c.privileges(), c.undo()))
+                .flatMap(host -> context.ledger().entries(host).stream())
+                .filter(entry -> !entry.isOpen() && entry.reversal() == Entry.Reversal.NONE)
+                .map(entry -> new BackupRetention.ClosedChange(
+                        Event.TaskPlace.of(entry.place()),
+                        entry.on(),
+                        entry.invocation().user(),
+                        entry.undo()))
                 .toList();
     }
 
@@ -226,6 +241,10 @@ public final class PlanRunner {
             check(plan, plays);
             new BackupRetention(context, plays).validate(plan);
             lock(hosts(plan, playbooks));
+            if (plan.resumed().isReverting()) {
+                List<HostFailure> failures = new ReversalRun(context, plan, plays).run();
+                return failures.isEmpty() ? Optional.empty() : Optional.of(failure(failures));
+            }
             RollbackTracker rollback = new RollbackTracker(context);
             for (int i = 0; i < plays.size(); i++) {
                 context.stop().check();
@@ -256,7 +275,10 @@ public final class PlanRunner {
 
     private Failure interrupted() {
         List<String> partly = context.state().hosts(Event.HostStatus.PARTLY);
-        List<String> done = masked(context.changes().uncommitted());
+        List<String> done = masked(context.ledger().all().stream()
+                .filter(entry -> entry.isOpen() && entry.isInEffect())
+                .map(entry -> entry.place().host() + "  " + entry.line())
+                .toList());
         return Failure.of(Failure.Kind.INTERRUPTED, "stopped on request")
                 .why(
                         partly.isEmpty()

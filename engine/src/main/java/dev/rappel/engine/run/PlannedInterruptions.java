@@ -44,12 +44,16 @@ final class PlannedInterruptions {
             cluster.leader().ifPresent(leaders::add);
         }
         for (TaskPlan planned : plan.tasks()) {
-            Task task = play.tasks().get(planned.number());
+
             List<String> later = planned.hostPlans().stream()
                     .filter(hostPlan -> hostPlan.iterations().stream().anyMatch(PlannedOutcome.Later.class::isInstance))
                     .map(TaskPlan.HostPlan::host)
                     .toList();
-            if (!later.isEmpty() && modules.module(task.module()).mayDisrupt(task.argumentSources())) {
+            if (later.isEmpty()) {
+                continue;
+            }
+            Task task = play.tasks().get(planned.number());
+            if (modules.module(task.module()).mayDisrupt(task.argumentSources())) {
                 undecided.addAll(later);
             }
         }

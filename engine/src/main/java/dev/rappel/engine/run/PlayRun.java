@@ -1,6 +1,7 @@
 package dev.rappel.engine.run;
 
 import dev.rappel.engine.event.Event;
+import dev.rappel.engine.ledger.Entry;
 import dev.rappel.engine.module.Parallel;
 import dev.rappel.engine.plan.HostPartitions;
 import dev.rappel.engine.plan.PlayPlan;
@@ -10,11 +11,17 @@ import dev.rappel.engine.playbook.model.Strategy;
 import dev.rappel.engine.text.Failure;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Runs one play: partitions in parallel, and the batches of each partition in sequence. When one
@@ -33,6 +40,10 @@ final class PlayRun {
     private final PlayPlan plan;
     private final PlannedInterruptions planned;
     private final HostPartitions partitions;
+
+    /** The changes that a killed run has left open, which this run soaks as its own. */
+    private final Set<Long> carriedOpen;
+
     private final AtomicBoolean failed = new AtomicBoolean();
     private final AtomicInteger batches = new AtomicInteger();
 
@@ -46,6 +57,10 @@ final class PlayRun {
         this.plan = plan;
         this.planned = new PlannedInterruptions(play, plan, context.calls().modules());
         this.partitions = HostPartitions.of(play, context.inventory(), context.values());
+        this.carriedOpen = context.state().plan().resumed().entries().stream()
+                .filter(Entry::isOpen)
+                .map(Entry::id)
+                .collect(Collectors.toSet());
     }
 
     /** The result of a partition. */
@@ -53,6 +68,11 @@ final class PlayRun {
 
     List<HostFailure> run() throws InterruptedException {
         context.emit(new Event.PlayStarted(context.now(), plan.number(), plan.title(), play.hosts(), plan.rolls()));
+        context.handles()
+                .use(guards(
+                        partitions.names().isEmpty()
+                                ? List.of()
+                                : partitions.hosts(partitions.names().getFirst())));
         if (plan.rolls()) {
             recordBaselines();
         }
@@ -68,7 +88,7 @@ final class PlayRun {
 
     private void recordBaselines() throws InterruptedException {
         List<String> changed = play.hosts().stream()
-                .filter(host -> !context.changes().done(host).isEmpty())
+                .filter(host -> !context.ownChangesOn(host).isEmpty())
                 .toList();
         var _ = context.parallel().each(changed, host -> {
             new HostPrecheck(context, play, plan, partitions, context.host(host))
@@ -110,6 +130,7 @@ final class PlayRun {
         LeaderLastOrder leaderLast = new LeaderLastOrder(guards);
         List<String> remaining = new ArrayList<>(plan.rolls() ? leaderLast.initial(all) : all);
         List<String> done = new ArrayList<>();
+        Deque<List<String>> pinned = pinnedBatches(all);
         Strategy strategy = play.strategy();
         HostOrderFactsRefresh facts = new HostOrderFactsRefresh(context, plays, partitions);
         for (int number = 0; !remaining.isEmpty(); number++) {
@@ -117,8 +138,10 @@ final class PlayRun {
             if (failed.get()) {
                 return List.of();
             }
-            int size = strategy.next(number, all.size(), remaining.size());
-            List<String> order = strategy.rolls() ? decide(partition, remaining, facts, leaderLast, size) : remaining;
+            List<String> resumed = pinned.isEmpty() ? List.of() : pinned.remove();
+            int size = resumed.isEmpty() ? strategy.next(number, all.size(), remaining.size()) : resumed.size();
+            List<String> order =
+                    strategy.rolls() ? decide(partition, remaining, resumed, facts, leaderLast, size) : remaining;
             List<String> batch = List.copyOf(order.subList(0, size));
             if (number > 0 && strategy.confirm()) {
                 confirm(batch);
@@ -143,6 +166,24 @@ final class PlayRun {
         return List.of();
     }
 
+    /** Returns the batches of a killed run, so that the same hosts succeed or fail together. */
+    private Deque<List<String>> pinnedBatches(List<String> partition) {
+        Set<String> unassigned = new HashSet<>(play.strategy().rolls() ? partition : List.of());
+        Deque<List<String>> pinned = new ArrayDeque<>();
+        int largest = play.strategy().batches(partition).stream()
+                .mapToInt(List::size)
+                .max()
+                .orElse(0);
+        for (List<String> recorded : context.state().plan().resumed().pinnedBatches(plan.number())) {
+            // The play may have been edited to change fewer hosts at once.
+            if (unassigned.containsAll(recorded) && recorded.size() <= largest) {
+                recorded.forEach(unassigned::remove);
+                pinned.add(recorded);
+            }
+        }
+        return pinned;
+    }
+
     /**
      * Monitors a batch for the strategy's soak time. The last batch is monitored too, because it may be the only one.
      * Unchanged batches are skipped, so that a repeated run quickly reaches the point where the previous run stopped.
@@ -157,7 +198,8 @@ final class PlayRun {
     }
 
     private boolean isChanged(String host) {
-        return context.changes().committed(host).stream()
+        return context.ledger().entries(host).stream()
+                .filter(change -> context.ledger().isOwn(change) || carriedOpen.contains(change.id()))
                 .anyMatch(change -> change.place().play() == plan.number());
     }
 
@@ -179,13 +221,16 @@ final class PlayRun {
     private List<String> decide(
             String partition,
             List<String> remaining,
+            List<String> resumed,
             HostOrderFactsRefresh facts,
             LeaderLastOrder leaderLast,
             int batchSize)
             throws Failure, InterruptedException {
         facts.refresh(remaining);
         StrategyHostSorter.Decided decided = context.order().decide(play, remaining, context.values());
-        List<String> order = leaderLast.apply(decided, batchSize);
+        List<String> order = Stream.concat(resumed.stream(), leaderLast.apply(decided, batchSize).stream())
+                .distinct()
+                .toList();
         context.emit(new Event.OrderDecided(context.now(), plan.number(), shown(partition), order, decided.last()));
         return order;
     }

@@ -39,12 +39,12 @@ record Reconnector(RunContext context, Event.TaskPlace place, String on) {
         try {
             HostAccess host = context.hosts()
                     .to(on, runAs, remaining.compareTo(MIN_CONNECT_TIMEOUT) < 0 ? MIN_CONNECT_TIMEOUT : remaining);
-            context.changes().markReachable(on);
+            context.unreachable().markReachable(on);
             return host;
         } catch (Failure failure) {
             if (failure.kind() != Failure.Kind.UNREACHABLE) {
                 // The host responded, if only with a refusal.
-                context.changes().markReachable(on);
+                context.unreachable().markReachable(on);
             }
             throw failure;
         }
@@ -56,8 +56,8 @@ record Reconnector(RunContext context, Event.TaskPlace place, String on) {
      */
     private Duration remainingTime() {
         Duration now = context.time().monotonic();
-        return context.changes()
-                .unreachableSince(on, now)
+        return context.unreachable()
+                .since(on, now)
                 .plus(context.settings().reconnect())
                 .minus(now);
     }
@@ -84,7 +84,7 @@ record Reconnector(RunContext context, Event.TaskPlace place, String on) {
 
     /** Records a connection loss, which starts the reconnect timeout. */
     void markLost(Failure loss) {
-        context.changes().markLost(on, context.time().monotonic());
+        context.unreachable().markLost(on, context.time().monotonic());
         reportRetry(loss);
     }
 

@@ -1,6 +1,9 @@
 package dev.rappel.engine.run;
 
 import dev.rappel.engine.event.Event;
+import dev.rappel.engine.ledger.Entry;
+import dev.rappel.engine.ledger.Interruption;
+import dev.rappel.engine.ledger.RollbackScope;
 import dev.rappel.engine.module.GuardVerdict;
 import dev.rappel.engine.module.Handover;
 import dev.rappel.engine.module.ServiceMember;
@@ -11,6 +14,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SequencedMap;
+import java.util.stream.Stream;
 
 /**
  * Checks the service guards before a rollback restarts or stops a cluster member. The clusters stay
@@ -18,45 +22,49 @@ import java.util.SequencedMap;
  */
 final class RollbackGuard implements AutoCloseable {
     private final List<DisruptionMutex.Held> locks = new ArrayList<>();
-    private final SequencedMap<StartedChange, List<AffectedMember>> affected = new LinkedHashMap<>();
+    private final SequencedMap<RecordedChange, List<AffectedMember>> affected = new LinkedHashMap<>();
 
     /**
      * Checks all changes before the first is undone, so that a refusal leaves the host as it is.
+     *
+     * @return whether any member is affected
      */
-    void checkAll(List<StartedChange> changes) throws Failure, InterruptedException {
-        for (StartedChange change : changes) {
+    boolean checkAll(List<RecordedChange> changes) throws Failure, InterruptedException {
+        for (RecordedChange change : changes) {
             List<AffectedMember> members = change.membersAffectedByUndo();
             if (!members.isEmpty()) {
                 affected.put(change, members);
             }
         }
         if (affected.isEmpty()) {
-            return;
+            return false;
         }
-        StartedChange first = affected.firstEntry().getKey();
+        RecordedChange first = affected.firstEntry().getKey();
         first.guards()
                 .lockClusters(
                         first.place(),
                         affected.values().stream().flatMap(List::stream).toList(),
                         locks);
-        for (Map.Entry<StartedChange, List<AffectedMember>> entry : affected.entrySet()) {
+        for (Map.Entry<RecordedChange, List<AffectedMember>> entry : affected.entrySet()) {
             check(entry.getKey(), entry.getValue());
         }
+        return true;
     }
 
     /** Whether undoing this change interrupts a member. */
-    boolean covers(StartedChange change) {
+    boolean covers(RecordedChange change) {
         return affected.containsKey(change);
     }
 
     /**
      * Checks again right before a change is undone; an earlier step may have stopped the member.
      */
-    void check(StartedChange change) throws Failure, InterruptedException {
+    void check(RecordedChange change) throws Failure, InterruptedException {
         check(change, change.membersAffectedByUndo());
     }
 
-    private static void check(StartedChange change, List<AffectedMember> members) throws Failure, InterruptedException {
+    private static void check(RecordedChange change, List<AffectedMember> members)
+            throws Failure, InterruptedException {
         PlayGuards guards = change.guards();
         for (AffectedMember member : members) {
             GuardVerdict verdict = guards.canSpare(change.place(), member, members, ServiceMember.Purpose.ROLLBACK);
@@ -81,8 +89,8 @@ final class RollbackGuard implements AutoCloseable {
     }
 
     /** Returns the failure for a rollback that a guard has denied. */
-    static Failure refusal(StartedChange change, GuardVerdict.Denied denied) {
-        return Failure.of(Failure.Kind.STUCK, change.on() + " was left in its current state")
+    static Failure refusal(RecordedChange change, GuardVerdict.Denied denied) {
+        return Failure.of(Failure.Kind.STUCK, change.entry().on() + " was left in its current state")
                 .why("it cannot be rolled back: " + denied.why())
                 .help(denied.help());
     }
@@ -90,49 +98,41 @@ final class RollbackGuard implements AutoCloseable {
     /**
      * Waits for the members that the changes or their rollback have interrupted.
      *
-     * @return a failure for each member that ran before the changes and is now stopped
+     * @return a failure for each member that ran before the changes and is not serving now
      */
-    List<Failure> awaitMembers(List<StartedChange> changes) throws Failure, InterruptedException {
-        List<AffectedMember> required = ranBefore(changes);
-        // A member found during the rollback comes first, because its guard knows the more recent state.
-        List<AffectedMember> members = new ArrayList<>();
-        affected.values().forEach(found -> found.forEach(member -> addOnce(members, member)));
-        required.forEach(member -> addOnce(members, member));
+    List<Failure> awaitMembers(RunContext context, RollbackScope scope) throws Failure, InterruptedException {
+        List<Interruption.Member> asked = new ArrayList<>();
+        for (Map.Entry<RecordedChange, List<AffectedMember>> found : affected.entrySet()) {
+            for (AffectedMember member : found.getValue()) {
+                if (asked.stream().noneMatch(member.identity()::isSame)) {
+                    asked.add(member.identity());
+                    // It may be stopped if the changes had started it.
+                    boolean _ = found.getKey().guards().awaitBack(found.getKey().place(), member);
+                }
+            }
+        }
+        asked.clear();
+        // A member that was found during the rollback may have been too broken for its guard to query.
         List<Failure> failures = new ArrayList<>();
-        for (AffectedMember member : members) {
-            StartedChange last = changes.getLast();
-            if (!last.guards().awaitBack(last.place(), member)
-                    && required.stream().anyMatch(member::isSameMember)) {
-                failures.add(stillDown(member));
+        for (Entry entry : Stream.concat(scope.reverted().stream(), scope.irreversible().stream())
+                .toList()) {
+            RecordedChange change = new RecordedChange(context, entry);
+            for (Interruption interruption : entry.interruptions()) {
+                if (interruption.ranBefore() && asked.stream().noneMatch(interruption.member()::isSame)) {
+                    asked.add(interruption.member());
+                    if (!change.awaitBack(change.place(), interruption)) {
+                        failures.add(stillDown(interruption.member()));
+                    }
+                }
             }
         }
         return failures;
     }
 
-    /** Returns the interrupted members, except those that an earlier change may have started. */
-    private static List<AffectedMember> ranBefore(List<StartedChange> changes) {
-        List<AffectedMember> members = new ArrayList<>();
-        for (int i = 0; i < changes.size(); i++) {
-            for (AffectedMember member : changes.get(i).interruptedMembers()) {
-                if (changes.subList(0, i).stream().noneMatch(earlier -> earlier.mayHaveStarted(member))) {
-                    members.add(member);
-                }
-            }
-        }
-        return members;
-    }
-
-    private static void addOnce(List<AffectedMember> members, AffectedMember member) {
-        if (members.stream().noneMatch(member::isSameMember)) {
-            members.add(member);
-        }
-    }
-
-    private static Failure stillDown(AffectedMember member) {
+    private static Failure stillDown(Interruption.Member member) {
         return Failure.of(Failure.Kind.STUCK, member.service() + " is still down on " + member.host())
                 .why("the rollback steps completed, but none of them started the service")
-                .help("start " + member.member().unit() + " on " + member.host()
-                        + "; if it does not start, check its log");
+                .help("start " + member.unit() + " on " + member.host() + "; if it does not start, check its log");
     }
 
     @Override

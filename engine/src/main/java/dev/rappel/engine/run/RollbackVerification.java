@@ -1,81 +1,161 @@
 package dev.rappel.engine.run;
 
+import dev.rappel.engine.ledger.Entry;
+import dev.rappel.engine.ledger.StoredValues;
 import dev.rappel.engine.module.Act;
+import dev.rappel.engine.module.Change;
+import dev.rappel.engine.module.Module;
+import dev.rappel.engine.module.Step;
 import dev.rappel.engine.module.Undo;
+import dev.rappel.engine.module.UndoInspection;
+import dev.rappel.engine.module.UndoInspection.Finding;
+import dev.rappel.engine.module.UndoInspection.Status;
+import dev.rappel.engine.plan.ActSignature;
+import dev.rappel.engine.plan.CallResolution;
+import dev.rappel.engine.plan.HostObserver;
 import dev.rappel.engine.text.Failure;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.SequencedSet;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
- * Verifies that a rollback has restored the host's previous state.
- *
- * @param changes the changes that were rolled back, oldest first
- * @param servicesRestarted whether the previously running services were restarted
+ * Verifies that a rollback has restored the host's previous state. A change with inspections is inspected right after
+ * its undo steps, before those of earlier changes alter its subjects. For any other, its module observes the host at the
+ * end, because that may need the services.
  */
-record RollbackVerification(List<StartedChange> changes, boolean servicesRestarted) {
-    List<Failure> all() throws InterruptedException {
-        List<Failure> found = new ArrayList<>();
-        List<StartedChange> earlier = new ArrayList<>();
-        for (StartedChange change : changes) {
-            if (!(change.undo() instanceof Undo.Steps(var steps, var _, var _))) {
-                continue;
-            }
-            // A successful service restart verifies its own change, and a change without steps had
-            // nothing to roll
-            // back.
-            if (!change.hasFollowUpSteps() && !steps.isEmpty()) {
-                differs(change, earlier).map(why -> different(change, why)).ifPresent(found::add);
-            }
-            earlier.add(change);
-        }
-        impossible().ifPresent(found::add);
-        return found;
+final class RollbackVerification {
+    private final RunContext context;
+    private final List<RecordedChange> changes;
+    private final Map<RecordedChange, String> differences = new LinkedHashMap<>();
+    private final Map<RecordedChange, Set<String>> kept = new HashMap<>();
+
+    /** @param changes the changes that are being reverted, oldest first */
+    RollbackVerification(RunContext context, List<RecordedChange> changes) {
+        this.context = context;
+        this.changes = changes;
     }
 
-    private static Optional<String> differs(StartedChange change, List<StartedChange> earlier)
-            throws InterruptedException {
-        List<Act> earlierActs = earlier.stream()
-                .filter(e -> e.on().equals(change.on()))
-                .flatMap(e -> e.acts().stream())
+    /** Reports what an undo step has preserved instead of destroying it. */
+    void note(RecordedChange change, List<Finding> findings) {
+        for (Finding finding : findings) {
+            if (finding.status() == Status.KEPT) {
+                kept.computeIfAbsent(change, _ -> new HashSet<>()).add(finding.subject());
+                context.report(
+                        change.entry(), "kept " + finding.subject() + ": it may hold data that exists nowhere else");
+            } else if (finding.status() == Status.SAVED) {
+                context.report(
+                        change.entry(), "kept the version that was modified after this run as " + finding.subject());
+            }
+        }
+    }
+
+    void inspect(RecordedChange change) throws Failure, InterruptedException {
+        Set<String> unrestored = new LinkedHashSet<>();
+        Set<String> accepted = new HashSet<>(kept.getOrDefault(change, Set.of()));
+        for (Step inspection : change.entry().inspections()) {
+            for (Finding finding : UndoInspection.findings(change.run(change.host(), inspection))) {
+                (finding.status() == Status.REVERTED ? accepted : unrestored).add(finding.subject());
+            }
+        }
+        unrestored.removeAll(accepted);
+        if (!unrestored.isEmpty()) {
+            differences.put(change, "not restored: " + String.join(", ", unrestored));
+        }
+    }
+
+    /** @param servicesRestarted whether the previously running services were restarted */
+    List<Failure> finish(boolean servicesRestarted) throws InterruptedException {
+        List<Entry> earlier = new ArrayList<>();
+        for (RecordedChange change : changes) {
+            Entry entry = change.entry();
+            // A successful restart verifies its own change, and a change without steps had nothing to revert.
+            if (entry.inspections().isEmpty()
+                    && entry.followUpSteps().isEmpty()
+                    && !entry.undoSteps().isEmpty()
+                    && !kept.containsKey(change)) {
+                List<Entry> sameHost = earlier.stream()
+                        .filter(other -> other.on().equals(entry.on()))
+                        .toList();
+                observe(change, sameHost).ifPresent(why -> differences.put(change, why));
+            }
+            if (entry.undo() instanceof Undo.Steps) {
+                earlier.add(entry);
+            }
+        }
+        boolean restarted = servicesRestarted
+                && earlier.stream().anyMatch(entry -> !entry.followUpSteps().isEmpty());
+        return differences.entrySet().stream()
+                .map(difference -> Failure.of(
+                                Failure.Kind.STUCK,
+                                "\"" + difference.getKey().place().title()
+                                        + "\" was rolled back, but the host differs from its previous state")
+                        .why("all rollback steps completed"
+                                + (restarted ? ", and the services are running again; " : "; ")
+                                + difference.getValue()))
                 .toList();
+    }
+
+    private Optional<String> observe(RecordedChange change, List<Entry> earlier) throws InterruptedException {
+        Optional<CallResolution.Ready<?, ?>> call = change.call();
         try {
-            return change.recheck().differs(earlierActs);
+            return call.isPresent()
+                    ? differs(call.get(), change, earlier)
+                    : Optional.of("the result cannot be verified, because the playbook no longer has this task");
         } catch (Failure failure) {
             return Optional.of(failure.getMessage());
         }
     }
 
-    /**
-     * Returns the failure for a host that was not restored, including whether its services are
-     * running.
-     */
-    private Failure different(StartedChange change, String why) {
-        boolean restarted = servicesRestarted && changes.stream().anyMatch(StartedChange::hasFollowUpSteps);
-        return Failure.of(
-                        Failure.Kind.STUCK,
-                        "\""
-                                + change.place().title()
-                                + "\" was rolled back, but the host differs from its previous state")
-                .why("all rollback steps completed"
-                        + (restarted ? ", and the services are running again; " : "; ")
-                        + why);
+    /** Returns how the host differs from its state before the change; empty if it was restored. */
+    private <A extends Record, S> Optional<String> differs(
+            CallResolution.Ready<A, S> ready, RecordedChange change, List<Entry> earlier)
+            throws Failure, InterruptedException {
+        // Earlier changes are reverted too, but this one was planned with them in place. Their effects can be
+        // predicted only in the run that made them.
+        boolean predictable = earlier.stream().allMatch(context.ledger()::isOwn);
+        List<Act> earlierActs =
+                earlier.stream().flatMap(entry -> entry.acts().stream()).toList();
+        List<Act> planned = change.entry().intent().acts();
+        if (!predictable
+                && earlierActs.stream()
+                        .anyMatch(act ->
+                                planned.stream().anyMatch(own -> own.place().equals(act.place())))) {
+            return Optional.empty(); // the earlier change verifies that subject
+        }
+        Module<A, S> module = ready.module();
+        S seen = HostObserver.at(change::host, module.observe(ready.call()));
+        return switch (module.diff(module.predict(seen, ready.call(), earlierActs), ready.call())) {
+            case Change.None<S>() -> Optional.of("the task's change is still in place");
+            // The results of earlier tasks were rolled back with their changes.
+            case Change.Blocked<S>(String why, String _, var lifted) ->
+                lifted != Change.Lifted.NEVER && !earlier.isEmpty() ? Optional.empty() : Optional.of(why);
+            case Change.Some<S>(List<Act> fresh, S _, var _) ->
+                !predictable || areSame(planned, fresh)
+                        ? Optional.empty()
+                        : Optional.of("the task would now make different changes: "
+                                + fresh.stream().map(Act::line).collect(Collectors.joining("; ")));
+        };
     }
 
-    private Optional<Failure> impossible() {
-        // List each completed irreversible change once; a failed one is already reported.
-        SequencedSet<String> irreversible = new LinkedHashSet<>();
-        for (StartedChange change : changes) {
-            if (change.undo() instanceof Undo.Impossible(String why) && !change.hasFailed()) {
-                irreversible.add("\"" + change.place().title() + "\": " + why);
-            }
-        }
-        return irreversible.isEmpty()
-                ? Optional.empty()
-                : Optional.of(Failure.of(Failure.Kind.STUCK, "some changes cannot be rolled back")
-                        .why(String.join("; ", irreversible))
-                        .help("check these changes manually; everything else was rolled back"));
+    private static boolean areSame(List<Act> planned, List<Act> fresh) {
+        return fresh.size() == planned.size()
+                && planned.stream().allMatch(one -> fresh.stream().anyMatch(other -> isSame(one, other)));
+    }
+
+    /** Steps are ignored, because they may name users and groups that the rollback has removed. */
+    private static boolean isSame(Act planned, Act fresh) {
+        boolean secretLost = planned.difference()
+                .filter(diff -> StoredValues.isIncomplete(diff.before()) || StoredValues.isIncomplete(diff.after()))
+                .isPresent();
+        return ActSignature.sameTarget(planned, fresh)
+                && (secretLost || planned.difference().equals(fresh.difference()))
+                && planned.details().equals(fresh.details());
     }
 }

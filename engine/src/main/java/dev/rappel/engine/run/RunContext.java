@@ -2,9 +2,11 @@ package dev.rappel.engine.run;
 
 import dev.rappel.engine.event.Event;
 import dev.rappel.engine.event.EventLog;
+import dev.rappel.engine.event.LedgerFold;
 import dev.rappel.engine.event.RunState;
 import dev.rappel.engine.inventory.Host;
 import dev.rappel.engine.inventory.Inventory;
+import dev.rappel.engine.ledger.Entry;
 import dev.rappel.engine.module.Hosts;
 import dev.rappel.engine.module.Parallel;
 import dev.rappel.engine.plan.CallResolver;
@@ -12,6 +14,7 @@ import dev.rappel.engine.plan.LearnedValues;
 import dev.rappel.engine.plan.StrategyHostSorter;
 import dev.rappel.engine.text.Failure;
 import java.time.Instant;
+import java.util.List;
 
 /** The state and services shared across one run. */
 record RunContext(
@@ -29,7 +32,8 @@ record RunContext(
         DisruptionMutex disruptionLocks,
         DelegatedTaskLocks targetLocks,
         HostAliases machines,
-        StartedChanges changes,
+        ChangeHandles handles,
+        UnreachableHosts unreachable,
         ApprovalState approval,
         ReportedOutcomes outcomes) {
 
@@ -50,6 +54,22 @@ record RunContext(
         return log.state();
     }
 
+    /** Returns the record of what this run and the runs before it have done. */
+    LedgerFold ledger() {
+        return log.ledger();
+    }
+
+    /** Returns this run's changes in effect on a host's machine, oldest first. The plan has observed those of earlier runs. */
+    List<Entry> ownChangesOn(String host) {
+        return ledger().onMachine(machines.of(host)).stream()
+                .filter(ledger()::isOwn)
+                .toList();
+    }
+
+    void markFailed(Entry change) {
+        emit(new Event.ChangeFailed(now(), change.id(), false));
+    }
+
     void emit(Event event) {
         log.emit(event);
     }
@@ -60,8 +80,12 @@ record RunContext(
     }
 
     /** Reports that a change stays in place although the other changes on its host are rolled back. */
-    void reportKept(StartedChange change, String why) {
-        String text = why + " and is kept: " + change.line();
-        emit(new Event.Message(now(), change.place(), settings.secrets().mask(text), 0));
+    void reportKept(Entry change, String why) {
+        report(change, why + " and is kept: " + change.line());
+    }
+
+    void report(Entry change, String text) {
+        emit(new Event.Message(
+                now(), Event.TaskPlace.of(change.place()), settings.secrets().mask(text), 0));
     }
 }

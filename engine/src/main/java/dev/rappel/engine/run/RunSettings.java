@@ -11,6 +11,7 @@ import java.time.Duration;
  * @param forks how many hosts are processed in parallel
  * @param secrets the values to mask in all output
  * @param reconnect how long to retry a host that becomes unreachable after changes have started
+ * @param rollsBack whether a failure is followed by a rollback and by {@code always} tasks
  */
 public record RunSettings(
         String run,
@@ -19,7 +20,26 @@ public record RunSettings(
         TimeSource time,
         Prompter prompt,
         KnownSecrets secrets,
-        Duration reconnect) {
+        Duration reconnect,
+        boolean rollsBack) {
+
+    /** Creates the settings of a run that rolls back a host that fails. */
+    public RunSettings(
+            String run,
+            String holder,
+            int forks,
+            TimeSource time,
+            Prompter prompt,
+            KnownSecrets secrets,
+            Duration reconnect) {
+        this(run, holder, forks, time, prompt, secrets, reconnect, true);
+    }
+
+    /** Returns the settings for a run that stops at a failure and leaves everything for inspection. */
+    public RunSettings withoutRollback() {
+        return new RunSettings(run, holder, forks, time, prompt, secrets, reconnect, false);
+    }
+
     /** The default for {@code --forks}. Higher values do not speed up a run. */
     public static final int FORKS = 40;
 
@@ -27,6 +47,6 @@ public record RunSettings(
     public static final Duration RECONNECT = Duration.ofMinutes(5);
 
     RunSettings with(Prompter other) {
-        return new RunSettings(run, holder, forks, time, other, secrets, reconnect);
+        return new RunSettings(run, holder, forks, time, other, secrets, reconnect, rollsBack);
     }
 }

@@ -98,7 +98,7 @@ final class SoakTime {
     }
 
     private void reportFailure(HostFailure lost) {
-        context.changes().close(lost.host());
+
         context.emit(new Event.HostLost(context.now(), lost.host(), lost.failure()));
     }
 }

@@ -1,6 +1,7 @@
 package dev.rappel.engine.run;
 
 import dev.rappel.engine.event.Event;
+import dev.rappel.engine.ledger.Entry;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.text.Failure;
@@ -24,8 +25,8 @@ record StartedServicesCheck(RunContext context) {
         List<String> workedOn = Stream.concat(
                         hosts.stream(),
                         hosts.stream()
-                                .flatMap(host -> context.changes().begun(host).stream())
-                                .map(StartedChange::on))
+                                .flatMap(host -> context.ledger().open(host).stream())
+                                .map(Entry::on))
                 .distinct()
                 .toList();
         List<Boolean> _ = context.parallel().each(workedOn, host -> {
@@ -38,38 +39,43 @@ record StartedServicesCheck(RunContext context) {
         });
     }
 
+    private List<Entry> changesOn(String host) {
+        return context.ledger().onMachine(context.machines().of(host));
+    }
+
     private void settle(String host) throws InterruptedException {
-        List<StartedChange> done = context.changes().done(host);
+        List<Entry> done = changesOn(host);
         for (int i = 0; i < done.size(); i++) {
-            StartedChange change = done.get(i);
-            List<StartedChange> later = done.subList(i + 1, done.size());
-            if (change.started().isEmpty()) {
+            Entry change = done.get(i);
+            List<Entry> later = done.subList(i + 1, done.size());
+            Optional<StartedProcess> process = context.handles().process(change);
+            if (process.isEmpty()) {
                 continue;
             }
             if (later.stream().anyMatch(l -> touchesSameResource(change, l))) {
-                change.started(Optional.empty());
-            } else if (later.stream().anyMatch(StartedChange::changesAnything)) {
+                context.handles().expect(change, Optional.empty());
+            } else if (later.stream().anyMatch(Entry::changesAnything)) {
                 boolean ranCommand = later.stream().anyMatch(StartedServicesCheck::isCommand);
-                change.started(now(change, change.started().get(), ranCommand));
+                context.handles().expect(change, now(process.get(), ranCommand));
             }
         }
     }
 
-    private static boolean touchesSameResource(StartedChange change, StartedChange later) {
+    private static boolean touchesSameResource(Entry change, Entry later) {
         List<String> places = change.acts().stream().map(Act::place).toList();
         return later.acts().stream().map(Act::place).anyMatch(places::contains);
     }
 
-    private static boolean isCommand(StartedChange later) {
+    private static boolean isCommand(Entry later) {
         return later.changesAnything() && later.undo() instanceof Undo.Impossible;
     }
 
-    private static Optional<StartedChange.Started> now(
-            StartedChange change, StartedChange.Started before, boolean mayBeStopped) throws InterruptedException {
+    private static Optional<StartedProcess> now(StartedProcess before, boolean mayBeStopped)
+            throws InterruptedException {
         try {
-            Optional<StartedChange.Started> now =
-                    before.query().now().name().map(name -> new StartedChange.Started(name, before.query()));
-            return mayBeStopped ? now : now.or(change::started);
+            Optional<StartedProcess> now =
+                    before.query().now().name().map(name -> new StartedProcess(name, before.query()));
+            return mayBeStopped ? now : now.or(() -> Optional.of(before));
         } catch (Failure failure) {
             return mayBeStopped ? Optional.empty() : Optional.of(before);
         }
@@ -80,7 +86,7 @@ record StartedServicesCheck(RunContext context) {
         List<HostFailure> failures = new ArrayList<>();
         for (HostResult result : context.parallel().each(hosts, this::checkHost)) {
             switch (result) {
-                case HostResult.Succeeded _, HostResult.Deferred _ -> {}
+                case HostResult.Succeeded _, HostResult.Deferred _, HostResult.Rescuable _ -> {}
                 case HostResult.Stopped _ -> throw new InterruptedException();
                 case HostResult.Failed(String host, Failure failure) ->
                     failures.add(new HostFailure(host, failure, Optional.empty(), false));
@@ -91,7 +97,7 @@ record StartedServicesCheck(RunContext context) {
 
     private HostResult checkHost(String host) {
         try {
-            for (StartedChange change : context.changes().done(host)) {
+            for (Entry change : changesOn(host)) {
                 if (!change.on().equals(host)) {
                     // Checked under that alias.
                     continue;
@@ -99,7 +105,7 @@ record StartedServicesCheck(RunContext context) {
                 Optional<Failure> ended = context.stop().interruptibly(() -> findCrashed(change));
                 if (ended.isPresent()) {
                     Failure masked = context.settings().secrets().mask(ended.get());
-                    context.emit(new Event.TaskFailed(context.now(), change.place(), masked));
+                    context.emit(new Event.TaskFailed(context.now(), Event.TaskPlace.of(change.place()), masked));
                     return new HostResult.Failed(change.place().host(), masked);
                 }
             }
@@ -109,18 +115,19 @@ record StartedServicesCheck(RunContext context) {
         }
     }
 
-    private static Optional<Failure> findCrashed(StartedChange change) throws InterruptedException {
-        if (change.started().isEmpty()) {
+    private Optional<Failure> findCrashed(Entry change) throws InterruptedException {
+        Optional<StartedProcess> expected = context.handles().process(change);
+        if (expected.isEmpty()) {
             return Optional.empty();
         }
-        StartedChange.Started original = change.started().get();
+        StartedProcess original = expected.get();
         try {
-            StartedChange.Running now = original.query().now();
+            StartedProcess.Running now = original.query().now();
             if (now.name().equals(Optional.of(original.name()))) {
                 return Optional.empty();
             }
             // Report it only once; the rollback may start another process.
-            change.started(Optional.empty());
+            context.handles().expect(change, Optional.empty());
             Failure ended = Failure.of(
                     Failure.Kind.FAILED,
                     change.place().title() + ": " + original.name() + " has stopped since it was started");

@@ -1,14 +1,22 @@
 package dev.rappel.engine.run;
 
 import dev.rappel.engine.event.Event;
+import dev.rappel.engine.ledger.Entry;
+import dev.rappel.engine.ledger.Interruption;
+import dev.rappel.engine.ledger.RollbackScope;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Disruption;
+import dev.rappel.engine.module.ServiceStart;
+import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.plan.AffectedMember;
 import dev.rappel.engine.plan.CallResolution;
 import dev.rappel.engine.plan.MemberFinder;
 import dev.rappel.engine.playbook.model.Task;
 import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.value.Value;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** The service guards for one task iteration on one host. */
 record TaskGuards(PlayGuards play, BatchInterruptions batch, Task task, Event.TaskPlace place) {
@@ -27,26 +35,63 @@ record TaskGuards(PlayGuards play, BatchInterruptions batch, Task task, Event.Ta
                 : play.finder().affectedBy(targets, play.host(place, ready.on(), ready.privileges()), task, ready);
     }
 
-    /** Records that an act has taken members down. */
-    void interrupted(Act act, List<AffectedMember> members) {
-        boolean mustReturn = MemberFinder.guardedDisruptions(act).stream()
+    /** Describes how an act takes these members down, for the ledger. */
+    List<Interruption> interruptions(Act act, List<AffectedMember> members) {
+        boolean temporary = MemberFinder.guardedDisruptions(act).stream()
                 .allMatch(disruption -> disruption.extent() == Disruption.Extent.TEMPORARY);
-        members.forEach(member -> batch.open(place.host(), new BatchInterruptions.Open(member, mustReturn)));
+        return members.stream()
+                .map(member -> new Interruption(
+                        member.identity(),
+                        member.privileges(),
+                        temporary,
+                        play.context().ledger().open(place.host()).stream()
+                                .noneMatch(earlier -> mayHaveStarted(earlier, member)),
+                        true))
+                .toList();
     }
 
-    /**
-     * Waits for interrupted members to become healthy if they have been started again, which any act may have done.
-     *
-     * @return whether any member has recovered
-     */
-    boolean awaitMembers() throws Failure, InterruptedException {
-        boolean returned = false;
-        for (BatchInterruptions.Open open : batch.openOn(place.host())) {
-            if (play.awaitBack(place, open.member())) {
-                batch.close(place.host(), open);
-                returned = true;
+    /** Whether a change may have started a member that was not running. A package does so without declaring it. */
+    private boolean mayHaveStarted(Entry change, AffectedMember member) {
+        boolean declared = change.acts().stream()
+                .flatMap(act -> act.effects(ServiceStart.class))
+                .anyMatch(start -> member.member().isStartedBy(start.target()));
+        boolean ranWhenPlanned = play.plan().clusters().stream()
+                .anyMatch(cluster -> cluster.service().equals(member.service())
+                        && cluster.hosts().contains(member.host()));
+        return change.on().equals(member.host()) && (declared || (change.changesAnything() && !ranWhenPlanned));
+    }
+
+    /** Returns what the guards need to judge a rollback of the next change; empty if an earlier record still holds. */
+    Optional<Value.MapValue> checkpoint(CallResolution.Ready<?, ?> ready, Undo undo)
+            throws Failure, InterruptedException {
+        RunContext context = play.context();
+        if (!(undo instanceof Undo.Steps)
+                || !RollbackScope.needsCheckpoint(
+                        context.ledger().open(place.host()), context.machines().of(ready.on()), ready.privileges())) {
+            return Optional.empty();
+        }
+        return Optional.of(play.finder()
+                .checkpoint(
+                        play.host(place, ready.on(), ready.privileges()),
+                        play.finder().settings(task, ready)));
+    }
+
+    /** Waits for interrupted members to become healthy if they have been started again, which any act may have done. */
+    void awaitMembers() throws Failure, InterruptedException {
+        RunContext context = play.context();
+        List<Interruption.Member> asked = new ArrayList<>();
+        for (Entry change : context.ledger().awaited(place.host()).reversed()) {
+            for (Interruption interruption : change.interruptions()) {
+                // A killed run's interruption is not awaited before the resumed run has reached it.
+                if (interruption.down()
+                        && !place.inLedger().isBefore(change.place())
+                        && asked.stream().noneMatch(interruption.member()::isSame)) {
+                    asked.add(interruption.member());
+                    if (new RecordedChange(context, change).awaitBack(place, interruption)) {
+                        context.emit(new Event.MemberReturned(context.now(), place, interruption.member()));
+                    }
+                }
             }
         }
-        return returned;
     }
 }

@@ -1,6 +1,7 @@
 package dev.rappel.engine.run;
 
 import dev.rappel.engine.event.Event;
+import dev.rappel.engine.ledger.Entry;
 import dev.rappel.engine.module.BackgroundTask;
 import dev.rappel.engine.module.ChangeId;
 import dev.rappel.engine.module.HostAccess;
@@ -17,7 +18,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
-import java.util.stream.Stream;
 
 /** The {@code HostAccess} implementation that modules use during a run. */
 final class TaskHostAccess extends HostAccessWithPeers {
@@ -120,9 +120,9 @@ final class TaskHostAccess extends HostAccessWithPeers {
                 .flatMap(task -> task.iterations(host).stream())
                 .anyMatch(PlannedOutcome::mayChange);
         return planned
-                && Stream.concat(
-                                context.changes().committed(host).stream(),
-                                context.changes().begun(host).stream().filter(StartedChange::disrupts))
+                && context.ledger().entries(host).stream()
+                        .filter(change ->
+                                change.isInEffect() && (change.has(Entry.Mark.COMMITTED) || change.disrupts()))
                         .noneMatch(change -> change.place().play() == place.play());
     }
 

@@ -65,7 +65,7 @@ record TaskLookahead(RunContext context, Play play, PlayPlan plan, HostPartition
             throws InterruptedException {
         if (resolution instanceof CallResolution.Ready<?, ?> ready
                 && ready.mayChangeHost()
-                && ready.finished().isEmpty()) {
+                && !ready.resumption().isRecallable()) {
             return context.stop()
                     .interruptibly(() -> needed(place, ready, earlier))
                     .map(acts -> new Observed(task, iteration, ready, acts));

@@ -6,6 +6,9 @@ import dev.rappel.engine.event.Event.HostSummary;
 import dev.rappel.engine.event.Event.TaskEnd;
 import dev.rappel.engine.event.Event.TaskPlace;
 import dev.rappel.engine.event.NextCommand;
+import dev.rappel.engine.ledger.BatchFailure;
+import dev.rappel.engine.ledger.Entry;
+import dev.rappel.engine.ledger.Interruption;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Act.Kind;
 import dev.rappel.engine.module.GuardVerdict;
@@ -212,7 +215,22 @@ public final class Samples {
                 new Event.GuardAsked(AT, start3, restart(), new GuardVerdict.Denied("h2 is down", "start it", seen)),
                 new Event.TaskFailed(AT, start3, failure),
                 new Event.TaskEnded(AT, start3, TaskEnd.FAILED, "", Duration.ofMillis(90)),
+                new Event.ChangeFailed(AT, 1, false),
+                new Event.MemberReturned(
+                        AT, start, new Interruption.Member("db", "h2", "db.service", Optional.of("c1"))),
+                new Event.BatchFailed(
+                        AT,
+                        new BatchFailure(
+                                0,
+                                1,
+                                List.of(new BatchFailure.HostState(
+                                        "h3",
+                                        Optional.of(failure),
+                                        false,
+                                        List.of(new BatchFailure.OpenBlock(0, 1, 2))))),
+                        true),
                 new Event.UndoStarted(AT, "h3", 2),
+                new Event.UndoProgressed(AT, List.of(0L, 1L), Entry.Reversal.RESTORED),
                 new Event.ActStarted(AT, start3, 0, restart(), true),
                 new Event.ActRefused(AT, start3, 0),
                 new Event.UndoEnded(AT, "h3", Optional.empty(), List.of(), true, Duration.ofMillis(700)),

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.rappel.engine.event.Event;
 import dev.rappel.engine.event.RecordedRun;
 import dev.rappel.engine.plan.PlannedOutcome;
+import dev.rappel.engine.text.Failure;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -57,8 +58,7 @@ final class HandlersTest {
 
     private List<String> resume(String playbook) throws Exception {
         RecordedRun past = RecordedRun.read(trial.journal).orElseThrow();
-        trial.earlier = past.missedFollowUps().changes();
-        trial.resumed = past.resumeState();
+        trial.resumed = past.ledger(trial.secrets);
         return run(playbook);
     }
 
@@ -140,14 +140,19 @@ final class HandlersTest {
     }
 
     @Test
-    void a_change_whose_rollback_was_killed_still_notifies_on_resume() throws Exception {
+    void a_rollback_that_was_killed_is_finished_before_the_change_is_made_again() throws Exception {
         assertThat(trial.run(play(CONFIGURE, "keep: {key: check, value: ok, mode: fails}"))
                         .failure())
                 .isPresent();
         killedAfter("undo_started", "");
         trial.hosts.of("h1").put("conf", "new");
+        trial.resumed = RecordedRun.read(trial.journal).orElseThrow().ledger(trial.secrets);
+        Files.delete(trial.journal);
 
-        assertThat(resume(play(CONFIGURE))).containsExactly(RESTARTED);
+        assertThat(trial.kindOf(play(CONFIGURE, "keep: {key: check, value: ok, mode: fails}")))
+                .isEqualTo(Failure.Kind.PUT_BACK);
+        assertThat(trial.hosts.of("h1")).isEmpty();
+        assertThat(resume(play(CONFIGURE))).containsExactly(CONFIGURED, RESTARTED);
     }
 
     @Test

@@ -339,10 +339,7 @@ final class PlanRunnerTest {
 
         // Resumed twice, as the first time it fails in the same way.
         for (String mode : List.of("fails", "plain")) {
-            trial.earlier = RecordedRun.read(trial.journal)
-                    .orElseThrow()
-                    .missedFollowUps()
-                    .changes();
+            trial.resumed = RecordedRun.read(trial.journal).orElseThrow().ledger(trial.secrets);
             Files.delete(trial.journal);
             // The mistake is fixed, which moves the tasks down in the file.
             Event.RunEnded _ = trial.run("# " + mode + "\n" + playbook.replace("fails", mode));

@@ -4,12 +4,14 @@ import static dev.rappel.engine.run.PlayYaml.RESTART;
 import static dev.rappel.engine.run.PlayYaml.play;
 import static dev.rappel.engine.run.PlayYaml.roll;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.rappel.engine.event.Event;
 import dev.rappel.engine.event.RecordedRun;
 import dev.rappel.engine.module.Modules;
 import dev.rappel.engine.module.OnlyModule;
 import dev.rappel.engine.plan.PlannedOutcome;
+import dev.rappel.engine.text.Failure;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -45,8 +47,7 @@ final class ResumeTest {
 
     private void resume(String playbook) throws Exception {
         RecordedRun past = RecordedRun.read(trial.journal).orElseThrow();
-        trial.earlier = past.missedFollowUps().changes();
-        trial.resumed = past.resumeState();
+        trial.resumed = past.ledger(trial.secrets);
         Files.delete(trial.journal);
         Event.RunEnded _ = trial.run(playbook);
     }
@@ -65,9 +66,11 @@ final class ResumeTest {
         Files.write(trial.journal, lines.subList(0, end + 1));
     }
 
-    /** Removes what released versions did not journal. */
+    /** Removes what journals of format 1 lack. */
     private void dropReceipts() throws IOException {
-        Files.writeString(trial.journal, Files.readString(trial.journal).replace("\"arguments\":", "\"ignored\":"));
+        Files.writeString(
+                trial.journal,
+                Files.readString(trial.journal).replaceAll("\"(arguments|call|ledger)\":", "\"ignored\":"));
     }
 
     private long timesOnAnyHost(String act) {
@@ -231,13 +234,12 @@ final class ResumeTest {
     @CsvSource(delimiter = '|', textBlock = """
         name: Old, action: {key: ran}                | name: New, action: {key: other}
         name: Old, action: {key: ran, kind: restart} | name: New, action: {key: other, kind: outage}
-        action: {key: ran}                           | action: {key: other};action: {key: ran}
         """)
     void without_receipts_a_different_task_in_the_same_position_is_run(String before, String after) throws Exception {
         assertThat(trial.run(roll(before)).failure()).isEmpty();
         dropReceipts();
 
-        resume(roll(after.split(";", -1)));
+        resume(roll(after));
 
         assertThat(times("h1 put other=done")).isEqualTo(1);
     }
@@ -255,7 +257,7 @@ final class ResumeTest {
                 "keep: {key: copy, value: '{{ran.output}}'}");
         failOn("h3");
         assertThat(trial.run(playbook).failure()).isPresent();
-        killedAfter("task_failed");
+        killedAfter("act_started", "\"host\":\"h3\"");
 
         resume(playbook);
 
@@ -356,5 +358,14 @@ final class ResumeTest {
 
         assertThat(times("h1 put conf=two")).isEqualTo(1);
         assertThat(times("h1 put restarted=done")).isEqualTo(3);
+    }
+
+    @Test
+    void without_receipts_an_inserted_unnamed_command_is_refused() throws Exception {
+        assertThat(trial.run(roll("action: {key: ran}")).failure()).isEmpty();
+        dropReceipts();
+        assertThatThrownBy(() -> resume(roll("action: {key: other}", "action: {key: ran}")))
+                .isInstanceOfSatisfying(
+                        Failure.class, refusal -> assertThat(refusal.kind()).isEqualTo(Failure.Kind.REFUSED));
     }
 }

@@ -267,13 +267,13 @@ final class ServiceGuardTest {
     }
 
     @Test
-    void a_rollback_that_would_cost_the_quorum_leaves_the_host_as_it_is() throws Exception {
+    void a_rollback_that_would_cost_the_quorum_restores_only_the_edits_that_nothing_has_loaded() throws Exception {
         trial.hosts.onPut = (_, key) -> trial.hosts.of("h3").put("db", key.equals("last") ? "down" : "up");
 
         assertThat(trial.kindOf(play("  serial: 1\n", RESTART + "  - keep: {key: last, value: x, mode: fails}\n")))
                 .isEqualTo(Failure.Kind.STUCK);
 
-        assertThat(trial.hosts.done()).containsExactly("h2 put pid=new", "h2 put last=x");
+        assertThat(trial.hosts.done()).containsExactly("h2 put pid=new", "h2 put last=x", "h2 drop last");
     }
 
     @Test
@@ -284,7 +284,7 @@ final class ServiceGuardTest {
 
         assertThat(trial.kindOf("- hosts: h2\n  tasks:\n" + restartTwin + FAIL)).isEqualTo(Failure.Kind.STUCK);
 
-        assertThat(trial.hosts.done()).containsExactly("h2 put pid=new", "h2 put last=x");
+        assertThat(trial.hosts.done()).containsExactly("h2 put pid=new", "h2 put last=x", "h2 drop last");
     }
 
     @Test
@@ -321,7 +321,7 @@ final class ServiceGuardTest {
         assertThat(failure.kind()).isEqualTo(Failure.Kind.STUCK);
         assertThat(failure.why()).contains("the data is too new");
         assertThat(trial.hosts.done())
-                .containsExactly("h2 put db=down", "h2 put conf=new", "h2 put db=up", "h2 put last=x");
+                .containsExactly("h2 put db=down", "h2 put conf=new", "h2 put db=up", "h2 put last=x", "h2 drop last");
     }
 
     @Test
@@ -362,7 +362,7 @@ final class ServiceGuardTest {
         trial.hosts.onPut = (host, _) -> trial.hosts.of(host).put("twin", "a");
 
         assertThat(trial.kindOf(play("  serial: 1\n", RESTART_BOTH + FAIL))).isEqualTo(Failure.Kind.STUCK);
-        assertThat(trial.hosts.done()).containsExactly("h2 put pid=new", "h2 put last=x");
+        assertThat(trial.hosts.done()).containsExactly("h2 put pid=new", "h2 put last=x", "h2 drop last");
     }
 
     @Test

@@ -10,14 +10,13 @@ import dev.rappel.engine.inventory.ConnectionSettings;
 import dev.rappel.engine.inventory.Host;
 import dev.rappel.engine.inventory.Inventory;
 import dev.rappel.engine.inventory.InventoryReader;
+import dev.rappel.engine.ledger.Ledger;
 import dev.rappel.engine.module.Modules;
 import dev.rappel.engine.plan.CallResolver;
-import dev.rappel.engine.plan.EarlierChange;
 import dev.rappel.engine.plan.IdentityProbe;
 import dev.rappel.engine.plan.Plan;
 import dev.rappel.engine.plan.PlanRequest;
 import dev.rappel.engine.plan.PlayPlan;
-import dev.rappel.engine.plan.ResumeState;
 import dev.rappel.engine.playbook.model.Playbook;
 import dev.rappel.engine.playbook.read.PlaybookContext;
 import dev.rappel.engine.playbook.read.PlaybookReader;
@@ -33,7 +32,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Collectors;
 
 /** A playbook, planned and run on hosts in memory. */
@@ -56,10 +54,10 @@ final class Trial {
     Optional<String> answer = Optional.empty();
     Runnable afterPlan = () -> {};
 
-    /** The changes made by the run being resumed. */
-    Set<EarlierChange> earlier = Set.of();
+    /** The ledger of the run being resumed. */
+    Ledger resumed = Ledger.EMPTY;
 
-    ResumeState resumed = ResumeState.NONE;
+    boolean rollsBack = true;
     Modules modules = KeepModule.ALL;
 
     Runnable onPause = () -> {};
@@ -119,8 +117,8 @@ final class Trial {
         assertThat(problems.hasErrors()).as("%s", problems.sorted()).isFalse();
         Map<String, ConnectionSettings> connections = inventory.hosts().stream()
                 .collect(Collectors.toMap(Host::name, h -> ConnectionSettings.of(h, inventory.vars(h), problems)));
-        CallResolver calls = new CallResolver(
-                modules, connections, false, secrets, List.of(read), earlier, resumed, Optional.empty());
+        CallResolver calls = new CallResolver(modules, connections, false, secrets, List.of(read), Optional.empty())
+                .resuming(resumed);
         Session session = new Session(inventory, calls, hosts, 4);
         List<PlayPlan> plays = session.plan(List.of(read)).plays();
         Plan plan = new Plan(
@@ -137,12 +135,12 @@ final class Trial {
                 List.of(),
                 plays,
                 new IdentityProbe(inventory, calls, hosts).of(plays, 4),
-                calls.resumeState(),
+                calls.ledger(),
                 false);
         plans.add(plan);
         hosts.forgetCounters();
         afterPlan.run();
-        RunSettings settings = new RunSettings("r1", "a test", 4, time, ask, secrets, RECONNECT);
+        RunSettings settings = new RunSettings("r1", "a test", 4, time, ask, secrets, RECONNECT, rollsBack);
         try (Journal kept = Journal.create(journal, secrets)) {
             closesJournal = kept::close;
             PlanRunner runs = session.runner(kept, listener, settings);

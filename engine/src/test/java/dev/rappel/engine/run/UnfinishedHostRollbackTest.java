@@ -57,12 +57,12 @@ final class UnfinishedHostRollbackTest {
     }
 
     @Test
-    void changes_are_kept_if_one_is_irreversible_and_nothing_was_interrupted() throws Exception {
-        fails("h1", "b");
-        Event.RunEnded end = trial.run(tasks("plain", "forever", "plain"));
-        assertThat(end.failure().orElseThrow().kind()).isEqualTo(Failure.Kind.PUT_BACK);
+    void edits_are_restored_whatever_commands_ran_in_between() throws Exception {
+        fails("h1", "c");
+        Event.RunEnded end = trial.run(tasks("plain", "forever", "plain", "plain"));
+        assertThat(end.failure().orElseThrow().kind()).isEqualTo(Failure.Kind.STUCK);
         assertThat(trial.standing(end, "h2")).isEqualTo(Event.HostStatus.PARTLY);
-        assertThat(trial.hosts.of("h2")).containsOnlyKeys("a", "b");
+        assertThat(trial.hosts.of("h2")).containsOnlyKeys("b");
     }
 
     @Test
@@ -70,7 +70,7 @@ final class UnfinishedHostRollbackTest {
         fails("h1", "b");
         Event.RunEnded end = trial.run(tasks("guarded", "forever", "plain"));
         assertThat(end.failure().orElseThrow().kind()).isEqualTo(Failure.Kind.PUT_BACK);
-        assertThat(trial.standing(end, "h2")).isEqualTo(Event.HostStatus.PUT_BACK);
+        assertThat(trial.standing(end, "h2")).isEqualTo(Event.HostStatus.PARTLY);
         assertThat(trial.hosts.of("h2")).containsOnlyKeys("b");
         assertThat(trial.all(Event.Message.class)).hasSize(2);
     }

@@ -1,0 +1,480 @@
+package dev.rappel.engine.event;
+
+import dev.rappel.engine.event.Event.TaskPlace;
+import dev.rappel.engine.ledger.BatchFailure;
+import dev.rappel.engine.ledger.Entry;
+import dev.rappel.engine.ledger.Entry.Mark;
+import dev.rappel.engine.ledger.Entry.Reversal;
+import dev.rappel.engine.ledger.Entry.State;
+import dev.rappel.engine.ledger.Invocation;
+import dev.rappel.engine.ledger.Invocation.Trait;
+import dev.rappel.engine.ledger.Ledger;
+import dev.rappel.engine.ledger.Place;
+import dev.rappel.engine.ledger.Settlement;
+import dev.rappel.engine.ledger.TaskOutcome;
+import dev.rappel.engine.module.Act;
+import dev.rappel.engine.module.ModuleCall;
+import dev.rappel.engine.module.RunAs;
+import dev.rappel.engine.plan.PlayPlan;
+import dev.rappel.engine.plan.RegisteredResultBuilder;
+import dev.rappel.engine.plan.ResultJudge;
+import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.value.Value;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+
+/**
+ * Folds events into a {@link Ledger}. A run reads its own history from this fold and from nowhere else, so a run that
+ * is resumed from its journal knows exactly what the killed one knew. Thread-safe.
+ */
+public final class LedgerFold {
+    private static final Set<String> STATUS_FIELDS = Set.of(ResultJudge.CHANGED, ResultJudge.FAILED, "skipped");
+
+    /** Identifies a task iteration regardless of the order of its loop. */
+    private record Key(String host, int play, int task, String item) {
+        static Key of(Place place, Invocation invocation) {
+            return new Key(
+                    place.host(), place.play(), place.task(), invocation.item().orElse("#" + place.iteration()));
+        }
+    }
+
+    /** A task iteration that has not ended. */
+    private static final class Running {
+        private Optional<Invocation> invocation = Optional.empty();
+        private Optional<Event.ChangeStarted> change = Optional.empty();
+        private Optional<Long> entry = Optional.empty();
+        private Optional<Event.ResultKnown> result = Optional.empty();
+    }
+
+    private final EntryTable entries = new EntryTable();
+    private final Map<Key, TaskOutcome> outcomes = new LinkedHashMap<>();
+    private final Map<TaskPlace, Running> running = new HashMap<>();
+    private final List<Ledger.Phase> phases = new ArrayList<>();
+    private final List<Ledger.Batch> batches = new ArrayList<>();
+    private final Map<String, Integer> currentBatch = new HashMap<>();
+    private final List<BatchFailure> failures = new ArrayList<>();
+
+    /** The calls that found nothing to do for each host in its current play, perhaps thanks to another host's task. */
+    private final Map<String, List<Invocation>> satisfied = new HashMap<>();
+
+    private Ledger carried = Ledger.EMPTY;
+    private List<PlayPlan> plays = List.of();
+    private String origin = "";
+    private long firstOwnId;
+
+    /** Returns the ledger after these events. */
+    static Ledger of(List<Event> events) {
+        LedgerFold fold = new LedgerFold();
+        events.forEach(fold::apply);
+        return fold.ledger();
+    }
+
+    synchronized void apply(Event event) {
+        switch (event) {
+            case Event.RunStarted started -> start(started);
+            case Event.BatchStarted batch -> {
+                batch.hosts().forEach(host -> currentBatch.put(host, batches.size()));
+                batches.add(new Ledger.Batch(batch.play(), batch.hosts(), true, false));
+            }
+            case Event.BatchEnded batch
+            when batch.succeeded() && !batch.hosts().isEmpty() ->
+                Optional.ofNullable(currentBatch.get(batch.hosts().getFirst()))
+                        .ifPresent(
+                                index -> batches.set(index, new Ledger.Batch(batch.play(), batch.hosts(), true, true)));
+            case Event.TaskStarted started -> running(started.place()).invocation = started.invocation();
+            case Event.ChangeStarted started -> announce(started);
+            case Event.ActStarted started when started.act().kind().changes() && !started.remedy() -> start(started);
+            case Event.ActRefused refused -> refuse(refused);
+            case Event.ActEnded ended
+            when ended.receipt().isPresent() ->
+                finish(ended.place(), ended.receipt().get());
+            case Event.ChangeFailed failed ->
+                entries.update(
+                        failed.entry(), entry -> failed.lost() ? entry.with(Mark.LOST) : entry.with(State.FAILED));
+            case Event.ResultKnown known -> record(known);
+            case Event.TaskFailed failed -> fail(failed);
+            case Event.TaskEnded ended -> end(ended);
+            case Event.MemberReturned returned -> memberReturned(returned);
+            case Event.HostDone done -> commit(done.host(), done.play());
+            case Event.BatchFailed failed -> fail(failed.failure());
+            case Event.UndoStepStarted step -> undoStepStarted(step);
+            case Event.UndoProgressed progressed ->
+                progressed.entries().forEach(id -> entries.update(id, entry -> entry.with(progressed.reached())));
+            case Event.UndoEnded ended
+            when ended.stuck().isEmpty() ->
+                // Journals of formats 1 and 2 have no finer record.
+                entries.updateHost(
+                        ended.host(),
+                        entry -> entry.invocation().isLegacy() && entry.reversal() == Reversal.STARTED
+                                ? entry.with(Reversal.VERIFIED)
+                                : entry);
+            case Event.RunEnded ended -> end(ended);
+            default -> {}
+        }
+    }
+
+    private void start(Event.RunStarted started) {
+        carried = started.plan().resumed();
+        plays = started.plan().plays();
+        origin = carried.isResumed() ? carried.origin() : started.run();
+        carried.entries().forEach(entries::add);
+        carried.outcomes().forEach(this::put);
+        phases.addAll(carried.phases());
+        batches.addAll(carried.batches());
+        failures.addAll(carried.failures());
+        firstOwnId = entries.nextId();
+    }
+
+    private Running running(TaskPlace place) {
+        return running.computeIfAbsent(place, _ -> new Running());
+    }
+
+    private void put(TaskOutcome outcome) {
+        outcomes.put(Key.of(outcome.place(), outcome.invocation()), outcome);
+    }
+
+    private void announce(Event.ChangeStarted started) {
+        Running task = running(started.place());
+        task.change = Optional.of(started);
+        task.entry = Optional.empty();
+        if (firstOwnId > 0
+                && started.on().equals(started.place().host())
+                && started.acts().stream().anyMatch(Entry::requiresRestart)) {
+            // An earlier run's restart has not picked up this change, even if this run is killed before it repeats it.
+            Place place = started.place().inLedger();
+            entries.updateHost(
+                    started.on(),
+                    entry -> entry.interrupts() && place.isBefore(entry.place()) ? entry.with(Mark.OUTDATED) : entry);
+        }
+    }
+
+    private void start(Event.ActStarted started) {
+        Running task = running(started.place());
+        if (task.change.isEmpty()) {
+            return;
+        }
+        long id = task.entry.orElseGet(() -> open(task, task.change.get()));
+        task.entry = Optional.of(id);
+        entries.update(id, entry -> {
+            Entry acting = entry.withStarted(
+                    started.number() + 1,
+                    Stream.concat(entry.interruptions().stream(), started.interruptions().stream())
+                            .toList());
+            return started.exclusive() ? acting.with(Mark.EXCLUSIVE) : acting;
+        });
+    }
+
+    private long open(Running task, Event.ChangeStarted change) {
+        Place place = change.place().inLedger();
+        Entry entry = new Entry(
+                entries.nextId(),
+                place,
+                task.invocation.orElseGet(
+                        () -> Invocation.legacy(Optional.empty(), change.on(), new RunAs(change.user()))),
+                currentBatch.getOrDefault(place.host(), Entry.UNKNOWN_BATCH),
+                new Entry.Intent(change.acts(), change.undo(), change.sideEffects(), change.checkpoint()),
+                Entry.Progress.NONE);
+        if (entry.isIrreversible() && hasServed(place, entry.invocation().machine())) {
+            entry = entry.with(Mark.AFTER_SERVING);
+        }
+        if (isHandlingFailure(place.host())) {
+            entry = entry.with(Mark.PERMANENT);
+        }
+        entries.add(entry);
+        return entry.id();
+    }
+
+    private boolean hasServed(Place place, String machine) {
+        return entries.ofHost(place.host()).stream()
+                .anyMatch(entry -> entry.has(Mark.SERVED)
+                        && entry.place().play() == place.play()
+                        && entry.invocation().machine().equals(machine));
+    }
+
+    private void refuse(Event.ActRefused refused) {
+        Running task = running(refused.place());
+        task.entry.ifPresent(id -> {
+            entries.update(
+                    id,
+                    entry -> entry.withStarted(
+                            refused.number(),
+                            entry.interruptions().stream()
+                                    .filter(member -> !member.down())
+                                    .toList()));
+            if (entries.get(id).acts().isEmpty()) {
+                entries.remove(id);
+                task.entry = Optional.empty();
+            }
+        });
+    }
+
+    private void finish(TaskPlace place, Event.Receipt receipt) {
+        running(place)
+                .entry
+                .ifPresent(id -> entries.update(id, entry -> {
+                    Invocation call = entry.invocation();
+                    return entry.withDone(receipt.done())
+                            .with(
+                                    call.isLegacy()
+                                            ? Invocation.legacy(
+                                                    Optional.of(receipt.arguments()), call.on(), call.user())
+                                            : call);
+                }));
+    }
+
+    private void record(Event.ResultKnown known) {
+        TaskPlace place = known.place();
+        Running task = running(place);
+        task.result = Optional.of(known);
+        if (task.invocation.isEmpty()) {
+            // Format 1 has no receipts; a module's result contains what its acts returned.
+            task.entry.ifPresent(id -> entries.update(
+                    id, entry -> entry.progress().done().isEmpty() ? entry.withDone(known.result()) : entry));
+        }
+        if (task.invocation.map(call -> call.has(Trait.CHOOSES_PHASE)).orElse(true)) {
+            String module = plays.get(place.play()).tasks().get(place.task()).module();
+            phases.add(new Ledger.Phase(place.host(), place.play(), place.task(), module, known.result()));
+        }
+    }
+
+    private void fail(Event.TaskFailed failed) {
+        Optional<Running> task = Optional.ofNullable(running.get(failed.place()));
+        if (task.flatMap(found -> found.invocation).isPresent()) {
+            put(outcome(
+                    failed.place(),
+                    task.get(),
+                    Optional.of(new TaskOutcome.Failed(failed.failure(), failed.rescuable()))));
+        } else if (task.flatMap(found -> found.result)
+                .filter(known -> RegisteredResultBuilder.isTrue(known.result(), ResultJudge.FAILED))
+                .isPresent()) {
+            // In older journals, only this shows that a command which ran to its end must run again.
+            task.get()
+                    .entry
+                    .ifPresent(id ->
+                            entries.update(id, entry -> entry.with(State.FAILED).with(Mark.OUTDATED)));
+        }
+    }
+
+    private static TaskOutcome outcome(TaskPlace place, Running task, Optional<TaskOutcome.Failed> failed) {
+        Invocation call = task.invocation.orElseThrow();
+        SequencedMap<String, Value> result = new LinkedHashMap<>();
+        task.result.ifPresent(known -> result.putAll(known.result().fields()));
+        if (!call.has(Trait.REGISTERS) && failed.isEmpty()) {
+            result.keySet().retainAll(STATUS_FIELDS);
+        }
+        Value.MapValue facts = task.result.map(Event.ResultKnown::facts).orElseGet(ModuleCall::nothing);
+        return new TaskOutcome(place.inLedger(), call, new Value.MapValue(result), facts, failed);
+    }
+
+    private void end(Event.TaskEnded ended) {
+        Running task = running.remove(ended.place());
+        if (task == null || task.result.isEmpty() || ended.end() == Event.TaskEnd.FAILED) {
+            return;
+        }
+        Place place = ended.place().inLedger();
+        Value.MapValue result = task.result.get().result();
+        boolean changed = RegisteredResultBuilder.isTrue(result, ResultJudge.CHANGED);
+        boolean tolerated = RegisteredResultBuilder.isTrue(result, ResultJudge.FAILED);
+        List<Entry> attempts = task.entry.isPresent() || firstOwnId > 0 ? attempts(place, task) : List.of();
+        for (Entry attempt : attempts) {
+            // The task has found the work of a killed attempt complete.
+            Entry entry = attempt.state() == State.STARTED && attempt.equals(attempts.getLast()) && !tolerated
+                    ? attempt.with(State.DONE)
+                    : attempt;
+            entry = changed ? entry : entry.with(Mark.REPORTED_UNCHANGED);
+            entries.replace(tolerated ? entry.with(Mark.TOLERATED) : entry);
+        }
+        task.invocation.ifPresent(call -> {
+            put(outcome(ended.place(), task, Optional.empty()));
+            if (task.entry.isEmpty() && !call.has(Trait.READ_ONLY)) {
+                satisfied.computeIfAbsent(place.host(), _ -> new ArrayList<>()).add(call);
+            }
+            if (!tolerated
+                    && !changed
+                    && (call.has(Trait.PROBE)
+                            || hasChecked(task)
+                            || attempts.stream().anyMatch(Entry::isIrreversible))) {
+                markServed(place, entry -> entry.place().isBefore(place));
+            }
+        });
+    }
+
+    /** Whether the task has run a check on the host, and nothing else. */
+    private static boolean hasChecked(Running task) {
+        return task.change
+                .filter(change -> change.acts().stream()
+                        .allMatch(act ->
+                                act.kind() == Act.Kind.CHECK && !act.steps().isEmpty()))
+                .isPresent();
+    }
+
+    private List<Entry> attempts(Place place, Running task) {
+        return entries.ofHost(place.host()).stream()
+                .filter(entry -> entry.place().isInTask(place.play(), place.task()) && entry.isInEffect())
+                .filter(entry -> task.invocation
+                        .flatMap(Invocation::item)
+                        .flatMap(item -> entry.invocation().item().map(item::equals))
+                        .orElse(entry.place().iteration() == place.iteration()))
+                .toList();
+    }
+
+    private void markServed(Place place, Predicate<Entry> seen) {
+        entries.updateHost(
+                place.host(),
+                entry -> entry.place().play() == place.play()
+                                && entry.state() == State.DONE
+                                && entry.reversal() == Reversal.NONE
+                                && entry.loadsService()
+                                && seen.test(entry)
+                        ? entry.with(Mark.SERVED)
+                        : entry);
+    }
+
+    private void memberReturned(Event.MemberReturned returned) {
+        Place place = returned.place().inLedger();
+        entries.updateHost(
+                place.host(),
+                entry -> entry.withStarted(
+                        entry.progress().started(),
+                        entry.interruptions().stream()
+                                .map(interruption -> interruption.endedBy(returned.member()))
+                                .toList()));
+        List<Entry> all = entries.ofHost(place.host());
+        if (!all.isEmpty()) {
+            entries.replace(all.getLast().with(Mark.MEMBER_RETURNED));
+        }
+        markServed(place, entry -> entry.on().equals(returned.member().host()));
+    }
+
+    /** Commits the host's play, and the changes of other hosts that did its work for it. */
+    private void commit(String host, int play) {
+        entries.updateHost(host, entry -> entry.place().play() == play ? entry.with(Mark.COMMITTED) : entry);
+        for (Invocation call : Objects.requireNonNullElse(satisfied.remove(host), List.<Invocation>of())) {
+            entries.withSameCall(call).stream()
+                    .filter(entry -> entry.place().play() == play)
+                    .forEach(entry -> entries.replace(entry.with(Mark.COMMITTED)));
+        }
+    }
+
+    private void fail(BatchFailure failure) {
+        failures.add(failure);
+        for (BatchFailure.HostState host : failure.hosts()) {
+            if (host.reopened()) {
+                entries.updateHost(
+                        host.host(),
+                        entry -> entry.place().play() == failure.play() ? entry.without(Mark.COMMITTED) : entry);
+            }
+        }
+    }
+
+    private void undoStepStarted(Event.UndoStepStarted step) {
+        Place place = step.place().inLedger();
+        UnaryOperator<Entry> started =
+                entry -> entry.reversal() == Reversal.NONE ? entry.with(Reversal.STARTED) : entry;
+        if (step.entry().isPresent()) {
+            entries.update(step.entry().getAsLong(), started);
+            return;
+        }
+        entries.updateHost(place.host(), entry -> {
+            if (entry.place().play() != place.play() || entry.place().isBefore(place)) {
+                return entry;
+            }
+            return (place.isBefore(entry.place()) ? entry : started.apply(entry)).with(Mark.OUTDATED);
+        });
+    }
+
+    private void end(Event.RunEnded ended) {
+        if (ended.failure()
+                .filter(failure -> failure.kind() == Failure.Kind.INTERRUPTED)
+                .isPresent()) {
+            return;
+        }
+        Settlement settlement =
+                new Settlement(entries.all(), failures, ended.failure().isPresent());
+        for (Entry entry : entries.all()) {
+            settlement.settle(entry).ifPresentOrElse(entries::replace, () -> entries.remove(entry.id()));
+        }
+        outcomes.values().removeIf(outcome -> !settlement.stillHolds(outcome));
+        batches.replaceAll(batch -> new Ledger.Batch(batch.play(), batch.hosts(), false, batch.ended()));
+        failures.clear();
+    }
+
+    /** Returns the ledger as it is now. */
+    public synchronized Ledger ledger() {
+        List<TaskOutcome> needed = outcomes.values().stream()
+                .filter(outcome -> outcome.failed().isPresent()
+                        || !failures.isEmpty()
+                        || !entries.ofHost(outcome.place().host()).isEmpty())
+                .toList();
+        return new Ledger(
+                origin, carried.outline(), entries.all(), needed, phases, batches, failures, carried.undoing());
+    }
+
+    /** Returns the name of the first run of those that this run continues. */
+    public synchronized String origin() {
+        return origin;
+    }
+
+    /** Returns the changes that were made for a host, oldest first. */
+    public synchronized List<Entry> entries(String host) {
+        return entries.ofHost(host);
+    }
+
+    /** Returns a host's open transaction, oldest first. It includes what an unfinished rollback has reverted. */
+    public synchronized List<Entry> open(String host) {
+        return entries.ofHost(host).stream().filter(Entry::isOpen).toList();
+    }
+
+    /** Returns the changes in effect on a machine, across all its names and all delegating hosts, oldest first. */
+    public synchronized List<Entry> onMachine(String machine) {
+        return entries.onMachine(machine).stream().filter(Entry::isInEffect).toList();
+    }
+
+    /** Returns every change, oldest first. */
+    public synchronized List<Entry> all() {
+        return entries.all();
+    }
+
+    /** Whether this run made the change, so that its plan could not observe the result. */
+    public synchronized boolean isOwn(Entry entry) {
+        return entry.id() >= firstOwnId;
+    }
+
+    /** Returns the change that a running task iteration has started last. */
+    public synchronized Optional<Entry> current(TaskPlace place) {
+        return Optional.ofNullable(running.get(place))
+                .flatMap(task -> task.entry)
+                .map(entries::get);
+    }
+
+    /** Whether the host has been stopped by a failure, so that it runs nothing but {@code always} tasks. */
+    public synchronized boolean isHandlingFailure(String host) {
+        return failures.stream()
+                .flatMap(failure -> failure.hosts().stream())
+                .anyMatch(state -> state.host().equals(host));
+    }
+
+    /**
+     * Returns the host's changes that have taken down a member which this run has yet to see back. That excludes what a
+     * failure has left down, which the run may be about to repair.
+     */
+    public synchronized List<Entry> awaited(String host) {
+        boolean afterFailure = isHandlingFailure(host);
+        return entries.ofHost(host).stream()
+                .filter(entry ->
+                        entry.leavesMemberDown() && (afterFailure ? entry.has(Mark.PERMANENT) : entry.isOpen()))
+                .filter(entry -> entry.batch() != Entry.UNKNOWN_BATCH
+                        && batches.get(entry.batch()).pinned())
+                .toList();
+    }
+}

@@ -1,0 +1,207 @@
+package dev.rappel.engine.ledger;
+
+import dev.rappel.engine.ledger.Outline.PlayAddress;
+import dev.rappel.engine.ledger.Outline.TaskAddress;
+import dev.rappel.engine.text.Failure;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * Finds the tasks of a recorded playbook in the current one, which may have been edited since.
+ *
+ * <p>Tasks are paired by keys of decreasing strength: name and content, then either, then the module alone. Tasks that
+ * share a key are paired in order if there are as many as before, and otherwise by their neighbours. If those do not
+ * decide either, the recorded tasks are ambiguous: guessing could repeat a migration or skip one.
+ */
+public final class Alignment {
+    private record Position(int play, int task) {}
+
+    /** @param group the index that its play has in the current playbook; empty if that play is gone */
+    private record Candidate(Position position, Optional<Integer> group, TaskAddress address) {}
+
+    private final Outline current;
+    private final Pairing<Integer> plays;
+    private final Pairing<Candidate> tasks;
+    private final Map<Position, Position> moved = new HashMap<>();
+    private final Set<Position> ambiguous = new HashSet<>();
+
+    private Alignment(Outline recorded, Outline current) {
+        this.current = current;
+        this.plays = pairPlays(recorded, current);
+        this.tasks = new Pairing<>(candidates(recorded, plays::partnerOf), candidates(current, Optional::of));
+        pairTasks();
+        tasks.pairs().forEach((before, now) -> moved.put(before.position(), now.position()));
+        tasks.undecided().forEach(candidate -> ambiguous.add(candidate.position()));
+    }
+
+    /**
+     * Returns the ledger with its positions translated to the current playbook.
+     *
+     * @throws Failure of kind REFUSED if a task that has changed a host cannot be identified
+     */
+    public static Ledger align(Ledger ledger, Outline current) throws Failure {
+        return !ledger.isResumed() || ledger.outline().equals(current)
+                ? ledger.with(current)
+                : new Alignment(ledger.outline(), current).translate(ledger);
+    }
+
+    private static Pairing<Integer> pairPlays(Outline recorded, Outline current) {
+        Pairing<Integer> pairing = new Pairing<>(indexes(recorded), indexes(current));
+        List<Function<PlayAddress, Object>> keys = List.of(
+                play -> play,
+                PlayAddress::tasks,
+                play -> List.of(play.name(), modules(play)),
+                PlayAddress::name,
+                Alignment::modules,
+                _ -> true);
+        for (Function<PlayAddress, Object> key : keys) {
+            pairing.pairEqualGroups(
+                    index -> Optional.of(key.apply(recorded.plays().get(index))),
+                    index -> Optional.of(key.apply(current.plays().get(index))));
+        }
+        return pairing;
+    }
+
+    private static List<Integer> indexes(Outline outline) {
+        return IntStream.range(0, outline.plays().size()).boxed().toList();
+    }
+
+    private static List<String> modules(PlayAddress play) {
+        return play.tasks().stream().map(TaskAddress::module).toList();
+    }
+
+    private static List<Candidate> candidates(Outline outline, Function<Integer, Optional<Integer>> group) {
+        List<Candidate> candidates = new ArrayList<>();
+        for (int play : indexes(outline)) {
+            List<TaskAddress> addresses = outline.plays().get(play).tasks();
+            for (int task = 0; task < addresses.size(); task++) {
+                candidates.add(new Candidate(new Position(play, task), group.apply(play), addresses.get(task)));
+            }
+        }
+        return candidates;
+    }
+
+    private void pairTasks() {
+        tasks.pairOrHold(task -> key(task, task.group(), task.address().content(), Optional.of(task.address())));
+        tasks.pairOrHold(task -> key(task, task.address().content(), Optional.of(task.address())));
+        tasks.pairOrHold(task -> key(task, task.group(), task.address().content()));
+        tasks.pairOrHold(task -> key(task, task.group(), task.address().name()));
+        tasks.pairOrHold(task -> key(task, task.address().name()));
+        tasks.pairHeldByNeighbours();
+        Pairing.Key<Candidate> module = task -> key(task, task.group());
+        if (tasks.recorded().stream().allMatch(task -> task.address().content().isEmpty())) {
+            // Without content, nothing shows that an unnamed task is not among those with its module.
+            tasks.pairOrHold(module);
+            tasks.pairHeldByNeighbours();
+        } else {
+            tasks.pairEqualGroups(module, module);
+        }
+    }
+
+    /** Returns the task's module and the given parts, or empty if one of them is. */
+    private static Optional<Object> key(Candidate task, Optional<?>... parts) {
+        return Stream.of(parts).allMatch(Optional::isPresent)
+                ? Optional.of(List.of(task.address().module(), List.of(parts)))
+                : Optional.empty();
+    }
+
+    private Ledger translate(Ledger ledger) throws Failure {
+        if (ledger.undoing().isEmpty()) {
+            requireUnambiguous(ledger);
+        }
+        List<BatchFailure> failures = new ArrayList<>();
+        for (BatchFailure failure : ledger.failures()) {
+            failures.add(translate(failure));
+        }
+        return new Ledger(
+                ledger.origin(),
+                current,
+                ledger.entries().stream()
+                        .map(entry -> entry.at(translate(entry.place())))
+                        .toList(),
+                ledger.outcomes().stream()
+                        .map(outcome -> outcome.at(translate(outcome.place())))
+                        .filter(outcome -> outcome.place().task() != Place.REMOVED)
+                        .toList(),
+                ledger.phases().stream().map(this::translate).toList(),
+                ledger.batches().stream()
+                        .map(batch -> new Ledger.Batch(
+                                plays.partnerOf(batch.play()).orElse(Place.REMOVED),
+                                batch.hosts(),
+                                batch.pinned(),
+                                batch.ended()))
+                        .toList(),
+                failures,
+                ledger.undoing());
+    }
+
+    private void requireUnambiguous(Ledger ledger) throws Failure {
+        List<String> titles = ledger.entries().stream()
+                .map(Entry::place)
+                .filter(place -> ambiguous.contains(new Position(place.play(), place.task())))
+                .map(place -> "\"" + place.title() + "\"")
+                .distinct()
+                .toList();
+        if (!titles.isEmpty()) {
+            throw refusal("several tasks now look like " + String.join(", ", titles)
+                    + ", so it is ambiguous which of them has already run");
+        }
+    }
+
+    private static Failure refusal(String why) {
+        return Failure.of(Failure.Kind.REFUSED, "the edited playbook cannot be matched with the run")
+                .why(why + "; nothing was touched")
+                .help("give the new tasks names of their own, or restore the playbook; then resume again");
+    }
+
+    private Position translate(int play, int task) {
+        Position position = moved.get(new Position(play, task));
+        // The changes of a task that is gone can still be rolled back, with the variables of some play.
+        return position != null
+                ? position
+                : new Position(
+                        plays.partnerOf(play)
+                                .orElse(Math.min(play, current.plays().size() - 1)),
+                        Place.REMOVED);
+    }
+
+    private Place translate(Place place) {
+        Position position = translate(place.play(), place.task());
+        return new Place(position.play(), position.task(), place.iteration(), place.host(), place.title());
+    }
+
+    private Ledger.Phase translate(Ledger.Phase phase) {
+        Position position = translate(phase.play(), phase.task());
+        return new Ledger.Phase(phase.host(), position.play(), position.task(), phase.module(), phase.result());
+    }
+
+    private BatchFailure translate(BatchFailure failure) throws Failure {
+        Position failed = translate(failure.play(), failure.task());
+        List<BatchFailure.HostState> hosts = new ArrayList<>();
+        for (BatchFailure.HostState host : failure.hosts()) {
+            List<BatchFailure.OpenBlock> blocks = new ArrayList<>();
+            for (BatchFailure.OpenBlock block : host.blocks()) {
+                List<Position> bounds = Stream.of(block.start(), block.always(), block.end() - 1)
+                        .map(task -> translate(failure.play(), task))
+                        .toList();
+                if (bounds.stream().anyMatch(bound -> bound.task() == Place.REMOVED || bound.play() != failed.play())) {
+                    throw refusal("a block whose `always` is still due has been removed or moved");
+                }
+                blocks.add(new BatchFailure.OpenBlock(
+                        bounds.get(0).task(),
+                        bounds.get(1).task(),
+                        bounds.get(2).task() + 1));
+            }
+            hosts.add(new BatchFailure.HostState(host.host(), host.failure(), host.reopened(), blocks));
+        }
+        return new BatchFailure(failed.play(), failed.task(), hosts);
+    }
+}

@@ -1,0 +1,46 @@
+package dev.rappel.engine.ledger;
+
+import dev.rappel.engine.text.Failure;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A failure that nothing has rescued. It is journalled before the rollback starts and stays pending until the run has
+ * ended, so that a resumed run finishes the rollback instead of moving on.
+ *
+ * @param task the index of the task at which the batch stopped
+ * @param hosts the hosts that have failed or have not finished
+ */
+public record BatchFailure(int play, int task, List<HostState> hosts) {
+    public BatchFailure {
+        hosts = List.copyOf(hosts);
+    }
+
+    /**
+     * @param failure empty for a host that was stopped by the failure of another
+     * @param reopened whether the host had finished the play, and a service has crashed since
+     * @param blocks the blocks with {@code always} that the host has not left, innermost first
+     */
+    public record HostState(String host, Optional<Failure> failure, boolean reopened, List<OpenBlock> blocks) {
+        public HostState {
+            blocks = List.copyOf(blocks);
+        }
+    }
+
+    /**
+     * A block by the indexes of its tasks.
+     *
+     * @param always the first of its {@code always} tasks that is still due
+     * @param end the index after its last task
+     */
+    public record OpenBlock(int start, int always, int end) {}
+
+    /** Returns the first host that failed. */
+    public String culprit() {
+        return hosts.stream()
+                .filter(host -> host.failure().isPresent())
+                .findFirst()
+                .orElseThrow()
+                .host();
+    }
+}

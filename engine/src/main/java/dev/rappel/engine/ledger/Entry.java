@@ -1,0 +1,314 @@
+package dev.rappel.engine.ledger;
+
+import dev.rappel.engine.module.Act;
+import dev.rappel.engine.module.Disruption;
+import dev.rappel.engine.module.ServiceStart;
+import dev.rappel.engine.module.Step;
+import dev.rappel.engine.module.Undo;
+import dev.rappel.engine.module.UndoInspection;
+import dev.rappel.engine.value.Value;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * One attempt to change a host, of which at least one act has started.
+ *
+ * @param id increases in the order in which entries start, across resumes
+ * @param batch the index in {@link Ledger#batches} of the batch that made the change, or {@link #UNKNOWN_BATCH}
+ */
+public record Entry(long id, Place place, Invocation invocation, int batch, Intent intent, Progress progress) {
+    public static final int UNKNOWN_BATCH = -1;
+
+    /**
+     * What was journalled before the first act.
+     *
+     * @param acts all acts of the change, in order
+     * @param sideEffects whether they may do more than they declare
+     * @param checkpoint what the service guards recorded right before, by service; absent if an earlier entry's holds
+     */
+    public record Intent(List<Act> acts, Undo undo, boolean sideEffects, Optional<Value.MapValue> checkpoint) {
+        public Intent {
+            acts = List.copyOf(acts);
+        }
+    }
+
+    /**
+     * What has happened since.
+     *
+     * @param started how many of the acts have started
+     * @param done what the acts returned; present once the last of them has ended
+     */
+    public record Progress(
+            int started,
+            State state,
+            Optional<Value.MapValue> done,
+            List<Interruption> interruptions,
+            Reversal reversal,
+            Set<Mark> marks) {
+        public static final Progress NONE =
+                new Progress(0, State.STARTED, Optional.empty(), List.of(), Reversal.NONE, Set.of());
+
+        public Progress {
+            interruptions = List.copyOf(interruptions);
+            marks = Set.copyOf(marks);
+        }
+    }
+
+    /** How far the change got. */
+    public enum State {
+        STARTED,
+        DONE,
+        FAILED
+    }
+
+    /** How far its rollback got. */
+    public enum Reversal {
+        NONE,
+        STARTED,
+        /** The undo steps have run. */
+        RESTORED,
+        /** Their follow-up steps have run too. */
+        RESTARTED,
+        /** The host was observed to be as before. */
+        VERIFIED;
+
+        public boolean hasReached(Reversal other) {
+            return compareTo(other) >= 0;
+        }
+    }
+
+    /** A fact about an entry. */
+    public enum Mark {
+        /** Its module's guard allowed it on the condition that other hosts stay up. */
+        EXCLUSIVE,
+        /** The host became unreachable during it. */
+        LOST,
+        /** Its task declared that it changed nothing. */
+        REPORTED_UNCHANGED,
+        /** Its task tolerated its failure, and therefore notified no handler. */
+        TOLERATED,
+        /** An interrupted member was seen to be back right after it. */
+        MEMBER_RETURNED,
+        /** It started or restarted a service, which a guard or a probe then saw serve. */
+        SERVED,
+        /** It started after a service had been seen to serve with the play's changes. */
+        AFTER_SERVING,
+        /** Its host has finished the play, or another host that has finished relies on it. */
+        COMMITTED,
+        /** It belongs to an {@code always} that followed a failure, and is never reverted. */
+        PERMANENT,
+        /** It rests on work that has since been reverted or redone, so a resumed run repeats it. */
+        OUTDATED
+    }
+
+    public String on() {
+        return invocation.on();
+    }
+
+    public Undo undo() {
+        return intent.undo();
+    }
+
+    public State state() {
+        return progress.state();
+    }
+
+    public Reversal reversal() {
+        return progress.reversal();
+    }
+
+    public List<Interruption> interruptions() {
+        return progress.interruptions();
+    }
+
+    public boolean has(Mark mark) {
+        return progress.marks().contains(mark);
+    }
+
+    /** Returns the modifying acts that have started. */
+    public List<Act> acts() {
+        return intent.acts().subList(0, progress.started()).stream()
+                .filter(act -> act.kind().changes())
+                .toList();
+    }
+
+    /** Whether it belongs to its host's open transaction, which a failure rolls back. */
+    public boolean isOpen() {
+        return !has(Mark.COMMITTED) && !has(Mark.PERMANENT) && !onlyRead();
+    }
+
+    /** Whether its effects may still be on the host. */
+    public boolean isInEffect() {
+        return reversal() != Reversal.VERIFIED;
+    }
+
+    /** Whether it is a command whose task declared that it changed nothing. */
+    public boolean onlyRead() {
+        return has(Mark.REPORTED_UNCHANGED) && undo() instanceof Undo.Impossible && !disrupts();
+    }
+
+    public boolean isIrreversible() {
+        return undo() instanceof Undo.Impossible;
+    }
+
+    /** Whether it is irreversible and has finished. The effects of one that has not are unknown. */
+    public boolean isIrrevocablyDone() {
+        return isIrreversible() && state() == State.DONE && !onlyRead();
+    }
+
+    public boolean changesAnything() {
+        return intent.sideEffects();
+    }
+
+    /** Whether it ran a program that may have written any file, such as a command or a package script. */
+    public boolean ranProgram() {
+        return changesAnything() && acts().stream().noneMatch(Entry::isServiceControl);
+    }
+
+    public boolean disrupts() {
+        return acts().stream().anyMatch(Act::disrupts);
+    }
+
+    /** Whether its module's guard must allow its rollback while the other hosts stay up. */
+    public boolean isGuarded() {
+        return has(Mark.EXCLUSIVE) && disrupts();
+    }
+
+    /** Whether it stops, starts, restarts or reloads a service. */
+    public boolean controlsService() {
+        return acts().stream().anyMatch(act -> act.disrupts() || isServiceControl(act));
+    }
+
+    /** Whether it makes a service read its files: a start, a restart or a reload. */
+    public boolean loadsService() {
+        return acts().stream().anyMatch(Entry::loadsService);
+    }
+
+    public static boolean loadsService(Act act) {
+        return act.startsService() || ((act.disrupts() || act.kind() == Act.Kind.INTERRUPT) && !stopsService(act));
+    }
+
+    public static boolean stopsService(Act act) {
+        return act.effects(Disruption.class).anyMatch(disruption -> disruption.extent() == Disruption.Extent.LASTING);
+    }
+
+    private static boolean isServiceControl(Act act) {
+        return act.kind() == Act.Kind.INTERRUPT || act.startsService();
+    }
+
+    /** Whether an act may modify something that a service picks up only when it is restarted or reloaded. */
+    public static boolean requiresRestart(Act act) {
+        return act.kind().changes()
+                && act.kind() != Act.Kind.INTERRUPT
+                && !act.steps().isEmpty();
+    }
+
+    /** Whether it interrupted a service or the host. */
+    public boolean interrupts() {
+        return acts().stream().anyMatch(act -> act.kind() == Act.Kind.INTERRUPT);
+    }
+
+    public boolean leavesMemberDown() {
+        return interruptions().stream().anyMatch(Interruption::down);
+    }
+
+    /** Returns the steps that restore what it changed, without the inspections. */
+    public List<Step> undoSteps() {
+        return steps().filter(step -> !UndoInspection.isInspection(step)).toList();
+    }
+
+    public List<Step> inspections() {
+        return steps().filter(UndoInspection::isInspection).toList();
+    }
+
+    private Stream<Step> steps() {
+        return undo() instanceof Undo.Steps steps ? steps.steps().stream() : Stream.empty();
+    }
+
+    /** Returns the steps that follow the restoration of the host's files, such as restarting a service. */
+    public List<Step> followUpSteps() {
+        return undo() instanceof Undo.Steps steps ? steps.then() : List.of();
+    }
+
+    /** Returns what its rollback stops or restarts. A reboot is not reverted. */
+    public List<Disruption.Target> undoTargets() {
+        if (!(undo() instanceof Undo.Steps)) {
+            return List.of();
+        }
+        if (invocation.isLegacy()) {
+            // Those journals do not say what an act interrupts.
+            return controlsService() ? List.of(new Disruption.WholeHost()) : List.of();
+        }
+        return acts().stream()
+                .flatMap(act -> Stream.concat(
+                        act.effects(Disruption.class)
+                                .filter(disruption -> disruption.extent() != Disruption.Extent.OUTAGE)
+                                .map(Disruption::target),
+                        act.effects(ServiceStart.class).map(ServiceStart::target)))
+                .filter(target -> !(target instanceof Disruption.WholeHost))
+                .distinct()
+                .toList();
+    }
+
+    /** Summarizes the started acts in one line. */
+    public String line() {
+        return line(place.title(), acts()) + (has(Mark.LOST) ? " (may be partially applied or still running)" : "");
+    }
+
+    /** Formats a task and its started acts as one line. */
+    public static String line(String title, List<Act> started) {
+        return started.stream().map(Act::line).distinct().collect(Collectors.joining("; ", "\"" + title + "\": ", ""));
+    }
+
+    public Entry at(Place other) {
+        return new Entry(id, other, invocation, batch, intent, progress);
+    }
+
+    public Entry with(Invocation other) {
+        return new Entry(id, place, other, batch, intent, progress);
+    }
+
+    public Entry withStarted(int count, List<Interruption> members) {
+        return with(new Progress(count, state(), progress.done(), members, reversal(), progress.marks()));
+    }
+
+    public Entry withDone(Value.MapValue done) {
+        return with(new Progress(
+                progress.started(), State.DONE, Optional.of(done), interruptions(), reversal(), progress.marks()));
+    }
+
+    public Entry with(State other) {
+        return with(new Progress(
+                progress.started(), other, progress.done(), interruptions(), reversal(), progress.marks()));
+    }
+
+    public Entry with(Reversal other) {
+        return with(
+                new Progress(progress.started(), state(), progress.done(), interruptions(), other, progress.marks()));
+    }
+
+    public Entry with(Mark mark) {
+        return withMarks(Stream.concat(progress.marks().stream(), Stream.of(mark)));
+    }
+
+    public Entry without(Mark mark) {
+        return withMarks(progress.marks().stream().filter(other -> other != mark));
+    }
+
+    private Entry withMarks(Stream<Mark> marks) {
+        return with(new Progress(
+                progress.started(),
+                state(),
+                progress.done(),
+                interruptions(),
+                reversal(),
+                marks.collect(Collectors.toSet())));
+    }
+
+    private Entry with(Progress other) {
+        return new Entry(id, place, invocation, batch, intent, other);
+    }
+}

@@ -1,0 +1,27 @@
+package dev.rappel.engine.ledger;
+
+import dev.rappel.engine.module.RunAs;
+import java.util.Optional;
+
+/**
+ * A member of a guarded service that an act has taken down.
+ *
+ * @param user the user that the guard runs as on the member's host
+ * @param temporary whether the act itself was to bring the member back, as a restart does
+ * @param ranBefore whether the member was running before the play, so that a rollback must leave it serving
+ * @param down whether no guard has seen it serve since
+ */
+public record Interruption(Member member, RunAs user, boolean temporary, boolean ranBefore, boolean down) {
+
+    /** Identifies a member across runs. */
+    public record Member(String service, String host, String unit, Optional<String> clusterId) {
+        public boolean isSame(Member other) {
+            return service.equals(other.service) && host.equals(other.host) && unit.equals(other.unit);
+        }
+    }
+
+    /** Returns this interruption, ended if it is of the given member. */
+    public Interruption endedBy(Member returned) {
+        return member.isSame(returned) ? new Interruption(member, user, temporary, ranBefore, false) : this;
+    }
+}

@@ -1,0 +1,46 @@
+package dev.rappel.engine.ledger;
+
+import dev.rappel.engine.module.RunAs;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * What a task iteration was asked to do. Content is present only as keyed digests, which masking never alters.
+ *
+ * @param item identifies the loop item regardless of its index; absent in journals of formats 1 and 2
+ * @param arguments the digest of the evaluated arguments; absent in journals of format 1
+ * @param on the inventory name that the call ran on, which is the delegate for a delegated task
+ * @param machine the canonical name of that machine
+ */
+public record Invocation(
+        Optional<String> item, Optional<String> arguments, String on, String machine, RunAs user, Set<Trait> traits) {
+
+    /** A property of the call that the ledger needs. */
+    public enum Trait {
+        /** It cannot modify a host. */
+        READ_ONLY,
+        /** If it passes without a change, it has seen the host's services work. */
+        PROBE,
+        /** Later tasks can read its result. */
+        REGISTERS,
+        /** Its result selects the phase of a procedure. */
+        CHOOSES_PHASE
+    }
+
+    public Invocation {
+        traits = Set.copyOf(traits);
+    }
+
+    /** Returns what a journal of format 1 or 2 says about a call. */
+    public static Invocation legacy(Optional<String> arguments, String on, RunAs user) {
+        return new Invocation(Optional.empty(), arguments, on, on, user, Set.of());
+    }
+
+    public boolean isLegacy() {
+        return item.isEmpty();
+    }
+
+    public boolean has(Trait trait) {
+        return traits.contains(trait);
+    }
+}

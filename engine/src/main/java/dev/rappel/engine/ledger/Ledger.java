@@ -1,0 +1,121 @@
+package dev.rappel.engine.ledger;
+
+import dev.rappel.engine.module.Undo;
+import dev.rappel.engine.value.Value;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SequencedMap;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/**
+ * What a run and the runs before it have done. A run that continues another starts from its ledger and journals it, so
+ * that each journal is complete by itself.
+ *
+ * @param origin the name of the first run; empty until a run has started
+ * @param outline the playbook that all positions refer to
+ * @param entries the changes, oldest first
+ * @param outcomes the latest outcome of each task iteration
+ * @param phases the results of tasks that select the phase of a procedure, oldest first
+ * @param batches the batches that were started, oldest first
+ * @param failures the failures whose rollback was cut short
+ * @param undoing the hosts that {@code undo} is reverting; empty for a run of a playbook
+ */
+public record Ledger(
+        String origin,
+        Outline outline,
+        List<Entry> entries,
+        List<TaskOutcome> outcomes,
+        List<Phase> phases,
+        List<Batch> batches,
+        List<BatchFailure> failures,
+        List<String> undoing) {
+
+    /** The ledger before the first run. */
+    public static final Ledger EMPTY =
+            new Ledger("", Outline.NONE, List.of(), List.of(), List.of(), List.of(), List.of(), List.of());
+
+    public Ledger {
+        entries = List.copyOf(entries);
+        outcomes = List.copyOf(outcomes);
+        phases = List.copyOf(phases);
+        batches = List.copyOf(batches);
+        failures = List.copyOf(failures);
+        undoing = List.copyOf(undoing);
+    }
+
+    /**
+     * Hosts that ran a play together.
+     *
+     * @param pinned whether a resumed run forms this batch again, because no failure has ended the run since
+     * @param ended whether the batch has finished the play
+     */
+    public record Batch(int play, List<String> hosts, boolean pinned, boolean ended) {
+        public Batch {
+            hosts = List.copyOf(hosts);
+        }
+    }
+
+    /** The result that a task had on a host. */
+    public record Phase(String host, int play, int task, String module, Value.MapValue result) {}
+
+    /** Whether it continues an earlier run. */
+    public boolean isResumed() {
+        return !origin.isEmpty();
+    }
+
+    /** Whether the run reverts changes instead of running the playbook. */
+    public boolean isReverting() {
+        return !failures.isEmpty() || !undoing.isEmpty();
+    }
+
+    /** Whether a host is in the middle of a play, which only a run can finish or roll back. */
+    public boolean hasOpenTransaction() {
+        return isReverting() || entries.stream().anyMatch(Entry::isOpen);
+    }
+
+    /**
+     * Returns the batches that a resumed run forms again in a play. An unfinished batch comes first, because it may have
+     * left a member down.
+     */
+    public List<List<String>> pinnedBatches(int play) {
+        Map<List<String>, Boolean> ended = new LinkedHashMap<>();
+        batches.stream()
+                .filter(batch -> batch.play() == play && batch.pinned())
+                .forEach(batch -> ended.merge(batch.hosts(), batch.ended(), Boolean::logicalOr));
+        return ended.entrySet().stream()
+                .sorted(Map.Entry.comparingByValue())
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
+    /** Returns the changes that {@code undo} would consider, by the host that they were made for. */
+    public SequencedMap<String, List<Entry>> undoable() {
+        return entries.stream()
+                .filter(entry -> !entry.has(Entry.Mark.PERMANENT) && !entry.onlyRead())
+                .filter(entry -> !(entry.undo() instanceof Undo.Nothing))
+                .collect(Collectors.groupingBy(entry -> entry.place().host(), LinkedHashMap::new, Collectors.toList()));
+    }
+
+    /** Returns the ledger of an {@code undo} of these hosts, which supersedes an unfinished rollback. */
+    public Ledger undoing(List<String> hosts) {
+        return new Ledger(origin, outline, entries, outcomes, phases, batches, List.of(), hosts);
+    }
+
+    public Ledger with(Outline other) {
+        return new Ledger(origin, other, entries, outcomes, phases, batches, failures, undoing);
+    }
+
+    public Ledger withPhases(Predicate<Phase> wanted) {
+        return new Ledger(
+                origin,
+                outline,
+                entries,
+                outcomes,
+                phases.stream().filter(wanted).toList(),
+                batches,
+                failures,
+                undoing);
+    }
+}

@@ -1,0 +1,28 @@
+package dev.rappel.engine.ledger;
+
+import java.util.Comparator;
+
+/**
+ * One iteration of a task on a host, by its position in the playbook that the ledger is {@linkplain Alignment aligned}
+ * with.
+ *
+ * @param task the index in the play, or {@link #REMOVED}
+ * @param host the host that the task ran for
+ * @param title the task's name on that host, for display
+ */
+public record Place(int play, int task, int iteration, String host, String title) {
+    /** The index of a task that the playbook no longer has. */
+    public static final int REMOVED = -1;
+
+    private static final Comparator<Place> PLAYBOOK_ORDER =
+            Comparator.comparingInt(Place::play).thenComparingInt(Place::task).thenComparingInt(Place::iteration);
+
+    /** Whether this iteration precedes the other in the playbook. */
+    public boolean isBefore(Place other) {
+        return PLAYBOOK_ORDER.compare(this, other) < 0;
+    }
+
+    public boolean isInTask(int otherPlay, int otherTask) {
+        return play == otherPlay && task == otherTask;
+    }
+}

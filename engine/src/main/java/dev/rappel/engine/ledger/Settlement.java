@@ -1,0 +1,85 @@
+package dev.rappel.engine.ledger;
+
+import dev.rappel.engine.ledger.Entry.Mark;
+import dev.rappel.engine.ledger.Entry.Reversal;
+import dev.rappel.engine.module.Undo;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Closes the books when a run ends by itself. Until then a resumed run continues where the killed one was, even in a
+ * rollback. Afterwards it tries again: the failed task, and everything that followed a change that was reverted or a
+ * block whose {@code always} has run.
+ */
+public final class Settlement {
+    private record HostPlay(String host, int play) {}
+
+    private record HostTask(String host, int play, int task) {}
+
+    /** The first iteration of each host's play that must be done again. */
+    private final Map<HostPlay, Place> repeatFrom = new HashMap<>();
+
+    private final Set<HostTask> failedTasks = new HashSet<>();
+    private final boolean failed;
+
+    /** @param failed whether the run has failed */
+    public Settlement(List<Entry> entries, List<BatchFailure> failures, boolean failed) {
+        this.failed = failed;
+        entries.stream()
+                .filter(entry -> entry.reversal() != Reversal.NONE && entry.undo() instanceof Undo.Steps)
+                .filter(entry -> entry.place().task() != Place.REMOVED)
+                .forEach(entry -> repeatFrom(entry.place()));
+        for (BatchFailure failure : failures) {
+            for (BatchFailure.HostState host : failure.hosts()) {
+                host.blocks()
+                        .forEach(block -> repeatFrom(new Place(failure.play(), block.start(), 0, host.host(), "")));
+                failedTasks.add(new HostTask(host.host(), failure.play(), failure.task()));
+            }
+        }
+    }
+
+    private void repeatFrom(Place place) {
+        repeatFrom.merge(
+                new HostPlay(place.host(), place.play()), place, (one, other) -> one.isBefore(other) ? one : other);
+    }
+
+    /** Returns what remains of an entry; empty if it has been reverted. */
+    public Optional<Entry> settle(Entry entry) {
+        if (entry.reversal() == Reversal.VERIFIED && entry.undo() instanceof Undo.Steps) {
+            return Optional.empty();
+        }
+        Entry settled = entry;
+        if (entry.reversal() != Reversal.NONE) {
+            // A later rollback starts over, because a person may have intervened. Without steps there is nothing to do.
+            settled = entry.undo() instanceof Undo.Steps
+                    ? entry.with(Reversal.STARTED)
+                    : entry.with(Reversal.NONE).with(Mark.COMMITTED);
+        }
+        boolean outdated =
+                isRepeated(entry.place()) || (entry.state() == Entry.State.FAILED && hasFailed(entry.place()));
+        return Optional.of(outdated ? settled.with(Mark.OUTDATED) : settled);
+    }
+
+    /** Whether a resumed run may still replay an outcome. After a failure, it checks and queries the hosts again. */
+    public boolean stillHolds(TaskOutcome outcome) {
+        if (isRepeated(outcome.place())) {
+            return false;
+        }
+        return outcome.failed().isPresent()
+                ? !hasFailed(outcome.place())
+                : !(failed && outcome.invocation().has(Invocation.Trait.READ_ONLY));
+    }
+
+    private boolean isRepeated(Place place) {
+        Place first = repeatFrom.get(new HostPlay(place.host(), place.play()));
+        return first != null && !place.isBefore(first);
+    }
+
+    private boolean hasFailed(Place place) {
+        return failedTasks.contains(new HostTask(place.host(), place.play(), place.task()));
+    }
+}

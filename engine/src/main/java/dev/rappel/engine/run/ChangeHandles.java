@@ -1,0 +1,75 @@
+package dev.rappel.engine.run;
+
+import dev.rappel.engine.ledger.Entry;
+import dev.rappel.engine.ledger.Interruption;
+import dev.rappel.engine.plan.AffectedMember;
+import dev.rappel.engine.plan.CallResolution;
+import dev.rappel.engine.plan.HostPartitions;
+import dev.rappel.engine.plan.PlayPlan;
+import dev.rappel.engine.playbook.model.Play;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * Caches the live objects behind ledger entries: their calls, the guards' members and the processes that they started.
+ * Nothing is decided from this cache; {@link RecordedChange} looks up again what a kill has lost. Thread-safe.
+ */
+final class ChangeHandles {
+    private record MemberKey(long entry, Interruption.Member member) {}
+
+    private final Map<Long, CallResolution.Ready<?, ?>> calls = new ConcurrentHashMap<>();
+    private final Map<MemberKey, AffectedMember> members = new ConcurrentHashMap<>();
+    private final Map<Long, StartedProcess> processes = new ConcurrentHashMap<>();
+    private final Map<Integer, PlayGuards> guards = new ConcurrentHashMap<>();
+    private volatile List<Play> plays = List.of();
+
+    void setPlays(List<Play> all) {
+        plays = List.copyOf(all);
+    }
+
+    /** Returns the guards of a play that may not be the current one. */
+    PlayGuards guards(RunContext context, int number) {
+        return guards.computeIfAbsent(number, _ -> {
+            Play play = plays.get(number);
+            PlayPlan plan = context.state().plan().plays().get(number);
+            return new PlayGuards(
+                    context,
+                    play,
+                    plan,
+                    new PlannedInterruptions(play, plan, context.calls().modules()),
+                    HostPartitions.of(play, context.inventory(), context.values()),
+                    !context.state().plan().resumed().undoing().isEmpty()
+                            || play.strategy().isSerial(play.hosts().size()));
+        });
+    }
+
+    void use(PlayGuards current) {
+        guards.put(current.plan().number(), current);
+    }
+
+    void put(Entry entry, CallResolution.Ready<?, ?> call) {
+        calls.put(entry.id(), call);
+    }
+
+    Optional<CallResolution.Ready<?, ?>> call(Entry entry) {
+        return Optional.ofNullable(calls.get(entry.id()));
+    }
+
+    void put(Entry entry, AffectedMember member) {
+        members.put(new MemberKey(entry.id(), member.identity()), member);
+    }
+
+    Optional<AffectedMember> member(Entry entry, Interruption interruption) {
+        return Optional.ofNullable(members.get(new MemberKey(entry.id(), interruption.member())));
+    }
+
+    void expect(Entry entry, Optional<StartedProcess> process) {
+        processes.compute(entry.id(), (_, _) -> process.orElse(null));
+    }
+
+    Optional<StartedProcess> process(Entry entry) {
+        return Optional.ofNullable(processes.get(entry.id()));
+    }
+}

@@ -1,0 +1,77 @@
+package dev.rappel.engine.run;
+
+import dev.rappel.engine.event.Event;
+import dev.rappel.engine.ledger.BatchFailure;
+import dev.rappel.engine.ledger.Place;
+import dev.rappel.engine.text.Failure;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Handles a failure that nothing has rescued: journals it, rolls back the failed and the unfinished hosts, and then runs
+ * the {@code always} tasks of the blocks that they had entered. A resumed run enters here again if a kill cut that short.
+ */
+record FailureHandling(PlayGuards guards) {
+
+    List<HostFailure> handle(int task, List<BatchFailure.HostState> hosts) throws InterruptedException {
+        RunContext context = guards.context();
+        int play = guards.plan().number();
+        Set<String> listed = hosts.stream().map(BatchFailure.HostState::host).collect(Collectors.toSet());
+        // A resumed run may fail before it reaches the play in which the killed run left a host unfinished.
+        Stream<BatchFailure.HostState> waiting = context.ledger().all().stream()
+                .filter(entry -> entry.isOpen() && entry.place().play() > play)
+                .map(entry -> entry.place().host())
+                .distinct()
+                .filter(host -> !listed.contains(host) && context.state().takesPart(host))
+                .map(host -> new BatchFailure.HostState(host, Optional.empty(), false, List.of()));
+        BatchFailure failure = new BatchFailure(
+                play, task, Stream.concat(hosts.stream(), waiting).toList());
+        new RollbackJournal(context)
+                .write(new Event.BatchFailed(
+                        context.now(), failure, context.settings().rollsBack()));
+        return finish(failure);
+    }
+
+    /** Returns the hosts that have failed, with the results of their rollbacks. */
+    List<HostFailure> finish(BatchFailure failure) throws InterruptedException {
+        RunContext context = guards.context();
+        List<HostRollback.Result> results = context.parallel().each(failure.hosts(), host -> rollBack(host, failure));
+        boolean othersRolledBack = results.stream().anyMatch(HostRollback.Result::rolledBack);
+        List<HostFailure> failures = new ArrayList<>();
+        for (int i = 0; i < results.size(); i++) {
+            BatchFailure.HostState host = failure.hosts().get(i);
+            Optional<HostFailure> own =
+                    results.get(i).failure().map(found -> othersRolledBack ? found.withBatchRolledBack() : found);
+            Optional<Failure> always = context.settings().rollsBack() ? runAlways(host) : Optional.empty();
+            always.map(why -> own.map(found -> found.withFailedAlways(why))
+                            .orElseGet(() ->
+                                    new HostFailure(host.host(), why, Optional.empty(), false).withFailedAlways(why)))
+                    .or(() -> own)
+                    .ifPresent(failures::add);
+        }
+        return failures;
+    }
+
+    private HostRollback.Result rollBack(BatchFailure.HostState host, BatchFailure failure) {
+        HostRollback rollback = new HostRollback(guards.context(), host.host());
+        boolean delegated = failure.task() != Place.REMOVED
+                && guards.play().tasks().get(failure.task()).delegateTo().isPresent();
+        return host.failure()
+                .map(own -> new HostRollback.Result(false, Optional.of(rollback.afterOwnFailure(own, delegated))))
+                .orElseGet(() -> rollback.afterFailureOf(failure));
+    }
+
+    /** Runs a host's remaining {@code always} tasks, innermost block first. Returns the first failure. */
+    private Optional<Failure> runAlways(BatchFailure.HostState host) throws InterruptedException {
+        Optional<Failure> first = Optional.empty();
+        for (BatchFailure.OpenBlock block : host.blocks()) {
+            Optional<Failure> failed = new BatchSchedule(guards, List.of(host.host())).runAlways(block);
+            first = first.or(() -> failed);
+        }
+        return first;
+    }
+}

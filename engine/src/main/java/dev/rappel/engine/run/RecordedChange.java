@@ -1,0 +1,94 @@
+package dev.rappel.engine.run;
+
+import dev.rappel.engine.event.Event;
+import dev.rappel.engine.ledger.Entry;
+import dev.rappel.engine.ledger.Interruption;
+import dev.rappel.engine.module.Act;
+import dev.rappel.engine.module.Disruption;
+import dev.rappel.engine.module.GuardSettings;
+import dev.rappel.engine.module.GuardVerdict;
+import dev.rappel.engine.module.HostAccess;
+import dev.rappel.engine.module.ScriptResult;
+import dev.rappel.engine.module.Step;
+import dev.rappel.engine.module.StepRunner;
+import dev.rappel.engine.plan.AffectedMember;
+import dev.rappel.engine.plan.CallResolution;
+import dev.rappel.engine.text.Failure;
+import java.util.List;
+import java.util.Optional;
+
+/** Connects a ledger entry, which may come from an earlier run, with its host, its module and the service guards. */
+record RecordedChange(RunContext context, Entry entry) {
+
+    Event.TaskPlace place() {
+        return Event.TaskPlace.of(entry.place());
+    }
+
+    PlayGuards guards() {
+        return context.handles().guards(context, entry.place().play());
+    }
+
+    TaskHostAccess host() throws Failure, InterruptedException {
+        return guards().host(place(), entry.on(), entry.invocation().user());
+    }
+
+    /** Returns the call that made the change; empty if the playbook no longer makes it. */
+    Optional<CallResolution.Ready<?, ?>> call() {
+        String host = entry.place().host();
+        return context.handles()
+                .call(entry)
+                .or(() -> context.calls()
+                        .callOf(
+                                entry,
+                                guards().play(),
+                                context.host(host),
+                                context.values().bindings(host)));
+    }
+
+    GuardSettings settings() {
+        return guards().finder().settings(entry, call());
+    }
+
+    /** Returns the cluster members that reverting the change would take down now. */
+    List<AffectedMember> membersAffectedByUndo() throws Failure, InterruptedException {
+        List<Disruption.Target> targets = entry.undoTargets();
+        return targets.isEmpty()
+                ? List.of()
+                : guards().finder()
+                        .affectedBy(targets, host(), entry.invocation().user(), settings());
+    }
+
+    /** Waits for a member that the change has interrupted. Returns false if it is stopped. */
+    boolean awaitBack(Event.TaskPlace waiting, Interruption interruption) throws Failure, InterruptedException {
+        Optional<AffectedMember> member = context.handles().member(entry, interruption);
+        if (member.isEmpty()) {
+            member = guards().finder().recall(interruption, host(), settings());
+        }
+        return member.isPresent() && guards().awaitBack(waiting, member.get());
+    }
+
+    /** Asks the change's module whether the host may be interrupted again to revert it. */
+    GuardVerdict guardUndo(HostAccess host) throws Failure, InterruptedException {
+        Optional<CallResolution.Ready<?, ?>> call = call();
+        Optional<Act> interruption = entry.acts().stream().filter(Act::disrupts).findFirst();
+        // Modules expect the effects that they declared, which older journals lack.
+        return call.isEmpty() || interruption.isEmpty() || entry.invocation().isLegacy()
+                ? GuardVerdict.UNCONDITIONAL
+                : call.get().guardUndo(host, interruption.get());
+    }
+
+    /** Runs a step of the change's rollback. */
+    ScriptResult run(HostAccess host, Step step) throws Failure, InterruptedException {
+        ScriptResult reply = StepRunner.run(host, step);
+        if (!reply.ok()) {
+            List<String> lines = reply.lastLines();
+            throw Failure.of(
+                            Failure.Kind.STUCK,
+                            "rolling back \"" + entry.place().title() + "\" failed")
+                    .why(call().map(known -> known.undoFailure(reply))
+                            .orElseGet(() -> StepRunner.failure("", reply).why()))
+                    .evidence(lines);
+        }
+        return reply;
+    }
+}

@@ -1,0 +1,62 @@
+package dev.rappel.engine.run;
+
+import dev.rappel.engine.ledger.BatchFailure;
+import dev.rappel.engine.ledger.Entry;
+import dev.rappel.engine.ledger.Ledger;
+import dev.rappel.engine.plan.Plan;
+import dev.rappel.engine.plan.PlannedOutcome;
+import dev.rappel.engine.plan.ReplayedValues;
+import dev.rappel.engine.plan.UndoBlockers;
+import dev.rappel.engine.playbook.model.Play;
+import dev.rappel.engine.text.Failure;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Runs a plan that reverts changes instead of running the playbook: an {@code undo}, or a rollback that was killed. */
+record ReversalRun(RunContext context, Plan plan, List<Play> plays) {
+
+    /** Returns the hosts that have failed. */
+    List<HostFailure> run() throws Failure, InterruptedException {
+        Ledger ledger = plan.resumed();
+        ReplayedValues.restore(plays, ledger, context.inventory(), context.values());
+        List<HostFailure> failures = new ArrayList<>();
+        for (BatchFailure failure : ledger.failures()) {
+            new RollbackTracker(context).enter(plays.get(failure.play()));
+            failures.addAll(new FailureHandling(context.handles().guards(context, failure.play())).finish(failure));
+        }
+        if (!ledger.undoing().isEmpty()) {
+            undo(ledger.undoable());
+        }
+        return failures;
+    }
+
+    /** Reverts one host at a time, and stops at the first that cannot be reverted. */
+    private void undo(Map<String, List<Entry>> undoable) throws Failure, InterruptedException {
+        for (String host : plan.plays().getFirst().hosts()) {
+            context.stop().check();
+            List<Entry> entries = undoable.getOrDefault(host, List.of());
+            // The host may have been edited while it waited for its turn.
+            Optional<PlannedOutcome.Blocked> blocker = UndoBlockers.find(
+                            entries,
+                            entry -> new RecordedChange(context, entry).host(),
+                            entry -> new RecordedChange(context, entry).call())
+                    .values()
+                    .stream()
+                    .findFirst();
+            if (blocker.isPresent()) {
+                throw Failure.of(Failure.Kind.FAILED, host + " cannot be undone")
+                        .why(blocker.get().why())
+                        .help(blocker.get().help());
+            }
+            Optional<Failure> stuck = new HostRollback(context, host).undo(entries);
+            if (stuck.isPresent()) {
+                throw Failure.of(Failure.Kind.STUCK, host + " could not be undone")
+                        .why(stuck.get().getMessage())
+                        .help(stuck.get().help())
+                        .evidence(stuck.get().evidence());
+            }
+        }
+    }
+}

@@ -1,0 +1,35 @@
+package dev.rappel.engine.run;
+
+import dev.rappel.engine.event.Event;
+import dev.rappel.engine.ledger.Entry;
+import dev.rappel.engine.text.Failure;
+import java.util.List;
+import java.util.Optional;
+
+/** Journals a rollback on a best-effort basis, because a full disk must not prevent it. */
+final class RollbackJournal {
+    private final RunContext context;
+    private Optional<Failure> failure = Optional.empty();
+
+    RollbackJournal(RunContext context) {
+        this.context = context;
+    }
+
+    void write(Event event) {
+        Optional<Failure> failed = context.log().tryEmitDurably(event);
+        failure = failure.or(() -> failed);
+    }
+
+    void reached(List<RecordedChange> changes, Entry.Reversal phase) {
+        write(new Event.UndoProgressed(
+                context.now(),
+                changes.stream().map(change -> change.entry().id()).toList(),
+                phase));
+    }
+
+    /** Tells the operator if anything could not be written. */
+    void reportFailure(Entry last) {
+        failure.ifPresent(
+                why -> context.report(last, "this rollback could not be recorded in the journal: " + why.getMessage()));
+    }
+}

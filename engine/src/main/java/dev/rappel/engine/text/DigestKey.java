@@ -1,0 +1,47 @@
+package dev.rappel.engine.text;
+
+import java.nio.charset.StandardCharsets;
+import java.security.GeneralSecurityException;
+import java.util.HexFormat;
+import java.util.function.Supplier;
+import javax.crypto.Mac;
+import javax.crypto.spec.SecretKeySpec;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The key of the digests that identify content in journals. It is stored apart from them, so that a journal alone does
+ * not allow guessing a secret. Thread-safe.
+ */
+public final class DigestKey {
+    /** A key that is not secret, for processes that store nothing. */
+    public static final DigestKey PUBLIC = new DigestKey(() -> new byte[1]);
+
+    private static final String ALGORITHM = "HmacSHA256";
+    private static final int DIGEST_BYTES = 12;
+
+    private final Supplier<byte[]> source;
+    private @Nullable Mac mac;
+
+    /** @param source called once, when the first digest is needed */
+    public DigestKey(Supplier<byte[]> source) {
+        this.source = source;
+    }
+
+    /** Returns the digest of a text as hexadecimal digits. */
+    public synchronized String digest(String text) {
+        if (mac == null) {
+            try {
+                mac = Mac.getInstance(ALGORITHM);
+                mac.init(new SecretKeySpec(source.get(), ALGORITHM));
+            } catch (GeneralSecurityException e) {
+                throw new IllegalStateException("every Java runtime has " + ALGORITHM, e);
+            }
+        }
+        return HexFormat.of().formatHex(mac.doFinal(text.getBytes(StandardCharsets.UTF_8)), 0, DIGEST_BYTES);
+    }
+
+    /** Identifies the key without revealing it. */
+    public String fingerprint() {
+        return digest("");
+    }
+}
