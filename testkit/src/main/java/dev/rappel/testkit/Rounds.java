@@ -2,16 +2,26 @@ package dev.rappel.testkit;
 
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Change;
+import dev.rappel.engine.module.ChangeId;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.Module;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.ObservationMethod;
+import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.ScriptResult;
 import dev.rappel.engine.module.Step;
+import dev.rappel.engine.module.StepRunner;
 import dev.rappel.engine.module.Undo;
+import dev.rappel.engine.module.UndoInspection;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Proxy;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
 
 /** Takes a module through the round that a run takes it through. */
 public final class Rounds {
@@ -42,10 +52,11 @@ public final class Rounds {
         if (!(change instanceof Change.Some<S> some)) {
             throw new AssertionError("nothing to do: " + change);
         }
-        Undo undo = module.undo(before, call, some);
+        ChangeId id = ChangeId.create("test");
+        Undo undo = id.bind(module.undo(before, call, some));
         Value.MapValue given = ModuleCall.nothing();
         for (Act act : some.acts()) {
-            given = module.act(host, call, act);
+            given = module.act(applying(host, id), call, act);
         }
         ModuleCall<A> done = call.done(given);
         S after = observe(host, module, done);
@@ -56,30 +67,64 @@ public final class Rounds {
         return new Round<>(some.acts(), undo, after, module.result(after, done));
     }
 
-    public static void undo(HostAccess host, Undo undo) throws Failure, InterruptedException {
-        if (!(undo instanceof Undo.Steps(List<Step> steps, List<Step> then, var _))) {
-            throw new AssertionError("no way back: " + undo);
-        }
-        for (Step step : steps) {
-            take(host, step);
-        }
-        for (Step step : then) {
-            take(host, step);
-        }
+    /** Returns a view of the host that passes the ID of a change to its scripts. */
+    public static HostAccess applying(HostAccess host, ChangeId id) {
+        InvocationHandler forward = (_, method, arguments) -> {
+            if (arguments != null && arguments[0] instanceof Script script) {
+                arguments[0] = id.bind(script);
+            }
+            try {
+                return method.invoke(host, arguments);
+            } catch (InvocationTargetException e) {
+                throw Objects.requireNonNull(e.getCause());
+            }
+        };
+        return (HostAccess)
+                Proxy.newProxyInstance(HostAccess.class.getClassLoader(), new Class<?>[] {HostAccess.class}, forward);
     }
 
-    /** As the engine does it. */
-    public static void take(HostAccess host, Step step) throws Failure, InterruptedException {
-        switch (step) {
-            case Step.Run(var script) -> {
-                ScriptResult reply = host.run(script);
-                if (!reply.ok()) {
-                    throw Failure.of(Failure.Kind.FAILED, "it was not taken back")
-                            .why("status " + reply.status())
-                            .evidence(reply.lastLines());
-                }
-            }
-            case Step.Put(var upload) -> host.upload(upload);
+    /** Runs the steps of an undo, without its inspections, and returns what they report. */
+    public static List<UndoInspection.Finding> undo(HostAccess host, Undo undo) throws Failure, InterruptedException {
+        Undo.Steps all = steps(undo);
+        return take(host, Stream.concat(all.steps().stream(), all.then().stream()), false);
+    }
+
+    /** Runs the inspections of an undo. */
+    public static List<UndoInspection.Finding> inspect(HostAccess host, Undo undo)
+            throws Failure, InterruptedException {
+        return take(host, steps(undo).steps().stream(), true);
+    }
+
+    /** Runs the steps that close a change at the end of a run. */
+    public static void tidy(HostAccess host, Undo undo) throws Failure, InterruptedException {
+        var _ = take(host, steps(undo).tidy().stream(), false);
+    }
+
+    private static Undo.Steps steps(Undo undo) {
+        if (!(undo instanceof Undo.Steps steps)) {
+            throw new AssertionError("no undo: " + undo);
         }
+        return steps;
+    }
+
+    private static List<UndoInspection.Finding> take(HostAccess host, Stream<Step> steps, boolean inspections)
+            throws Failure, InterruptedException {
+        List<UndoInspection.Finding> findings = new ArrayList<>();
+        for (Step step :
+                steps.filter(s -> UndoInspection.isInspection(s) == inspections).toList()) {
+            findings.addAll(UndoInspection.findings(take(host, step)));
+        }
+        return findings;
+    }
+
+    /** Runs a step, which must succeed. */
+    public static ScriptResult take(HostAccess host, Step step) throws Failure, InterruptedException {
+        ScriptResult reply = StepRunner.run(host, step);
+        if (!reply.ok()) {
+            throw Failure.of(Failure.Kind.FAILED, "it was not taken back")
+                    .why("status " + reply.status() + ": " + reply.err().strip())
+                    .evidence(reply.lastLines());
+        }
+        return reply;
     }
 }

@@ -31,10 +31,11 @@ final class PackageBoundariesTest {
     static final ArchRule file = boundary(
             "modules.file",
             "AnsibleCopyModule AnsibleEditModule AnsibleFileModule AnsibleGetUrlModule AnsibleStatModule"
-                    + " AnsibleTemplateModule AnsibleUnarchiveModule BlockinfileModule CopyModule DownloadTarget"
+                    + " AnsibleTemplateModule AnsibleUnarchiveModule BackupScripts BlockinfileModule CopyModule"
+                    + " DownloadTarget"
                     + " FetchModule FileEffect FileModule FileOwnership FilePlacement FileSpecs FindModule"
                     + " GetUrlModule HostPath LineinfileModule NearestParent NewContent PathChangeSteps PathEntry"
-                    + " PathPrediction PathQuery PathState PlannedAccount PlannedLink PythonPattern ReplaceModule"
+                    + " PathPrediction PathQuery PathState PathUndo PlannedAccount PlannedLink PythonPattern ReplaceModule"
                     + " RequestedPermissions SlurpModule StatModule TempfileModule TemplateModule UnarchiveModule"
                     + " UploadedContent");
 

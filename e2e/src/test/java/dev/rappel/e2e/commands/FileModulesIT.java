@@ -116,7 +116,8 @@ final class FileModulesIT {
         assertThat(site.on("host1", STATE))
                 .contains("srv/app/conf/a b -rw-r--r-- 1:1", "srv/app/conf/fetched")
                 .contains("port = 81\nname = x\n# BEGIN", "password = hunter2\n")
-                .doesNotContain("rappel-");
+                .doesNotContainPattern("(?m)^(srv|opt|etc)/.*rappel-");
+        assertThat(site.on("host1", "grep -rl hunter /var/lib/rappel || :")).isEmpty();
         assertThat(run(PLAYBOOK).out()).contains("No changes.");
         assertThat(first.out()).doesNotContain("hunter");
         try (Stream<Path> written = Files.walk(directory.resolve("state"))) {

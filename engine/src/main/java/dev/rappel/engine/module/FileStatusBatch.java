@@ -11,7 +11,7 @@ import java.util.stream.Stream;
  *
  * <p>The result is stored in a shell variable while the scripts run. A script opts in by referring
  * to the variable and taking its file's path as the first parameter. Each file has a line {@code
- * PATH UID:GID:MODE:SIZE:USER:GROUP}, with the mode in hex and symlinks not followed; small files
+ * PATH UID:GID:MODE/INODE/MTIME:SIZE:USER:GROUP}, with the mode in hex and symlinks not followed; small files
  * also have a {@code sha256sum} line. Scripts must query anything missing themselves.
  */
 public final class FileStatusBatch {
@@ -48,7 +48,7 @@ public final class FileStatusBatch {
             %s="
             $(
             exec 2>/dev/null
-            s=$(stat -c '%%n %%u:%%g:%%f:%%s:%%U:%%G' -- %s)
+            s=$(stat -c '%%n %%u:%%g:%%f/%%i/%%.9Y:%%s:%%U:%%G' -- %s)
             printf '%%s\\n' "$s"
             IFS='
             '

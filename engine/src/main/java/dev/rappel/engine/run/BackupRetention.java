@@ -4,9 +4,7 @@ import dev.rappel.engine.event.Event;
 import dev.rappel.engine.module.BackupIndex;
 import dev.rappel.engine.module.RetentionPolicy;
 import dev.rappel.engine.module.RunAs;
-import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.ScriptResult;
-import dev.rappel.engine.module.ShellResource;
 import dev.rappel.engine.module.Step;
 import dev.rappel.engine.module.StepRunner;
 import dev.rappel.engine.module.Undo;
@@ -14,15 +12,12 @@ import dev.rappel.engine.plan.MemberFinder;
 import dev.rappel.engine.plan.Plan;
 import dev.rappel.engine.playbook.model.Play;
 import dev.rappel.engine.text.Failure;
-import dev.rappel.engine.value.Value;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.SequencedMap;
 
 /**
  * Applies the {@link RetentionPolicy} at the end of a run. It runs the {@code tidy} steps of the closed changes, which
@@ -30,12 +25,6 @@ import java.util.SequencedMap;
  * machine and user. A failure is reported but does not fail the run.
  */
 final class BackupRetention {
-    static final String PRUNE =
-            BackupIndex.FUNCTIONS + ShellResource.compact(BackupRetention.class, "prune-backups.sh");
-
-    /** Long enough to delete a directory with millions of files. */
-    private static final Duration PRUNE_TIMEOUT = Duration.ofHours(2);
-
     private final RunContext context;
     private final List<Play> plays;
 
@@ -110,13 +99,8 @@ final class BackupRetention {
             report(last, "the backups for `rappel undo` were not pruned: " + invalid.why());
             return;
         }
-        SequencedMap<String, Value> limits = new LinkedHashMap<>();
-        limits.put("run_name", new Value.Text(context.ledger().origin()));
-        limits.put("runs", new Value.Int(policy.isOff() ? 0 : policy.runs()));
-        limits.put("minutes", new Value.Int(Duration.ofDays(policy.days()).toMinutes()));
-        limits.put("room", new Value.Int(Math.ceilDiv(policy.size().bytes(), 1024)));
-        Optional<ScriptResult> reply = run(last, new Step.Run(new Script(PRUNE, List.of(), limits, PRUNE_TIMEOUT)));
-        if (reply.isPresent() && reply.get().out().strip().equals("dropped")) {
+        Step prune = new Step.Run(BackupIndex.prune(context.ledger().origin(), policy));
+        if (run(last, prune).filter(BackupIndex::hasDroppedRun).isPresent()) {
             report(
                     last,
                     "the backups of this run were deleted, so `rappel undo` cannot revert it: they exceed"

@@ -1,5 +1,6 @@
 package dev.rappel.engine.run;
 
+import dev.rappel.engine.module.BackupIndex;
 import dev.rappel.engine.module.ConnectionCache;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.Hosts;
@@ -169,7 +170,7 @@ final class MemoryHosts implements Hosts {
             }
             return new ScriptResult(0, "", "");
         }
-        if (script.text().equals(BackupRetention.PRUNE)) {
+        if (script.text().equals(BackupIndex.PRUNE)) {
             return new ScriptResult(0, "", "");
         }
         if (script.text().equals(GuardVerdictExpiry.UPTIME)) {

@@ -16,6 +16,7 @@ import dev.rappel.modules.file.path.FileOwnership;
 import dev.rappel.modules.file.path.HostPath;
 import dev.rappel.modules.file.path.PathChangeSteps;
 import dev.rappel.modules.file.path.PathEntry;
+import dev.rappel.modules.file.path.PathUndo;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -152,7 +153,7 @@ public final class AuthorizedKeyModule
                                     FileOwnership.describe(now) + " → " + FileOwnership.describe(wanted),
                                     PathChangeSteps.setPermissions(directory, wanted))
                             .withEffects(List.of(new FileEffect.PermissionsSet(directory, wanted))),
-                    PathChangeSteps.setPermissions(directory, now));
+                    PathUndo.ofPermissions(directory, now, wanted, List.of()));
         }
         change.createParent(file, args.manageDir() ? wanted : file.state().own(0755));
         change.write(file, call.text("key", text));

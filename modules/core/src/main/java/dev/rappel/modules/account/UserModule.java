@@ -16,6 +16,7 @@ import dev.rappel.engine.value.Value;
 import dev.rappel.engine.value.ValueType;
 import dev.rappel.modules.ResultBuilder;
 import dev.rappel.modules.ScriptFactory;
+import dev.rappel.modules.file.path.BackupScripts;
 import dev.rappel.modules.file.path.PlannedAccount;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -95,6 +96,8 @@ public final class UserModule implements Remover<UserArguments, UserModule.User>
                             "The public key; empty without `generate_ssh_key`."));
 
     private static final String SCRIPT = ScriptFactory.text(UserModule.class, "user.sh");
+    private static final String GENERATE_KEY =
+            SCRIPT + BackupScripts.FUNCTIONS + ScriptFactory.text(UserModule.class, "note-key.sh");
 
     @Override
     public ModuleSpec<UserArguments> spec() {
@@ -310,9 +313,10 @@ public final class UserModule implements Remover<UserArguments, UserModule.User>
         }
         SshKeyGenerationArguments key = args.sshKey();
         if (key.generateSshKey() && state.sshKey().isEmpty()) {
-            Step made = step(
-                    args,
+            Step made = ScriptFactory.step(
+                    GENERATE_KEY,
                     "key",
+                    args.name(),
                     key.in(home),
                     key.sshKeyType().word(),
                     key.sshKeyBits().map(bits -> "" + bits).orElse(""),
@@ -360,54 +364,13 @@ public final class UserModule implements Remover<UserArguments, UserModule.User>
         }
     }
 
-    /**
-     * Returns the rollback. A newly created user is deleted once the processes that later tasks started as that user
-     * have stopped. A removed user is recreated with the same attributes.
-     */
     @Override
     public Undo undo(User before, ModuleCall<UserArguments> call, Change.Some<User> change) {
         UserArguments args = call.args();
         if (args.state() == GroupArguments.State.ABSENT && args.remove()) {
             return new Undo.Impossible("the user's files are deleted");
         }
-        String home = home(before, args);
-        String key = args.sshKey().in(home);
-        Set<String> made = change.acts().stream().map(Act::subject).collect(Collectors.toSet());
-        List<Step> then = new ArrayList<>();
-        if (made.contains(key)) {
-            then.add(step(args, "no-key", key, before.sshDirectory() ? "stays" : ""));
-        }
-        if (made.contains(home) || before.entry().isEmpty()) {
-            then.add(step(
-                    args,
-                    "gone",
-                    made.contains(home) ? home : "",
-                    before.entry().isEmpty() ? "" : "stays"));
-        }
-        return new Undo.Steps(
-                before.entry().stream()
-                        .map(entry -> restoreStep(entry, before, args))
-                        .toList(),
-                then,
-                List.of(step(args, "forget")));
-    }
-
-    private static Step restoreStep(Entry entry, User before, UserArguments args) {
-        return step(
-                args,
-                "back",
-                entry.gid(),
-                entry.group(),
-                "-u",
-                Long.toString(entry.uid()),
-                "-c",
-                entry.comment(),
-                "-d",
-                entry.home(),
-                "-s",
-                entry.shell(),
-                "-G",
-                String.join(",", before.groups()));
+        return new UserUndo(before, args, change.acts()).undo();
     }
 
     @Override

@@ -17,6 +17,7 @@ import dev.rappel.modules.file.path.NewContent;
 import dev.rappel.modules.file.path.PathChangeSteps;
 import dev.rappel.modules.file.path.PathEntry;
 import dev.rappel.modules.file.path.PathState;
+import dev.rappel.modules.file.path.PathUndo;
 import dev.rappel.modules.file.path.UploadedContent;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,9 +28,8 @@ import java.util.stream.Stream;
 /** Collects the acts of one task together with their rollback. The first blocker wins. */
 public final class ConfigChange {
     private final List<Act> acts = new ArrayList<>();
-    private final List<Step> undo = new ArrayList<>();
+    private final List<Undo.Steps> undos = new ArrayList<>();
     private final List<Step> afterUndo = new ArrayList<>();
-    private final List<Step> tidy = new ArrayList<>();
     private final ResultBuilder outcome = new ResultBuilder();
     private Optional<String> irreversible = Optional.empty();
     private Optional<Change.Blocked<Object>> blocker = Optional.empty();
@@ -42,7 +42,8 @@ public final class ConfigChange {
 
     /** Adds an act whose failure reverts the acts before it, even if the task tolerates failure. */
     public void addOrRevert(Act act) {
-        acts.add(act.withAddedEffects(List.of(new RevertOnFailure(List.copyOf(undo)))));
+        acts.add(act.withAddedEffects(
+                List.of(new RevertOnFailure(PathUndo.combine(undos).steps()))));
     }
 
     /** Makes the first act begin with this step, which {@code revert} undoes. */
@@ -57,13 +58,17 @@ public final class ConfigChange {
                 act.disrupts(),
                 Stream.concat(Stream.of(step), act.steps().stream()).toList(),
                 act.effects()));
-        undo.add(revert);
+        undos.addFirst(new Undo.Steps(List.of(revert)));
     }
 
     /** Adds an act with the steps that revert it. */
     public void add(Act act, Step... revert) {
+        add(act, new Undo.Steps(List.of(revert)));
+    }
+
+    public void add(Act act, Undo.Steps undo) {
         acts.add(act);
-        undo.addAll(0, List.of(revert));
+        undos.add(undo);
     }
 
     /** Adds an act that makes the task's rollback impossible. */
@@ -111,10 +116,7 @@ public final class ConfigChange {
             case Change.Blocked<PathState> blocked -> block(blocked.why(), blocked.help(), blocked.lifted());
             case Change.Some<PathState> some -> {
                 acts.addAll(some.acts());
-                if (placement.undo(state) instanceof Undo.Steps steps) {
-                    undo.addAll(0, steps.steps());
-                    tidy.addAll(steps.tidy());
-                }
+                undos.add(placement.undo(state));
             }
         }
     }
@@ -128,8 +130,7 @@ public final class ConfigChange {
             add(
                     Act.quiet(Act.Kind.REMOVE, path.text(), file.state().at().noun(), PathChangeSteps.moveAside(path))
                             .withEffects(List.of(new FileEffect.Removed(path))),
-                    PathChangeSteps.asideBack(path));
-            tidy.add(PathChangeSteps.forget(path));
+                    PathUndo.of(path, PathUndo.Original.removed(file.state()), PathUndo.Written.NOTHING, false));
         }
     }
 
@@ -140,9 +141,6 @@ public final class ConfigChange {
             return;
         }
         HostPath directory = state.place().get().parent();
-        String[] created = directory.missing(state.above().path()).stream()
-                .map(HostPath::text)
-                .toArray(String[]::new);
         add(
                 Act.quiet(
                                 Act.Kind.CREATE,
@@ -150,7 +148,7 @@ public final class ConfigChange {
                                 "new directory, " + FileOwnership.describe(permissions),
                                 PathChangeSteps.directory(directory, permissions))
                         .withEffects(List.of(new FileEffect.DirectoryCreated(directory, permissions))),
-                PathChangeSteps.run(PathChangeSteps.REMOVE_DIRECTORIES, created));
+                PathUndo.ofDirectories(directory.missing(state.above().path())));
     }
 
     /** Adds an effect to the last act, if there is one. */
@@ -181,6 +179,7 @@ public final class ConfigChange {
         if (irreversible.isPresent()) {
             return new Undo.Impossible(irreversible.get());
         }
-        return new Undo.Steps(Stream.concat(undo.stream(), afterUndo.stream()).toList(), List.of(), tidy);
+        return PathUndo.combine(Stream.concat(Stream.of(new Undo.Steps(afterUndo)), undos.stream())
+                .toList());
     }
 }

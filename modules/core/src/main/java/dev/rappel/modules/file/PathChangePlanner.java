@@ -13,6 +13,7 @@ import dev.rappel.modules.file.path.HostPath;
 import dev.rappel.modules.file.path.PathChangeSteps;
 import dev.rappel.modules.file.path.PathEntry;
 import dev.rappel.modules.file.path.PathState;
+import dev.rappel.modules.file.path.PathUndo;
 import dev.rappel.modules.file.path.PlannedLink;
 import dev.rappel.modules.file.path.UploadedContent;
 import java.util.ArrayList;
@@ -318,47 +319,24 @@ public record PathChangePlanner(HostPath path, FileArguments args) {
                     + path.text()
                     + " are not recorded for rollback");
         }
-        return new Undo.Steps(
-                rollbackSteps(before),
-                List.of(),
-                args.kind() == FileArguments.State.ABSENT || isReplacedByLink(before)
-                        ? List.of(PathChangeSteps.forget(path))
-                        : List.of());
-    }
-
-    private boolean isReplacedByLink(PathState before) {
-        return args.kind() == FileArguments.State.LINK && before.at() instanceof PathEntry.RegularFile;
-    }
-
-    private List<Step> linkBack(PathState before, String written) {
-        if (before.at() instanceof PathEntry.Link(var owned, String target)) {
-            return List.of(
-                    PathChangeSteps.linkBack(path, target, written),
-                    PathChangeSteps.run(PathChangeSteps.LINK_OWNER, path.text(), owned.ids()));
-        }
-        Step gone = PathChangeSteps.run(PathChangeSteps.REMOVE_LINK, path.text(), written);
-        return isReplacedByLink(before) ? List.of(gone, PathChangeSteps.asideBack(path)) : List.of(gone);
-    }
-
-    private List<Step> rollbackSteps(PathState before) {
+        HostPath place = before.place().orElse(path);
         return switch (args.kind()) {
-            case ABSENT -> List.of(PathChangeSteps.asideBack(path));
-            case LINK -> linkBack(before, args.src().orElse(""));
-            case FILE, TOUCH, DIRECTORY -> {
-                if (before.at() instanceof PathEntry.Absent) {
-                    yield List.of(PathChangeSteps.run(
-                            PathChangeSteps.REMOVE_DIRECTORIES,
-                            before.place().orElse(path).missing(before.above().path()).stream()
-                                    .map(HostPath::text)
-                                    .toArray(String[]::new)));
-                }
-                List<Step> steps = new ArrayList<>();
-                if (!before.within().isEmpty()) {
-                    steps.add(PathChangeSteps.withinBack(before.within()));
-                }
-                before.at().permissions().ifPresent(o -> steps.add(PathChangeSteps.setPermissions(path, o)));
-                yield List.copyOf(steps);
-            }
+            case ABSENT -> PathUndo.of(place, PathUndo.Original.removed(before), PathUndo.Written.NOTHING, false);
+            case LINK ->
+                PathUndo.of(
+                        place,
+                        before.at() instanceof PathEntry.RegularFile
+                                ? PathUndo.Original.removed(before)
+                                : PathUndo.Original.replaced(before, false),
+                        PathUndo.Written.link(args.src().orElse("")),
+                        false);
+            case FILE, TOUCH, DIRECTORY ->
+                before.at()
+                        .permissions()
+                        .map(old -> PathUndo.ofPermissions(
+                                place, old, args.ownership().on(old, before), before.within()))
+                        .orElseGet(() -> PathUndo.ofDirectories(
+                                place.missing(before.above().path())));
         };
     }
 }

@@ -131,6 +131,7 @@ public final class SysctlAnsibleModule extends ConfigModule<SysctlArguments, Sys
                 applied.put(name, value);
                 lines.add(name + " " + old + " → " + value);
                 restore.add(ScriptFactory.step(SCRIPT, "restore", name, old));
+                restore.add(KernelParameter.inspection(name, old, value));
             }
         });
         Step step = args.ignoreerrors()

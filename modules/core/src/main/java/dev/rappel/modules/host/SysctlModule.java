@@ -8,6 +8,7 @@ import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.ModuleSpec;
 import dev.rappel.engine.module.ObservationMethod;
 import dev.rappel.engine.module.ScriptResult;
+import dev.rappel.engine.module.Sha256;
 import dev.rappel.engine.module.Step;
 import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.text.Failure;
@@ -15,6 +16,9 @@ import dev.rappel.engine.value.Value;
 import dev.rappel.engine.value.ValueType;
 import dev.rappel.modules.ResultBuilder;
 import dev.rappel.modules.ScriptFactory;
+import dev.rappel.modules.file.path.BackupScripts;
+import dev.rappel.modules.file.path.HostPath;
+import dev.rappel.modules.file.path.PathUndo;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -34,6 +38,8 @@ public final class SysctlModule implements Module<SysctlArguments, SysctlModule.
      * @param live the running kernel's value; empty if it has no such parameter
      * @param settable whether the task's user may change the runtime value
      * @param root whether that user is root
+     * @param target the file's path with symbolic links resolved
+     * @param stamp identifies the existing file for the undo
      */
     public record Setting(
             String path,
@@ -41,9 +47,11 @@ public final class SysctlModule implements Module<SysctlArguments, SysctlModule.
             Optional<String> missingDirectory,
             Optional<String> live,
             boolean settable,
-            boolean root) {
+            boolean root,
+            String target,
+            String stamp) {
         private Setting holding(String text, Optional<String> value) {
-            return new Setting(path, Optional.of(text), Optional.empty(), value, settable, root);
+            return new Setting(path, Optional.of(text), Optional.empty(), value, settable, root, target, stamp);
         }
     }
 
@@ -78,6 +86,8 @@ public final class SysctlModule implements Module<SysctlArguments, SysctlModule.
         fi
         echo "path=$f"
         d=$(readlink -m -- "$f") missing=
+        echo "target=$d"
+        [ ! -e "$d" ] || echo "stamp=$(stat -c %i/%.9Y -- "$d")"
         while d=${d%/*} && [ -n "$d" ] && [ ! -e "$d" ]; do missing=$d; done
         [ -z "$missing" ] || echo "missing=$missing"
         [ ! -e "$f" ] || { f=$(base64 -w 0 < "$f") && echo "file=$f"; } || exit
@@ -91,30 +101,19 @@ public final class SysctlModule implements Module<SysctlArguments, SysctlModule.
 
     /**
      * Writes the file unless it was modified in the meantime. $1 file, $2 new content, $3 expected
-     * current content (empty if the file may be missing), $4 {@code none} to remove the file
-     * instead.
+     * current content (empty if the file may be missing).
      */
     private static final String WRITE = """
         f=$(readlink -m -- "$1") || exit
         if [ -e "$f" ]; then [ "$(cat -- "$f"; echo .)" = "$3." ] || exit 0
         elif [ -n "$3" ]; then exit 0
         fi
-        if [ "$4" = none ]; then rm -f -- "$f"; exit; fi
         mkdir -p -- "${f%/*}/" || exit
         t=$f.rappel.$$ new=
         # A copy has the owner, the mode and the SELinux label.
         if [ -e "$f" ]; then cp -a -- "$f" "$t"; else new=yes && (umask 022 && : > "$t"); fi &&
           printf %s "$2" > "$t" && mv -f -- "$t" "$f" || { rm -f -- "$t"; exit 1; }
         [ -z "$new" ] || ! command -v restorecon > /dev/null || restorecon -- "$f"
-        """;
-
-    /** Removes the empty directories above the file $1, up to and including $2. */
-    private static final String REMOVE_DIRECTORIES = """
-        d=$(readlink -m -- "$1") || exit
-        while d=${d%/*}; do
-          case $d/ in "$2"/*) ;; *) break ;; esac
-          [ ! -d "$d" ] || rmdir -- "$d" 2>/dev/null || break
-        done
         """;
 
     @Override
@@ -139,7 +138,9 @@ public final class SysctlModule implements Module<SysctlArguments, SysctlModule.
                 Optional.ofNullable(output.get("missing")),
                 Optional.ofNullable(output.get("live")).map(SysctlArguments::plain),
                 output.containsKey("settable"),
-                output.getOrDefault("me", "").equals("0"));
+                output.getOrDefault("me", "").equals("0"),
+                output.getOrDefault("target", output.getOrDefault("path", "")),
+                output.getOrDefault("stamp", ""));
     }
 
     /** Applies the edits of earlier tasks, which may set other parameters in the same file. */
@@ -190,7 +191,10 @@ public final class SysctlModule implements Module<SysctlArguments, SysctlModule.
                     state.file().isEmpty() ? "new, 0644, root:root" : "content",
                     Optional.of(new Act.Difference(call.text("value", old), call.text("value", text))),
                     false,
-                    List.of(ScriptFactory.step(WRITE, state.path(), text, old, ""))));
+                    List.of(
+                            BackupScripts.backUpAndNote(
+                                    new HostPath(state.target()), Sha256.of(text.getBytes(StandardCharsets.UTF_8))),
+                            ScriptFactory.step(WRITE, state.path(), text, old))));
         }
         if (live) {
             acts.add(Act.quiet(
@@ -244,21 +248,26 @@ public final class SysctlModule implements Module<SysctlArguments, SysctlModule.
     @Override
     public Undo undo(Setting before, ModuleCall<SysctlArguments> call, Change.Some<Setting> change) {
         SysctlArguments args = call.args();
-        List<Step> steps = new ArrayList<>();
-        for (Act act : change.acts().reversed()) {
-            steps.add(
-                    act.difference().isPresent()
-                            ? ScriptFactory.step(
-                                    WRITE,
-                                    before.path(),
-                                    before.file().orElse(""),
-                                    edited(before.file().orElse(""), args),
-                                    before.file().isEmpty() ? "none" : "")
-                            : set(args.name(), before.live().orElse("")));
+        HostPath file = new HostPath(before.target());
+        List<Undo.Steps> parts = new ArrayList<>();
+        for (Act act : change.acts()) {
+            if (act.difference().isPresent()) {
+                before.missingDirectory()
+                        .map(top -> file.parent().missing(new HostPath(top).parent()))
+                        .ifPresent(created -> parts.add(PathUndo.ofDirectories(created)));
+                PathUndo.Original original =
+                        before.file().isEmpty() ? PathUndo.Original.ABSENT : PathUndo.Original.stamped(before.stamp());
+                parts.add(PathUndo.of(
+                        file, original, PathUndo.Written.NOTED, !call.secret().isEmpty()));
+            } else {
+                String old = before.live().orElse("");
+                parts.add(new Undo.Steps(List.of(
+                        set(args.name(), old),
+                        KernelParameter.inspection(
+                                args.name(), old, args.value().orElse("")))));
+            }
         }
-        before.missingDirectory()
-                .ifPresent(top -> steps.add(ScriptFactory.step(REMOVE_DIRECTORIES, before.path(), top)));
-        return new Undo.Steps(steps);
+        return PathUndo.combine(parts);
     }
 
     @Override

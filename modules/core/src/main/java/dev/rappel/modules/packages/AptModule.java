@@ -171,6 +171,7 @@ public final class AptModule implements Remover<AptArguments, AptState> {
             throws Failure, InterruptedException {
         PackageTransaction.awaitLock(
                 host, Duration.ofSeconds(call.args().selection().lockTimeout()));
+        SecretEnvironment.save(host, act);
         ScriptResult reply = StepRunner.run(host, act.steps().getFirst());
         if (!reply.ok()) {
             throw StepRunner.failure("the " + act.subject() + " were not changed", reply);
@@ -213,7 +214,7 @@ public final class AptModule implements Remover<AptArguments, AptState> {
         if (!before.toMarkManual().isEmpty()) {
             steps.add(mark("auto", before.toMarkManual()));
         }
-        return steps.isEmpty() ? new Undo.Nothing() : new Undo.Steps(steps);
+        return steps.isEmpty() ? new Undo.Nothing() : SecretEnvironment.undo(steps);
     }
 
     /** As in Ansible, marks never count as a change, and a refresh or a cleanup counts only without packages. */

@@ -143,7 +143,8 @@ public final class AptRepositoryModule extends ConfigModule<AptRepositoryArgumen
         if (args.updateCache() && (changed || state.refreshPending())) {
             if (changed) {
                 change.beginWith(
-                        new Step.Run(script(call, "request-refresh")), new Step.Run(script(call, "cancel-refresh")));
+                        new Step.Run(script(call, "request-refresh")),
+                        SecretEnvironment.withoutSecrets(new Step.Run(script(call, "cancel-refresh"))));
             }
             change.addOrRevert(AptModule.refresh(script(
                             call, "refresh", "" + args.updateCacheRetries(), "" + args.updateCacheRetryMaxDelay()))

@@ -142,6 +142,7 @@ public final class PackageModule implements Remover<PackageArguments, PackagePla
     public Value.MapValue act(HostAccess host, ModuleCall<PackageArguments> call, Act act)
             throws Failure, InterruptedException {
         PackageTransaction.awaitLock(host, Duration.ofSeconds(call.args().lockTimeout()));
+        SecretEnvironment.save(host, act);
         StepRunner.run(host, "the packages were not changed", act.steps());
         return new ResultBuilder()
                 .put(
@@ -161,7 +162,9 @@ public final class PackageModule implements Remover<PackageArguments, PackagePla
         if (call.args().purge() && call.args().state() == PackageArguments.State.ABSENT) {
             return new Undo.Impossible("the packages' configuration is deleted");
         }
-        return PackageTransaction.undo(before, environment(call), call.args().deadline());
+        Undo undo =
+                PackageTransaction.undo(before, environment(call), call.args().deadline());
+        return undo instanceof Undo.Steps steps ? SecretEnvironment.undo(steps.steps()) : undo;
     }
 
     @Override

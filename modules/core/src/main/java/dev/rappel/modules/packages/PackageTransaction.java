@@ -60,7 +60,7 @@ final class PackageTransaction {
         return packages.stream().map(name -> "package " + name).toList();
     }
 
-    /** Returns the rollback of the simulated changes. */
+    /** Returns the rollback of the simulated changes, which still has to pass through {@link SecretEnvironment}. */
     static Undo undo(PackagePlan before, SequencedMap<String, Value> environment, Duration deadline) {
         List<String> back = new ArrayList<>();
         for (PackagePlan.Changed one : before.changes()) {

@@ -6,8 +6,12 @@ import dev.rappel.engine.module.Disruption;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.ServiceStart;
+import dev.rappel.engine.module.Sha256;
 import dev.rappel.engine.module.Step;
 import dev.rappel.engine.value.Value;
+import dev.rappel.modules.file.path.BackupScripts;
+import dev.rappel.modules.file.path.HostPath;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -239,17 +243,20 @@ final class UnitChangePlanner {
 
     private static Act dropIn(
             UnitState state, ModuleCall<SystemdArguments> call, String name, String old, String text, boolean there) {
+        HostPath path = new HostPath("/etc/systemd/system/" + state.unit() + ".d/" + name);
         return new Act(
                 there ? Act.Kind.CHANGE : Act.Kind.CREATE,
-                "/etc/systemd/system/" + state.unit() + ".d/" + name,
+                path.text(),
                 there ? "content" : "new, 0644, root:root",
                 Optional.of(new Act.Difference(call.text("drop_ins", old), call.text("drop_ins", text))),
                 false,
-                List.of(run(
-                        UnitScripts.DROP_IN,
-                        new Value.Text(state.unit()),
-                        new Value.Text(name),
-                        call.text("drop_ins", text))));
+                List.of(
+                        BackupScripts.backUpAndNote(path, Sha256.of(text.getBytes(StandardCharsets.UTF_8))),
+                        run(
+                                UnitScripts.DROP_IN,
+                                new Value.Text(state.unit()),
+                                new Value.Text(name),
+                                call.text("drop_ins", text))));
     }
 
     private static Act file(UnitState state, UnitAction verb) {

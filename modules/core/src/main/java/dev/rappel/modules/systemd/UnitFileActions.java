@@ -1,5 +1,12 @@
 package dev.rappel.modules.systemd;
 
+import dev.rappel.engine.module.Undo;
+import dev.rappel.modules.ScriptFactory;
+import dev.rappel.modules.file.path.BackupScripts;
+import dev.rappel.modules.file.path.HostPath;
+import dev.rappel.modules.file.path.PathUndo;
+import java.util.List;
+
 /**
  * Scripts that enable, disable, mask and unmask units, and roll these actions back.
  *
@@ -10,13 +17,13 @@ package dev.rappel.modules.systemd;
 final class UnitFileActions {
     private UnitFileActions() {}
 
-    private static final String COMMON = """
-        note=/var/lib/rappel/links/$1.$2
+    private static final String COMMON = BackupScripts.FUNCTIONS + """
+        record=/etc/systemd/system/$1.$2
         tab=$(printf '\\t')
         links() {
           find /etc/systemd/system /run/systemd/system /etc/rc[0-6S].d -type l -printf '%p\\t%l\\n' 2>/dev/null | sort
         }
-        changed() { links | comm -3 "$note" - > "$note.changed.new" && mv -f "$note.changed.new" "$note.changed"; }
+        changed() { links | comm -3 "$backup" - > "$backup.changed.new" && mv -f "$backup.changed.new" "$backup.changed"; }
         """;
 
     /**
@@ -25,8 +32,8 @@ final class UnitFileActions {
      */
     static final String CHANGE = COMMON + """
         umask 022
-        rm -f "$note.changed"
-        mkdir -p "${note%/*}" && links > "$note" || exit
+        allocate "$record"
+        links > "$backup" || exit
         systemctl --quiet ${3:+"$3"} "$2" -- "$1" || exit
         # What was said to hold until the next boot is somewhere else; the unit itself may be gone by now.
         case $2 in disable | unmask) systemctl --quiet --runtime "$2" -- "$1" 2>/dev/null ;; esac
@@ -34,23 +41,34 @@ final class UnitFileActions {
         """;
 
     /** Restores the recorded links. $1 unit, $2 the action to roll back. */
-    static final String ROLL_BACK = COMMON + """
-        [ -e "$note" ] || exit 0
-        [ -e "$note.changed" ] || changed || exit
+    private static final String ROLL_BACK = COMMON + """
+        search "$record" || exit 0
+        [ -e "$backup.changed" ] || changed || exit
         while IFS= read -r l; do
           case $l in "$tab"*) ;; *) continue ;; esac
           l=${l#"$tab"} path=${l%%"$tab"*}
           if [ -L "$path" ] && [ "$(readlink -- "$path")" = "${l#*"$tab"}" ]; then rm -f -- "$path" || exit; fi
           case $path in *.wants/* | *.requires/* | *.upholds/*) rmdir -- "${path%/*}" 2>/dev/null ;; esac
-        done < "$note.changed"
+        done < "$backup.changed"
         while IFS= read -r l; do
           case $l in "$tab"*) continue ;; esac
           path=${l%%"$tab"*}
           if [ -e "$path" ] || [ -L "$path" ]; then continue; fi
           mkdir -p -- "${path%/*}" && ln -s -- "${l#*"$tab"}" "$path" || exit
-        done < "$note.changed"
+        done < "$backup.changed"
+        discard
         """;
 
-    /** Deletes the record of changed links. $1 unit, $2 the action. */
-    static final String FORGET = "rm -f \"/var/lib/rappel/links/$1.$2\" \"/var/lib/rappel/links/$1.$2.changed\"\n";
+    private static final String INSPECT =
+            COMMON + BackupScripts.REPORT + ScriptFactory.text(UnitFileActions.class, "inspect-links.sh");
+
+    static Undo.Steps undo(UnitState before, UnitAction action) {
+        String unit = before.unit();
+        return new Undo.Steps(
+                List.of(
+                        ScriptFactory.step(ROLL_BACK, unit, action.word()),
+                        PathUndo.inspection(INSPECT, unit, action.word(), before.get("UnitFileState"))),
+                List.of(),
+                List.of(BackupScripts.tidy(new HostPath("/etc/systemd/system/" + unit + "." + action.word()), false)));
+    }
 }

@@ -290,7 +290,8 @@ final class UnitQuery {
             # An old file that is kept for a way back.
             .*.rappel-before*)
               d=${disk##*/} d=${d#.} disk=${disk%/*} disk=${disk#/var/lib/rappel/backup}
-              disk=${disk##*/.rappel-backup}/${d%.rappel-before*} ;;
+              case $disk in */.rappel-backup*) disk=${disk##*/.rappel-backup} disk=${disk#"${disk%%/*}"} ;; esac
+              disk=$disk/${d%.rappel-before*} ;;
             esac
             if [ "$exe" = "$disk" ]; then echo exe=same
             elif [ "$(sha256sum < "/proc/$pid/exe")" = "$(sha256sum < "$disk")" ]; then echo exe=same
@@ -312,6 +313,7 @@ final class UnitQuery {
         for n in "$@"; do
           f=/etc/systemd/system/$u.d/$n
           [ ! -f "$f" ] || echo "dropin:$n=$(base64 -w0 < "$f")"
+          [ ! -f "$f" ] || echo "stamp:$n=$(stat -c %i/%.9Y -- "$f")"
         done
         """;
 }

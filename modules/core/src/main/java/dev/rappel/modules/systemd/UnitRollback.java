@@ -6,6 +6,8 @@ import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.Step;
 import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.value.Value;
+import dev.rappel.modules.file.path.HostPath;
+import dev.rappel.modules.file.path.PathUndo;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,27 +28,27 @@ final class UnitRollback {
 
     static Undo of(UnitState before, ModuleCall<SystemdArguments> call, List<Act> acts) {
         Value unit = new Value.Text(before.unit());
-        List<Step> steps = new ArrayList<>();
-        List<Step> cleanup = new ArrayList<>();
-        for (Act act : acts.reversed()) {
+        List<Undo.Steps> parts = new ArrayList<>();
+        for (Act act : acts) {
             Optional<UnitAction> linked = UnitAction.of(act).filter(UnitAction::isAboutLinks);
             if (linked.isPresent()) {
-                Value word = new Value.Text(linked.get().word());
-                steps.add(UnitChangePlanner.run(UnitFileActions.ROLL_BACK, unit, word));
-                cleanup.add(UnitChangePlanner.run(UnitFileActions.FORGET, unit, word));
+                parts.add(UnitFileActions.undo(before, linked.get()));
             } else if (act.difference().isPresent()) {
-                String path = act.subject();
-                String name = path.substring(path.lastIndexOf('/') + 1);
-                String old = before.dropIns().get(name);
-                Value file = new Value.Text(name);
-                Value written = call.text("drop_ins", call.args().dropIns().getOrDefault(name, ""));
-                steps.add(
-                        old == null
-                                ? UnitChangePlanner.run(UnitScripts.NO_DROP_IN, unit, file, written)
-                                : UnitChangePlanner.run(
-                                        UnitScripts.DROP_IN, unit, file, call.text("drop_ins", old), written));
+                HostPath path = new HostPath(act.subject());
+                parts.add(new Undo.Steps(List.of(
+                        UnitChangePlanner.run(UnitScripts.CLEAN_UP_DROP_IN, unit, new Value.Text(path.name())))));
+                parts.add(PathUndo.of(
+                        path,
+                        before.dropIns().containsKey(path.name())
+                                ? PathUndo.Original.stamped(before.get("stamp:" + path.name()))
+                                : PathUndo.Original.ABSENT,
+                        PathUndo.Written.NOTED,
+                        call.secret().contains("drop_ins")));
             }
         }
+        Undo.Steps files = PathUndo.combine(parts);
+        List<Step> steps = files.steps();
+        List<Step> cleanup = files.tidy();
         if (acts.stream().flatMap(act -> act.effects(UnitAction.class)).anyMatch(UnitAction.RELOAD::equals)) {
             return new Undo.Steps(steps, List.of(UnitReload.undo(before, call.args())), cleanup);
         }

@@ -5,19 +5,13 @@ final class UnitScripts {
     private UnitScripts() {}
 
     /**
-     * Writes a drop-in. $1 unit, $2 name, $3 content; for rollback, $4 is the content that the
-     * change wrote, and a file modified since then is left alone. An existing file keeps its owner
-     * and mode, because it may contain a password. Nothing is written if the content already
-     * matches, so rollback succeeds when the change failed on a full disk.
+     * Writes a drop-in. $1 unit, $2 name, $3 content. An existing file keeps its owner and mode, because it may contain a
+     * password.
      */
     static final String DROP_IN = """
         d=/etc/systemd/system/$1.d
         old=$d/$2 new=$d/.$2.new.$$
-        if [ -f "$old" ]; then
-          text=$(cat -- "$old" && echo .)
-          if [ "$text" = "$3." ]; then exit 0; fi
-          if [ $# -gt 3 ] && [ "$text" != "$4." ]; then exit 0; fi
-        fi
+        [ "$(cat -- "$old" 2>/dev/null && echo .)" != "$3." ] || exit 0
         write() {
           (umask 077 && printf %s "$1" > "$new") || return
           if [ -f "$old" ]; then
@@ -30,14 +24,10 @@ final class UnitScripts {
         write "$3" && mv -f -- "$new" "$old" || { rm -f -- "$new"; exit 1; }
         """;
 
-    /**
-     * Removes a drop-in unless it was modified. $1 unit, $2 name, $3 the content it was created
-     * with.
-     */
-    static final String NO_DROP_IN = """
+    /** Removes the temporary files of a drop-in, and its directory if that is empty. $1 unit, $2 name. */
+    static final String CLEAN_UP_DROP_IN = """
         d=/etc/systemd/system/$1.d
         rm -f -- "$d/.$2.new".*
-        [ "$(cat -- "$d/$2" 2>/dev/null && echo .)" != "$3." ] || rm -f -- "$d/$2"
         rmdir -- "$d" 2>/dev/null || :
         """;
 

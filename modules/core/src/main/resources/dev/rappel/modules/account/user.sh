@@ -1,7 +1,7 @@
 # Users of the host's own. $1 what to do, $2 user; what follows stands at each part.
 what=$1 n=$2
 shift 2
-kept=/var/lib/rappel/account/$n
+kept=/var/lib/rappel/account/$n.${rappel_change:-0}
 # The hash and, after it, when the password ages: the fields of shadow(5) behind the name.
 shadow_of() {
   l=$(getent shadow "$n" 2>/dev/null)
@@ -10,7 +10,7 @@ shadow_of() {
 # Keeps them for the way back; only root may read them.
 keep() (
   umask 077
-  mkdir -p "${kept%/*}" && rm -f "$kept" && shadow_of > "$kept"
+  [ -s "$kept" ] || { mkdir -p "${kept%/*}" && shadow_of > "$kept"; }
 )
 forget() {
   rm -f "$kept"
@@ -81,10 +81,6 @@ key) # file, kind, length or nothing, comment or nothing
     runuser -u "$n" -- ssh-keygen -q -t "$2" ${3:+-b "$3"} -N '' -C "${4:-$n@$(uname -n)}" -f "$1" || exit
   ! command -v restorecon > /dev/null || restorecon -R "${1%/*}"
   ;;
-no-key) # file, whether its folder stays
-  rm -f -- "$1" "$1.pub"
-  [ -n "$2" ] || rmdir -- "${1%/*}" 2>/dev/null || :
-  ;;
 remove)
   keep && userdel "$@" "$n"
   ;;
@@ -97,18 +93,16 @@ back) # number of the first group, its name, options of useradd and usermod
   # A user's own group goes with the user.
   getent group "$g" > /dev/null || groupadd -g "$gid" "$g" || exit
   if getent passwd "$n" > /dev/null; then usermod -g "$g" "$@" "$n"; else useradd -M -g "$g" "$@" "$n"; fi || exit
-  [ -f "$kept" ] || exit 0
+  [ -s "$kept" ] || { forget; exit 0; }
   # There is no newline at its end, so read fails where it has read all.
   IFS=: read -r hash last min max warn idle end _ < "$kept"
   printf '%s:%s\n' "$n" "$hash" | chpasswd -e || exit
-  # The hash alone was kept by the first release. To chpasswd the password changed today.
-  ! grep -q : "$kept" ||
-    chage -d "${last:--1}" -m "${min:--1}" -M "${max:--1}" -W "${warn:--1}" -I "${idle:--1}" -E "${end:--1}" "$n" || exit
+  # To chpasswd the password changed today.
+  chage -d "${last:--1}" -m "${min:--1}" -M "${max:--1}" -W "${warn:--1}" -I "${idle:--1}" -E "${end:--1}" "$n" || exit
   forget
   ;;
-gone) # home, where it was made; whether the user stays
-  [ -z "$1" ] || rm -rf -- "$1"
-  if [ "$2" = stays ] || ! getent passwd "$n" > /dev/null; then exit 0; fi
+gone)
+  getent passwd "$n" > /dev/null || exit 0
   userdel "$n" || exit
   forget
   # useradd makes an empty mailbox where CREATE_MAIL_SPOOL is set, as on RHEL.

@@ -163,7 +163,7 @@ class FilesHereTest {
         Files.writeString(conf.resolve("app"), "old\n");
         Files.writeString(conf.resolve("gone"), "old\n");
         Files.createSymbolicLink(conf.resolve("link"), Path.of("app"));
-        // What an earlier version left goes with the next change that is not taken back.
+        // The journal of an earlier version may still refer to its backup.
         Files.writeString(conf.resolve(".app.rappel-before.1"), "older\n");
         var changed = Rounds.run(host, copy, content("logrotate.d/app", "new\n", "0644"));
         var removed =
@@ -174,10 +174,8 @@ class FilesHereTest {
         Rounds.undo(host, turned.undo());
         Rounds.undo(host, removed.undo());
         assertThat(conf.resolve("gone")).hasContent("old\n");
-        for (Step step : ((Undo.Steps) changed.undo()).tidy()) {
-            Rounds.take(host, step);
-        }
-        assertThat(conf.toFile().list()).containsExactlyInAnyOrder("app", "gone", "link");
+        Rounds.undo(host, changed.undo());
+        assertThat(conf.toFile().list()).containsExactlyInAnyOrder("app", "gone", "link", ".app.rappel-before.1");
         assertThat(notes.toFile().list()).isEmpty();
     }
 
@@ -203,19 +201,6 @@ class FilesHereTest {
         Rounds.run(host, file, path("link", FileArguments.State.LINK, Optional.of("two"), ""));
         Rounds.undo(host, link.undo());
         assertThat(Files.readSymbolicLink(directory.resolve("link"))).isEqualTo(Path.of("two"));
-    }
-
-    @Test
-    void what_a_program_has_made_of_a_new_file_goes_with_it() throws Exception {
-        Path there = Files.writeString(directory.resolve("app.conf"), "old\n");
-        var changed = Rounds.run(host, copy, content("app.conf", "new\n", "0644"));
-        var made = Rounds.run(host, copy, content("made", "new\n", "0644"));
-        Files.writeString(there, "edited\n");
-        Files.writeString(directory.resolve("made"), "edited\n");
-        Rounds.undo(host, made.undo());
-        Rounds.undo(host, changed.undo());
-        assertThat(there).hasContent("old\n");
-        assertThat(names()).containsExactly("app.conf");
     }
 
     @Test
@@ -443,6 +428,7 @@ class FilesHereTest {
         Files.writeString(source, "78");
         Rounds.undo(host, Rounds.run(host, copy, call).undo());
         assertThat(dest).hasContent("7");
+        Files.writeString(source, "7");
         Rounds.undo(host, made.undo());
         assertThat(dest.getParent()).isEmptyDirectory();
     }
@@ -505,7 +491,7 @@ class FilesHereTest {
         assertThat(mode(at)).isEqualTo("rw-r-----");
         assertThat(at).hasContent("log");
         Rounds.undo(host, made.undo());
-        assertThat(names()).isEmpty();
+        assertThat(at).hasContent("log");
         assertThatThrownBy(() -> file("state: touch")).hasStackTraceContaining("add `modification_time: preserve`");
     }
 

@@ -3,13 +3,16 @@ package dev.rappel.modules.file;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.rappel.engine.module.BackupIndex;
 import dev.rappel.engine.module.Change;
 import dev.rappel.engine.module.FileContent;
 import dev.rappel.engine.module.ModuleCall;
+import dev.rappel.engine.module.RetentionPolicy;
 import dev.rappel.engine.module.Sha256;
 import dev.rappel.engine.module.Step;
 import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.value.DataSize;
 import dev.rappel.engine.value.FileMode;
 import dev.rappel.engine.value.Value;
 import dev.rappel.lab.host.DockerCli;
@@ -284,6 +287,7 @@ class FilesIT {
         for (Step step : undo.tidy()) {
             Rounds.take(user, step);
         }
+        Rounds.take(user, new Step.Run(BackupIndex.prune("test", new RetentionPolicy(0, 0, new DataSize(0, "0B")))));
         assertThat(out("ls -A /srv/own; rmdir /srv/own")).isEmpty();
     }
 

@@ -11,6 +11,7 @@ import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.ServiceStart;
 import dev.rappel.engine.module.Step;
 import dev.rappel.engine.module.Undo;
+import dev.rappel.engine.module.UndoInspection;
 import dev.rappel.engine.value.Value;
 import dev.rappel.modules.Arguments;
 import dev.rappel.modules.ResultBuilder;
@@ -74,7 +75,10 @@ final class UnitActsTest {
     void the_way_back_goes_from_the_last_to_the_first() {
         UnitState before = unit("active", "enabled", false);
         Undo.Steps back = (Undo.Steps) module.undo(before, RESTS, change(before, RESTS));
-        assertThat(back.steps()).extracting(UnitActsTest::lastWord).containsExactly("mask", "disable");
+        assertThat(back.steps())
+                .filteredOn(step -> !UndoInspection.isInspection(step))
+                .extracting(UnitActsTest::lastWord)
+                .containsExactly("mask", "disable");
         assertThat(back.then())
                 .singleElement()
                 .extracting(s -> ((Step.Run) s).script().text())

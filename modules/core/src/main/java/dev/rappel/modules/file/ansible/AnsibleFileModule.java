@@ -5,7 +5,6 @@ import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.ModuleSpec;
 import dev.rappel.engine.module.ObservationMethod;
 import dev.rappel.engine.module.Remover;
-import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.value.Value;
 import dev.rappel.modules.ScriptFactory;
 import dev.rappel.modules.file.path.ExpandedPath;
@@ -17,6 +16,7 @@ import dev.rappel.modules.file.path.PathChangeSteps;
 import dev.rappel.modules.file.path.PathEntry;
 import dev.rappel.modules.file.path.PathQuery;
 import dev.rappel.modules.file.path.PathState;
+import dev.rappel.modules.file.path.PathUndo;
 import dev.rappel.modules.file.path.UploadedContent;
 import java.util.ArrayList;
 import java.util.List;
@@ -295,9 +295,14 @@ public final class AnsibleFileModule extends PathModule<AnsibleFileArguments, An
                                 Act.Kind.CREATE,
                                 path.text(),
                                 "hard link to " + source,
+                                // The third parameter is unused, but saved plans compare it.
                                 PathChangeSteps.run(HARD_LINK, source, path.text(), "1"))
                         .withEffects(List.of(new FileEffect.Written(path, file)))),
-                new Undo.Steps(List.of(PathChangeSteps.run(HARD_LINK, source, path.text(), "0"))));
+                PathUndo.of(
+                        plan.place(target.self()),
+                        PathUndo.Original.ABSENT,
+                        PathUndo.Written.hardLinkTo(target.subject().path()),
+                        false));
         return Optional.of(target.self());
     }
 }

@@ -23,6 +23,7 @@ import dev.rappel.modules.file.path.PathEntry;
 import dev.rappel.modules.file.path.PathPrediction;
 import dev.rappel.modules.file.path.PathQuery;
 import dev.rappel.modules.file.path.PathState;
+import dev.rappel.modules.file.path.PathUndo;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -135,8 +136,6 @@ final class PathPlan {
     /** Adds the act that creates nested directories, which are given outermost first. */
     private void addDirectories(List<HostPath> directories, PathEntry.Owned owned) {
         HostPath deepest = directories.getLast();
-        String[] deepestFirst =
-                directories.reversed().stream().map(HostPath::text).toArray(String[]::new);
         add(
                 Act.quiet(
                                 Act.Kind.CREATE,
@@ -145,7 +144,7 @@ final class PathPlan {
                                 PathChangeSteps.directory(deepest, owned))
                         .withEffects(List.of(new FileEffect.DirectoryCreated(deepest, owned)))
                         .withDetails(Map.of("permissions", FileOwnership.summary(owned))),
-                new Undo.Steps(List.of(PathChangeSteps.run(PathChangeSteps.REMOVE_DIRECTORIES, deepestFirst))));
+                PathUndo.ofDirectories(directories.reversed()));
     }
 
     /**
@@ -233,7 +232,8 @@ final class PathPlan {
             if (options.backup() && !(state.at() instanceof PathEntry.Absent)) {
                 String backup = query.path().text() + "." + snapshot.uniqueSuffix();
                 steps.addFirst(PathChangeSteps.run(BACKUP, dest.text(), backup));
-                undos.add(new Undo.Steps(List.of(PathChangeSteps.run(PathChangeSteps.REMOVE_STAGED, backup))));
+                undos.add(PathUndo.of(
+                        new HostPath(backup), PathUndo.Original.ABSENT, PathUndo.Written.copyOf(dest), false));
                 report.put(backupField, backup);
                 unknownFields.add(backupField);
             }
@@ -351,16 +351,14 @@ final class PathPlan {
     }
 
     Undo undo() {
-        List<Step> steps = new ArrayList<>();
-        List<Step> tidy = new ArrayList<>();
-        for (Undo undo : undos.reversed()) {
+        List<Undo.Steps> parts = new ArrayList<>();
+        for (Undo undo : undos) {
             if (!(undo instanceof Undo.Steps part)) {
                 return undo;
             }
-            steps.addAll(part.steps());
-            tidy.addAll(part.tidy());
+            parts.add(part);
         }
-        return new Undo.Steps(steps, List.of(), tidy);
+        return PathUndo.combine(parts);
     }
 
     /** The result fields that follow from the final state. */

@@ -10,6 +10,7 @@ import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.ModuleSpec;
 import dev.rappel.engine.module.ObservationMethod;
 import dev.rappel.engine.module.Script;
+import dev.rappel.engine.module.Sha256;
 import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
@@ -19,7 +20,7 @@ import dev.rappel.modules.ScriptFactory;
 import dev.rappel.modules.file.path.ExpandedPath;
 import dev.rappel.modules.file.path.FileEffect;
 import dev.rappel.modules.file.path.HostPath;
-import dev.rappel.modules.file.path.PathChangeSteps;
+import dev.rappel.modules.file.path.PathUndo;
 import java.security.SecureRandom;
 import java.util.HexFormat;
 import java.util.List;
@@ -132,9 +133,10 @@ public final class TempfileModule implements Module<TempfileArguments, TempfileM
 
     @Override
     public Undo undo(State before, ModuleCall<TempfileArguments> call, Change.Some<State> change) {
-        String path = before.path().orElseThrow().text();
-        return new Undo.Steps(List.of(PathChangeSteps.run(
-                isDirectory(call) ? PathChangeSteps.REMOVE_DIRECTORIES : PathChangeSteps.REMOVE_STAGED, path)));
+        HostPath path = before.path().orElseThrow();
+        return isDirectory(call)
+                ? PathUndo.ofDirectories(List.of(path))
+                : PathUndo.of(path, PathUndo.Original.ABSENT, PathUndo.Written.file(Sha256.of(new byte[0])), false);
     }
 
     @Override

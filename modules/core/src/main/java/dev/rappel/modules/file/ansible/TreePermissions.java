@@ -16,6 +16,7 @@ import dev.rappel.modules.file.path.PathChangeSteps;
 import dev.rappel.modules.file.path.PathEntry;
 import dev.rappel.modules.file.path.PathQuery;
 import dev.rappel.modules.file.path.PathState;
+import dev.rappel.modules.file.path.PathUndo;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -40,6 +41,9 @@ record TreePermissions(List<Scope> scopes) {
             BackupScripts.FUNCTIONS + ScriptFactory.text(TreePermissions.class, "set-tree-permissions.sh");
     private static final String RESTORE =
             BackupScripts.FUNCTIONS + ScriptFactory.text(TreePermissions.class, "restore-tree-permissions.sh");
+    private static final String INSPECT = BackupScripts.FUNCTIONS
+            + BackupScripts.REPORT
+            + ScriptFactory.text(TreePermissions.class, "inspect-tree-permissions.sh");
 
     /** The contents of a directory, or a single entry. */
     record Scope(HostPath path, boolean contents, List<Group> groups) {
@@ -156,7 +160,7 @@ record TreePermissions(List<Scope> scopes) {
         // Backups are stored above the directory, where a user who owns only the directory cannot write.
         String record = state.above().mayWrite()
                 ? top.parent()
-                        .in(".rappel-modes." + plan.snapshot().uniqueSuffix() + scopes.indexOf(scope))
+                        .in("rappel-modes." + scopes.indexOf(scope) + "." + (top.isRoot() ? "" : top.name()))
                         .text()
                 : "";
         List<String> parameters = new ArrayList<>(List.of(scope.path().text(), scope.contents() ? "1" : "0", record));
@@ -185,9 +189,18 @@ record TreePermissions(List<Scope> scopes) {
                 record.isEmpty()
                         ? new Undo.Impossible("the old permissions cannot be recorded in "
                                 + top.parent().text())
-                        : new Undo.Steps(
-                                List.of(PathChangeSteps.run(RESTORE, record, "1")),
-                                List.of(),
-                                List.of(PathChangeSteps.run(RESTORE, record, "0"))));
+                        : undo(scope, record, parameters));
+    }
+
+    private static Undo undo(Scope scope, String record, List<String> parameters) {
+        String subject = scope.contents()
+                ? PathUndo.treeSubject(scope.path())
+                : scope.path().text();
+        String[] inspected =
+                Stream.concat(Stream.of(subject, record), parameters.stream()).toArray(String[]::new);
+        return new Undo.Steps(
+                List.of(PathChangeSteps.run(RESTORE, record), PathUndo.inspection(INSPECT, inspected)),
+                List.of(),
+                List.of(BackupScripts.tidy(new HostPath(record), false)));
     }
 }

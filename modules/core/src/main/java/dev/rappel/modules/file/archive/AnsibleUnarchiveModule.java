@@ -242,6 +242,9 @@ public final class AnsibleUnarchiveModule
                 .withEffects(List.of(
                         new FileEffect.Unpacked(state.directory().orElseThrow(), Set.copyOf(changed)),
                         new Listed(args.listFiles() ? compared.files() : new Value.Nothing())));
+        if (extracts) {
+            act = act.withAddedEffects(List.of(extractionUndo(compared).preparation()));
+        }
         return new Change.Some<>(List.of(act), new Extracted(compared.files()), Set.of());
     }
 
@@ -254,7 +257,7 @@ public final class AnsibleUnarchiveModule
         List<Step> steps = new ArrayList<>(transfer.stream().toList());
         if (!replaced.isEmpty()) {
             steps.add(new Step.Run(selection.script(
-                    ArchiveScripts.BACK_UP, List.of(args.dest(), place.before().text()), replaced)));
+                    ExtractionUndo.BACK_UP, List.of(args.dest(), place.before().text()), replaced)));
         }
         steps.add(new Step.Run(selection.script(
                 selection.zip() ? ArchiveScripts.UNZIP : ArchiveScripts.UNTAR_WITH_DIRECTORIES,
@@ -270,7 +273,7 @@ public final class AnsibleUnarchiveModule
                 .script(ArchiveScripts.SET_PERMISSIONS, List.of(compared.args().dest(), owner, mode, mode), names));
     }
 
-    /** Returns the temporary path of the archive. It also names the backup, so it is unique to the change. */
+    /** Returns the temporary path of the archive. It is unique to the change. */
     private static HostPath place(Compared compared) {
         UnpackedState state = compared.comparison().state();
         Map<String, UnpackedState.Present> replaced = new TreeMap<>(state.there());
@@ -285,7 +288,7 @@ public final class AnsibleUnarchiveModule
     @Override
     public Value.MapValue act(HostAccess host, ModuleCall<AnsibleUnarchiveArguments> call, Act act)
             throws Failure, InterruptedException {
-        StepRunner.run(host, "the archive was not extracted to " + act.subject(), act.steps());
+        StepRunner.run(host, "the archive was not extracted to " + act.subject(), ExtractionUndo.steps(act));
         ResultBuilder done = new ResultBuilder();
         act.effects(Listed.class).forEach(listed -> done.put("files", listed.files()));
         return done.fields();
@@ -305,18 +308,20 @@ public final class AnsibleUnarchiveModule
                         .filter(UnpackedState.Present::isDirectory)
                         .isPresent())
                 .toList();
-        HostPath place = place(compared);
         List<Step> steps = new ArrayList<>(restorePermissions(compared, directories));
-        steps.add(PathChangeSteps.run(PathChangeSteps.REMOVE_STAGED, place.text()));
         steps.add(PathChangeSteps.run(
-                PathChangeSteps.REMOVE_STAGED, place.stagingPath().text()));
-        steps.add(new Step.Run(compared.source()
-                .selection()
-                .script(
-                        ArchiveScripts.ROLL_BACK,
-                        List.of(compared.args().dest(), place.before().text()),
-                        comparison.state().fresh().reversed())));
-        return new Undo.Steps(steps, List.of(), List.of(PathChangeSteps.forget(place)));
+                PathChangeSteps.REMOVE_STAGED, place(compared).stagingPath().text()));
+        return extractionUndo(compared).undo(steps);
+    }
+
+    private static ExtractionUndo extractionUndo(Compared compared) {
+        HostPath place = place(compared);
+        boolean onHost = compared.source().transfer(place).isEmpty();
+        return new ExtractionUndo(
+                compared.comparison().state(),
+                place,
+                Optional.of(compared.args().src()).filter(_ -> onHost),
+                compared.source().selection().deadline());
     }
 
     private static List<Step> restorePermissions(Compared compared, List<String> names) {

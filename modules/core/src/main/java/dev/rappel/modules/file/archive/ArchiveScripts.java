@@ -1,9 +1,7 @@
 package dev.rappel.modules.file.archive;
 
-import dev.rappel.modules.file.path.BackupScripts;
-
 /**
- * Scripts that inspect an archive's destination, extract the archive, and roll the extraction back.
+ * Scripts that inspect an archive's destination and extract the archive.
  */
 final class ArchiveScripts {
     private ArchiveScripts() {}
@@ -72,42 +70,28 @@ final class ArchiveScripts {
         """;
 
     /**
-     * Backs up the entries to be overwritten. $1 directory, $2 backup name, then names of files and
-     * links in it.
-     */
-    static final String BACK_UP = BackupScripts.FUNCTIONS + """
-        folder=$1
-        away "$2"
-        shift 2
-        umask 077
-        cd -- "$folder" && printf './%s\\0' "$@" |
-          tar --xattrs --xattrs-include='*' --no-recursion -cf "$kept.$$" --null -T - &&
-          mv -f -T -- "$kept.$$" "$kept" || { rm -f -- "$kept.$$"; clear; exit 1; }
-        """;
-
-    /**
      * Extracts a tar archive. $1 directory, then tar's arguments, starting with the archive.
      * Existing directories keep their permissions, and symbolic links to directories are preserved.
      */
-    static final String UNTAR = """
-        cd -- "$1" || exit
+    static final String UNTAR = ExtractionUndo.FUNCTIONS + """
+        directory=$1
         shift
-        tar --no-overwrite-dir --keep-directory-symlink -xpf "$@"
+        extract "$directory" tar --no-overwrite-dir --keep-directory-symlink -xpf "$@"
         """;
 
     /** Like {@link #UNTAR}, with tar's defaults: directories are updated too, and the umask applies except to root. */
-    static final String UNTAR_WITH_DIRECTORIES = """
-        cd -- "$1" || exit
+    static final String UNTAR_WITH_DIRECTORIES = ExtractionUndo.FUNCTIONS + """
+        directory=$1
         shift
         umask "${rappel_umask:-022}"
-        tar --keep-directory-symlink -xf "$@"
+        extract "$directory" tar --keep-directory-symlink -xf "$@"
         """;
 
     /** Like {@link #UNTAR}, for a zip archive. */
-    static final String UNZIP = NEEDS_UNZIP + """
-        cd -- "$1" || exit
+    static final String UNZIP = NEEDS_UNZIP + ExtractionUndo.FUNCTIONS + """
+        directory=$1
         shift
-        LC_ALL=C.UTF-8 unzip -oq "$@" >&2
+        extract "$directory" env LC_ALL=C.UTF-8 unzip -oq "$@" >&2
         """;
 
     /**
@@ -124,21 +108,5 @@ final class ArchiveScripts {
           shift
           find "$@" -maxdepth 0 -type f -exec chmod -- "$files" {} + &&
             find "$@" -maxdepth 0 -type d -exec chmod -- "$folders" {} +' "$mode" "$folders"
-        """;
-
-    /**
-     * Rolls back an extraction. $1 directory, $2 backup name, then the newly created names,
-     * children before parents. A directory that is not empty is kept.
-     */
-    static final String ROLL_BACK = BackupScripts.FUNCTIONS + """
-        folder=$1
-        search "$2"
-        cd -- "$folder" 2>/dev/null || exit 0
-        shift 2
-        printf './%s\\0' "$@" | xargs -0 -r rm -fd -- 2>/dev/null
-        if [ -e "$kept" ]; then
-          tar --xattrs --xattrs-include='*' --no-overwrite-dir -xpf "$kept" && rm -f -- "$kept" || exit
-          clear
-        fi
         """;
 }

@@ -12,6 +12,7 @@ import dev.rappel.engine.module.ObservationMethod;
 import dev.rappel.engine.module.ScriptResult;
 import dev.rappel.engine.module.Sha256;
 import dev.rappel.engine.module.Step;
+import dev.rappel.engine.module.StepRunner;
 import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.module.Upload;
 import dev.rappel.engine.text.Failure;
@@ -143,15 +144,16 @@ public final class UnarchiveModule implements Module<UnarchiveArguments, Unpacke
                                 args.dest(),
                                 description,
                                 steps(state, call).toArray(Step[]::new))
-                        .withEffects(List.of(new FileEffect.Unpacked(
-                                state.directory().orElseThrow(), Set.copyOf(state.unpackedNames()))))),
+                        .withEffects(List.of(
+                                new FileEffect.Unpacked(
+                                        state.directory().orElseThrow(), Set.copyOf(state.unpackedNames())),
+                                extractionUndo(state, args).preparation()))),
                 state.unpacked(),
                 Set.of());
     }
 
     /**
-     * Returns the path to which the archive is uploaded. The backup name is derived from this path, so the path is
-     * unique per change, which lets each change be rolled back separately.
+     * Returns the path to which the archive is uploaded, which is unique to the change.
      */
     private static HostPath place(UnpackedState before, UnarchiveArguments args) {
         String change = args + before.archive().sha256() + new TreeMap<>(before.there());
@@ -167,7 +169,7 @@ public final class UnarchiveModule implements Module<UnarchiveArguments, Unpacke
         List<Step> steps = new ArrayList<>();
         if (!state.replaced().isEmpty()) {
             steps.add(new Step.Run(args.script(
-                    ArchiveScripts.BACK_UP, List.of(dest, place.before().text()), state.replaced())));
+                    ExtractionUndo.BACK_UP, List.of(dest, place.before().text()), state.replaced())));
         }
         sent(call)
                 .map(file -> new Upload(file, place.text(), "600", Optional.empty(), true))
@@ -197,18 +199,20 @@ public final class UnarchiveModule implements Module<UnarchiveArguments, Unpacke
     }
 
     @Override
+    public Value.MapValue act(HostAccess host, ModuleCall<UnarchiveArguments> call, Act act)
+            throws Failure, InterruptedException {
+        StepRunner.run(host, act.subject() + " was not changed", ExtractionUndo.steps(act));
+        return ModuleCall.nothing();
+    }
+
+    @Override
     public Undo undo(UnpackedState before, ModuleCall<UnarchiveArguments> call, Change.Some<UnpackedState> change) {
-        UnarchiveArguments args = call.args();
-        HostPath place = place(before, args);
-        return new Undo.Steps(
-                List.of(
-                        PathChangeSteps.run(PathChangeSteps.REMOVE_STAGED, place.text()),
-                        new Step.Run(args.script(
-                                ArchiveScripts.ROLL_BACK,
-                                List.of(args.dest(), place.before().text()),
-                                before.fresh().reversed()))),
-                List.of(),
-                List.of(PathChangeSteps.forget(place)));
+        return extractionUndo(before, call.args()).undo(List.of());
+    }
+
+    private static ExtractionUndo extractionUndo(UnpackedState before, UnarchiveArguments args) {
+        return new ExtractionUndo(
+                before, place(before, args), args.hostSrc(), args.selection().deadline());
     }
 
     @Override

@@ -123,7 +123,7 @@ final class DownloadScripts {
         sync -d -- "$part" 2>/dev/null || :
         rm -f -- "$part.rc"
         set -- "$part" "$dest"
-        """ + PathChangeSteps.MOVE + """
+        """ + PathChangeSteps.NOTE_AND_MOVE + """
         echo "$sum"
         """;
 

@@ -5,6 +5,7 @@ import dev.rappel.engine.module.Change;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.ScriptResult;
+import dev.rappel.engine.module.Step;
 import dev.rappel.engine.module.StepRunner;
 import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.text.Failure;
@@ -12,6 +13,7 @@ import dev.rappel.engine.value.Value;
 import dev.rappel.modules.NameValueParser;
 import dev.rappel.modules.file.ansible.Permissions;
 import dev.rappel.modules.file.path.AttributeSource;
+import dev.rappel.modules.file.path.BackupScripts;
 import dev.rappel.modules.file.path.FileOwnership;
 import dev.rappel.modules.file.path.FilePlacement;
 import dev.rappel.modules.file.path.HostPath;
@@ -21,6 +23,7 @@ import dev.rappel.modules.file.path.PathPrediction;
 import dev.rappel.modules.file.path.PathQuery;
 import dev.rappel.modules.file.path.PathState;
 import dev.rappel.modules.file.path.UploadedContent;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -117,13 +120,19 @@ public record DownloadTarget(HostPath file, PathState state, int umask, Requeste
 
     /** Uploads a response that Rappel has received. */
     public void store(HostAccess host, String text) throws Failure, InterruptedException {
-        switch (diff(UploadedContent.of(new Value.Text(text)))) {
+        UploadedContent content = UploadedContent.of(new Value.Text(text));
+        switch (diff(content)) {
             case Change.None<DownloadTarget> _ -> {}
             case Change.Blocked<DownloadTarget>(String why, String help, var _) ->
                 throw Failure.of(Failure.Kind.FAILED, why).help(help);
             case Change.Some<DownloadTarget> some -> {
                 for (Act act : some.acts()) {
-                    StepRunner.run(host, act.subject() + " was not changed", act.steps());
+                    // The undo was journalled before the response was known.
+                    List<Step> steps = new ArrayList<>(act.steps());
+                    if (!sha256().equals(Optional.of(content.sha256()))) {
+                        steps.addFirst(BackupScripts.backUpAndNote(file, content.sha256()));
+                    }
+                    StepRunner.run(host, act.subject() + " was not changed", steps);
                 }
             }
         }

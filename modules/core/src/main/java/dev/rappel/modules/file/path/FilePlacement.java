@@ -289,8 +289,10 @@ public record FilePlacement(
 
     private List<Step> steps(PathState state, PathEntry.Owned after) {
         List<Step> steps = new ArrayList<>();
-        if (state.at() instanceof PathEntry.RegularFile) {
-            steps.add(PathChangeSteps.keep(dest));
+        if (isNotedOnHost(state.at())) {
+            steps.add(BackupScripts.backUpAndNote(dest, content.sha256()));
+        } else if (state.at() instanceof PathEntry.RegularFile) {
+            steps.add(BackupScripts.backUp(dest));
         }
 
         HostPath target = isStaged() ? dest.stagingPath() : dest;
@@ -307,14 +309,22 @@ public record FilePlacement(
             steps.add(PathChangeSteps.run(PathChangeSteps.VALIDATE, words));
         }
         if (isStaged()) {
-            steps.add(PathChangeSteps.run(PathChangeSteps.MOVE, target.text(), dest.text()));
+            String move = content.sha256().isEmpty() ? PathChangeSteps.NOTE_AND_MOVE : PathChangeSteps.MOVE;
+            steps.add(PathChangeSteps.run(move, target.text(), dest.text()));
         }
         return steps;
     }
 
-    public Undo undo(PathState before) {
-        boolean kept = before.at() instanceof PathEntry.RegularFile && !isWanted(before.at());
-        String written = content.sha256();
+    /** Whether the hash of the new content is kept out of the journal, because it is secret or not known yet. */
+    private boolean isNotedOnHost(PathEntry before) {
+        return isSecret(before) || content.sha256().isEmpty();
+    }
+
+    public Undo.Steps undo(PathState before) {
+        HostPath path = before.place().orElse(dest);
+        if (before.at() instanceof PathEntry.RegularFile plain && isWanted(plain)) {
+            return PathUndo.ofPermissions(path, plain.owned(), after(before), List.of());
+        }
         List<Step> steps = new ArrayList<>();
         if (finish.isPresent() && content.isFetched()) {
             // A download to the staging path has a temporary file of its own.
@@ -326,19 +336,15 @@ public record FilePlacement(
             steps.add(PathChangeSteps.run(
                     PathChangeSteps.REMOVE_STAGED, dest.stagingPath().text()));
         }
-        steps.add(
-                switch (before.at()) {
-                    case PathEntry.Absent _ -> PathChangeSteps.removeFile(dest, written);
-                    case PathEntry.Link(var _, String target) -> PathChangeSteps.linkForFile(dest, target, written);
-                    case PathEntry.RegularFile plain ->
-                        isWanted(plain)
-                                ? PathChangeSteps.setPermissions(dest, plain.owned())
-                                : PathChangeSteps.restoreFile(
-                                        dest, plain.sha256().orElse(""), plain.owned(), written);
-                    case PathEntry.Directory _, PathEntry.Other _ ->
-                        throw new IllegalStateException("cannot roll back a blocked change");
-                });
-        return new Undo.Steps(steps, List.of(), kept ? List.of(PathChangeSteps.forget(dest)) : List.of());
+        boolean secret = isSecret(before.at());
+        PathUndo.Written written =
+                isNotedOnHost(before.at()) ? PathUndo.Written.NOTED : PathUndo.Written.file(content.sha256());
+        Undo.Steps restore = PathUndo.of(
+                path,
+                PathUndo.Original.replaced(before, secret),
+                content.origin().map(written::from).orElse(written),
+                secret);
+        return PathUndo.combine(List.of(restore, new Undo.Steps(steps)));
     }
 
     public Value.MapValue result(PathState state) {

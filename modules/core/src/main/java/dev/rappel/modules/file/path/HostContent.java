@@ -27,6 +27,11 @@ public record HostContent(HostPath source, HostPath dest, String sha256) impleme
         """ + PathChangeSteps.MOVE;
 
     @Override
+    public Optional<HostPath> origin() {
+        return Optional.of(source);
+    }
+
+    @Override
     public String describe() {
         return "from " + source.text();
     }

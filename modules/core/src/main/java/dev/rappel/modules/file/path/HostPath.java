@@ -63,7 +63,7 @@ public record HostPath(String text) {
         return new HostPath(slash <= 0 ? "/" : text.substring(0, slash));
     }
 
-    String name() {
+    public String name() {
         return text.substring(text.lastIndexOf('/') + 1);
     }
 
@@ -100,25 +100,14 @@ public record HostPath(String text) {
         return isRoot() ? 0 : (int) text.chars().filter(c -> c == '/').count();
     }
 
-    /**
-     * Returns the backup name for this path's previous content, which {@link BackupScripts} stores under the backup
-     * directory. The name is the same in every run, so the next change replaces the backup.
-     */
+    /** Returns the backup name that released versions used, and that their saved plans still contain. */
     public HostPath before() {
         return sibling(".rappel-before");
     }
 
-    /**
-     * Returns the backup name used when this path is removed. The name differs from {@link #before} because removed
-     * and modified paths are restored differently.
-     */
+    /** Like {@link #before}, for a removed path. */
     HostPath removed() {
         return sibling(".rappel-before.gone");
-    }
-
-    /** The temporary name of a copy or link that is about to be renamed to this path. */
-    HostPath fresh() {
-        return sibling(".rappel-new");
     }
 
     /**

@@ -19,6 +19,11 @@ public interface NewContent {
         return false;
     }
 
+    /** The file on the host that the content is copied from. */
+    default Optional<HostPath> origin() {
+        return Optional.empty();
+    }
+
     /** The content as text; empty if it is binary, too long, or not available locally. */
     Optional<String> text();
 

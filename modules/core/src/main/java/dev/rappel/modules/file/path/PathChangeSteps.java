@@ -79,28 +79,11 @@ public final class PathChangeSteps {
         done
         """;
 
-    /**
-     * Creates or replaces a link. $1 link, $2 target, $3 temporary name. The link is staged outside
-     * its directory, so that readers never see two links.
-     */
-    static final String LINK = BackupScripts.FUNCTIONS + """
-        away "$3"
-        ln -s -- "$2" "$kept.$$" || exit
-        # The mv of Ubuntu 25.10 takes a link to a folder for that folder.
-        mv -f -T -- "$kept.$$" "$1" 2>/dev/null || { rm -f -- "$kept.$$" "$1" && ln -s -- "$2" "$1"; }
-        rc=$?
-        clear
-        exit $rc
-        """;
+    /** The shell function {@code make_link LINK TARGET}. */
+    static final String MAKE_LINK = BackupScripts.load("link.sh");
 
-    /**
-     * Restores a link's previous target during rollback. Takes the parameters of {@link #LINK}, plus the target that
-     * the change set as $4. A link that has been retargeted since the change is left unchanged.
-     */
-    private static final String RESTORE_LINK = """
-        if [ -e "$1" ] && [ ! -L "$1" ]; then exit 0; fi
-        if [ -L "$1" ] && [ "$(readlink -- "$1")" != "$4" ]; then exit 0; fi
-        """ + LINK;
+    private static final String LINK = BackupScripts.FUNCTIONS + MAKE_LINK + "make_link \"$1\" \"$2\"\n";
+    private static final String MOVE_ASIDE = BackupScripts.FUNCTIONS + BackupScripts.load("move-aside.sh");
 
     /** Runs the read-only validation command given as parameters. */
     static final String VALIDATE = HostLocale.SCRIPT + """
@@ -125,21 +108,12 @@ public final class PathChangeSteps {
         sync -d -- "${2%/*}/" 2>/dev/null || :
         """;
 
+    /** Like {@link #MOVE}, for content whose hash was unknown when the change began. */
+    public static final String NOTE_AND_MOVE = BackupScripts.NOTE_WRITTEN + MOVE;
+
     /** Removes the unvalidated temporary file $1 and its wget config. */
     public static final String REMOVE_STAGED = """
         rm -f -- "$1" "$1.rc"
-        """;
-
-    /** Removes the link $1 if it points to $2. */
-    public static final String REMOVE_LINK = """
-        if [ -L "$1" ] && [ "$(readlink -- "$1")" = "$2" ]; then rm -f -- "$1"; fi
-        """;
-
-    /** Removes the given directories, deepest first. Stops at one that is not empty. */
-    public static final String REMOVE_DIRECTORIES = """
-        for d in "$@"; do
-          if [ -d "$d" ]; then rmdir -- "$d" 2>/dev/null || exit 0; fi
-        done
         """;
 
     /** Whether the step runs a task's validation command. */
@@ -170,64 +144,18 @@ public final class PathChangeSteps {
     }
 
     public static Step link(HostPath path, String target) {
-        return run(LINK, path.text(), target, path.fresh().text());
+        return run(LINK, path.text(), target);
     }
 
-    public static Step linkBack(HostPath path, String target, String written) {
-        return run(RESTORE_LINK, path.text(), target, path.fresh().text(), written);
-    }
-
-    public static Step withinBack(List<PathState.Within> within) {
+    static Step withinBack(List<PathState.Within> within) {
         List<String> parameters = new ArrayList<>();
         within.forEach(w -> parameters.addAll(List.of(w.ids(), w.mode(), w.path())));
         return run(RECURSIVE_DEADLINE, WITHIN_BACK, parameters.toArray(String[]::new));
     }
 
-    static Step keep(HostPath path) {
-        return run(
-                BackupScripts.BACK_UP,
-                path.text(),
-                path.before().text(),
-                path.fresh().text());
-    }
-
+    /** Returns the step that removes a path. Its second parameter is unused, but saved plans compare it. */
     public static Step moveAside(HostPath path) {
-        return run(BackupScripts.MOVE_ASIDE, path.text(), path.removed().text());
-    }
-
-    public static Step asideBack(HostPath path) {
-        return run(BackupScripts.RESTORE_MOVED, path.text(), path.removed().text());
-    }
-
-    /**
-     * Returns the step that restores a file from its backup.
-     *
-     * @param sha256 the hash of the previous content
-     * @param written the hash of the content that the change wrote
-     */
-    static Step restoreFile(HostPath path, String sha256, PathEntry.Owned owned, String written) {
-        return run(
-                BackupScripts.RESTORE_FILE,
-                path.text(),
-                path.before().text(),
-                sha256,
-                octal(owned),
-                owned.ids(),
-                written);
-    }
-
-    static Step removeFile(HostPath path, String written) {
-        return run(BackupScripts.REMOVE_FILE, path.text(), path.before().text(), written);
-    }
-
-    /** Returns the step that restores a link that was replaced by a file. */
-    static Step linkForFile(HostPath path, String target, String written) {
-        return run(BackupScripts.LINK_FOR_FILE, path.text(), path.before().text(), written, target);
-    }
-
-    /** Returns the step that deletes a path's backups once rollback is no longer possible. */
-    public static Step forget(HostPath path) {
-        return run(BackupScripts.FORGET, path.before().text(), path.removed().text());
+        return run(MOVE_ASIDE, path.text(), path.removed().text());
     }
 
     /**

@@ -83,7 +83,7 @@ public record PathQuery(
           s=${s%%"
         "*}
         }
-        if { [ -z "$look" ] && known; } || s=$(stat $look -c '%u:%g:%f:%s:%U:%G' -- "$p" 2>&1); then
+        if { [ -z "$look" ] && known; } || s=$(stat $look -c '%u:%g:%f/%i/%.9Y:%s:%U:%G' -- "$p" 2>&1); then
           say "at $s"
           if [ -z "$look" ] && [ -L "$p" ]; then
             say "target $(readlink -n -- "$p" | b64)"
@@ -297,7 +297,8 @@ public record PathQuery(
                 within,
                 cut,
                 false,
-                Optional.empty());
+                Optional.empty(),
+                stamp(require(output, "at")));
     }
 
     private Optional<PathState.Account> owner(String ids) {
@@ -316,13 +317,18 @@ public record PathQuery(
         return text.isEmpty() ? -1 : Long.parseLong(text);
     }
 
+    private static String stamp(String status) {
+        int start = status.indexOf('/') + 1;
+        return start == 0 ? "" : status.substring(start, status.indexOf(':', start));
+    }
+
     private static PathEntry entry(Map<String, String> output) {
         String at = require(output, "at");
         if (at.equals("none")) {
             return new PathEntry.Absent();
         }
         String[] parts = at.split(":", -1);
-        int bits = Integer.parseInt(parts[2], 16);
+        int bits = Integer.parseInt(parts[2].split("/", 2)[0], 16);
         PathEntry.Owned owned = new PathEntry.Owned(
                 Long.parseLong(parts[0]),
                 Long.parseLong(parts[1]),

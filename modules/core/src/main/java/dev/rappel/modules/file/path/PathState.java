@@ -18,6 +18,8 @@ import java.util.Optional;
  * @param withinCut whether {@code within} is truncated
  * @param withinLater whether earlier tasks may add entries to the directory
  * @param source the state of the source path, for a copy within the host
+ * @param stamp the inode number and modification time of the observed entry, as {@code INODE/SECONDS}, by which an undo
+ *     recognizes it without knowing its content; empty if there is none
  */
 public record PathState(
         Optional<HostPath> place,
@@ -29,10 +31,26 @@ public record PathState(
         List<Within> within,
         boolean withinCut,
         boolean withinLater,
-        Optional<PathState> source) {
+        Optional<PathState> source,
+        String stamp) {
 
     public PathState {
         within = List.copyOf(within);
+    }
+
+    /** Creates a state that was not observed on a host. */
+    public PathState(
+            Optional<HostPath> place,
+            PathEntry at,
+            NearestParent above,
+            Account me,
+            Optional<Account> owner,
+            Optional<Account> group,
+            List<Within> within,
+            boolean withinCut,
+            boolean withinLater,
+            Optional<PathState> source) {
+        this(place, at, above, me, owner, group, within, withinCut, withinLater, source, "");
     }
 
     /**
@@ -68,11 +86,11 @@ public record PathState(
     }
 
     PathState place(Optional<HostPath> other) {
-        return new PathState(other, at, above, me, owner, group, within, withinCut, withinLater, source);
+        return new PathState(other, at, above, me, owner, group, within, withinCut, withinLater, source, stamp);
     }
 
     public PathState at(PathEntry other) {
-        return new PathState(place, other, above, me, owner, group, within, withinCut, withinLater, source);
+        return new PathState(place, other, above, me, owner, group, within, withinCut, withinLater, source, stamp);
     }
 
     PathState above(HostPath directory, boolean writable) {
@@ -80,7 +98,7 @@ public record PathState(
     }
 
     PathState above(NearestParent other) {
-        return new PathState(place, at, other, me, owner, group, within, withinCut, withinLater, source);
+        return new PathState(place, at, other, me, owner, group, within, withinCut, withinLater, source, stamp);
     }
 
     /** Returns a copy in which the task requests this owner and group. */
@@ -90,19 +108,20 @@ public record PathState(
     }
 
     PathState requesting(Optional<Account> newOwner, Optional<Account> newGroup) {
-        return new PathState(place, at, above, me, newOwner, newGroup, within, withinCut, withinLater, source);
+        return new PathState(place, at, above, me, newOwner, newGroup, within, withinCut, withinLater, source, stamp);
     }
 
     public PathState settled() {
-        return new PathState(place, at, above, me, owner, group, List.of(), false, false, source);
+        return new PathState(place, at, above, me, owner, group, List.of(), false, false, source, stamp);
     }
 
     public PathState filledLater() {
-        return new PathState(place, at, above, me, owner, group, within, withinCut, true, source);
+        return new PathState(place, at, above, me, owner, group, within, withinCut, true, source, stamp);
     }
 
     public PathState from(PathState other) {
-        return new PathState(place, at, above, me, owner, group, within, withinCut, withinLater, Optional.of(other));
+        return new PathState(
+                place, at, above, me, owner, group, within, withinCut, withinLater, Optional.of(other), stamp);
     }
 
     /** Returns the permissions of an entry that the task's user creates here, in the group of a setgid parent. */

@@ -1,10 +1,9 @@
 # shellcheck shell=sh
-# Restores the permissions that are recorded in the backup named $1 if $2 is 1, and deletes that backup.
+# Restores the permissions that are recorded in the backup named $1, and deletes that backup.
 # shellcheck disable=SC2154,SC2016
-search "$1" || [ -f "$kept" ] || exit 0
-[ "$2" != 1 ] || xargs -0 -n 3 sh -c '
+search "$1" || exit 0
+xargs -0 -r -n 3 sh -c '
   [ -e "$3" ] || [ -L "$3" ] || exit 0
   chown -h -- "$1" "$3" && { [ -L "$3" ] || chmod -- "0000$2" "$3"; }
-' sh <"$kept" || exit
-rm -f -- "$kept"
-clear
+' sh <"$backup" || exit
+discard

@@ -6,15 +6,15 @@
 top=$1 record=/dev/null
 if [ "$2" = 1 ]; then depth=-mindepth level=1; else depth=-maxdepth level=0; fi
 if [ -n "$3" ]; then
-  away "$3"
-  record=$kept
+  allocate "$3"
+  record=$backup
 fi
 shift 3
 umask 077
 while [ $# -ge 6 ]; do
   (
     ids=$5 mode=$6
-    set -- "$top" "$depth" "$level" -ignore_readdir_race ! \( -name .rappel-backup -prune \) \
+    set -- "$top" "$depth" "$level" -ignore_readdir_race ! \( -name '.rappel-backup*' -prune \) \
       -type "$1" -perm "$2" -uid "$3" -gid "$4"
     find "$@" -printf '%U:%G\0%m\0%p\0' >>"$record" || exit
     # chown clears setuid bits, so chmod runs last.

@@ -12,7 +12,7 @@ else
   set -- -maxdepth 0
 fi
 # Rappel's backups are at the top of a file system, and keep their permissions.
-set -- "$@" -ignore_readdir_race ! \( -name .rappel-backup -prune \)
+set -- "$@" -ignore_readdir_race ! \( -name '.rappel-backup*' -prune \)
 groups=$({ find "$root" "$@" -printf '%y %m %U %G\n' || echo failed; } | sort | uniq -c)
 case $groups in *failed*) exit 1 ;; esac
 {

@@ -5,7 +5,7 @@
 format='%y %Y %m %U %G %s %i %D %n %A@ %T@ %C@\0%u\0%g\0%P\0'
 list() {
   printf '%s\0' "$(date +%s.%N)"
-  find -H "$1" -ignore_readdir_race -maxdepth "$2" -name .rappel-backup -prune -o \
+  find -H "$1" -ignore_readdir_race -maxdepth "$2" -name '.rappel-backup*' -prune -o \
     -type d ! -readable -printf "denied $format" -prune -o -printf "readable $format"
   # A pipeline hides this status.
   echo $? >&3

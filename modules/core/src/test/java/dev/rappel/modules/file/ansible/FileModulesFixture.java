@@ -8,7 +8,7 @@ import dev.rappel.engine.module.Module;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.ScriptResult;
-import dev.rappel.engine.module.Undo;
+import dev.rappel.engine.module.UndoInspection;
 import dev.rappel.engine.value.Value;
 import dev.rappel.modules.Arguments;
 import dev.rappel.testkit.LocalHost;
@@ -47,8 +47,12 @@ abstract class FileModulesFixture {
         if (change instanceof Change.Some<S> some && some.unknown().isEmpty()) {
             assertThat(module.result(some.promised(), call(module, yaml))).isEqualTo(round.result());
         }
-        Rounds.undo(host(), round.undo());
-        Rounds.undo(host(), round.undo() instanceof Undo.Steps steps ? new Undo.Steps(steps.tidy()) : round.undo());
+        assertThat(Rounds.inspect(host(), round.undo()))
+                .extracting(UndoInspection.Finding::status)
+                .doesNotContain(UndoInspection.Status.MODIFIED, UndoInspection.Status.NO_BACKUP);
+        assertThat(Rounds.undo(host(), round.undo())).isEmpty();
+        assertThat(Rounds.inspect(host(), round.undo()))
+                .allMatch(finding -> finding.status() == UndoInspection.Status.REVERTED);
         assertThat(listing()).isEqualTo(before);
         return run(module, yaml).result();
     }
@@ -95,7 +99,7 @@ abstract class FileModulesFixture {
         return sh("cd " + top + " && find . -mindepth 1 -printf '%P:%y%m\\n' | sort | xargs");
     }
 
-    private String listing() throws InterruptedException {
+    String listing() throws InterruptedException {
         return sh("find . -printf '%P %y %m %U:%G %l\\n' | sort; find . -type f -exec cksum {} + | sort");
     }
 

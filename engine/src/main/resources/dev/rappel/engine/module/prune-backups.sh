@@ -7,6 +7,8 @@ current='' status=0
 # Runs a command with the existing entries of the backup that the link $1 points to. Fails if there are none.
 with_entries() {
   backup=$(readlink -- "$1") action=$2
+  # $1 is an unmatched pattern if the run has no links. Nothing but a backup may ever be deleted.
+  case $backup in /*.rappel-before-?*) ;; *) return 1 ;; esac
   set --
   for entry in "$backup" "$backup".*; do
     if [ -e "$entry" ] || [ -L "$entry" ]; then set -- "$@" "$entry"; fi
@@ -44,7 +46,8 @@ measure() {
 }
 
 holds_key() {
-  case $1 in *.tar) binary=text ;; *) binary=without-match ;; esac
+  binary=without-match
+  for entry do case $entry in *.tar) binary=text ;; esac; done
   [ -n "$(find "$@" -type f -exec grep -lsE --binary-files="$binary" 'BEGIN [A-Z ]*PRIVATE KEY[A-Z ]*-----.?$' {} +)" ]
 }
 

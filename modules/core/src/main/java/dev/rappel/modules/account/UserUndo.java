@@ -1,0 +1,128 @@
+package dev.rappel.modules.account;
+
+import dev.rappel.engine.module.Act;
+import dev.rappel.engine.module.Script;
+import dev.rappel.engine.module.Step;
+import dev.rappel.engine.module.Undo;
+import dev.rappel.engine.module.UndoInspection;
+import dev.rappel.engine.value.Value;
+import dev.rappel.modules.ScriptFactory;
+import dev.rappel.modules.file.path.BackupScripts;
+import dev.rappel.modules.file.path.HostPath;
+import dev.rappel.modules.file.path.PathChangeSteps;
+import dev.rappel.modules.file.path.PathUndo;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The undo of a change to a user. A new user, with a new home directory and key, is deleted once the processes that
+ * later tasks started as that user have stopped. A home directory that has been written to stays. A removed user is
+ * recreated with the same attributes.
+ */
+record UserUndo(UserModule.User before, UserArguments args, List<Act> acts) {
+    private static final String REMOVE_HOME =
+            BackupScripts.REPORT + ScriptFactory.text(UserUndo.class, "remove-home.sh");
+    private static final String INSPECT = BackupScripts.REPORT + ScriptFactory.text(UserUndo.class, "inspect-user.sh");
+    private static final String ANY = "*";
+
+    Undo undo() {
+        List<Undo.Steps> files = new ArrayList<>();
+        operation("home").ifPresent(parameters -> files.add(removeHome(parameters)));
+        operation("key").ifPresent(parameters -> files.addAll(removeKey(path(parameters.getFirst()))));
+        Undo.Steps removals = PathUndo.combine(files);
+        List<Step> steps = new ArrayList<>();
+        List<Step> then = new ArrayList<>();
+        before.entry().ifPresent(entry -> steps.add(restore(entry)));
+        removals.steps().forEach(step -> (UndoInspection.isInspection(step) ? steps : then).add(step));
+        steps.add(inspection());
+        if (before.entry().isEmpty()) {
+            then.add(UserModule.step(args, "gone"));
+        }
+        List<Step> tidy = new ArrayList<>(removals.tidy());
+        tidy.add(UserModule.step(args, "forget"));
+        return new Undo.Steps(steps, then, tidy);
+    }
+
+    /** Returns the parameters of an operation of {@code user.sh}, if one of the acts runs it. */
+    private Optional<List<String>> operation(String name) {
+        return acts.stream()
+                .flatMap(act -> act.steps().stream())
+                .flatMap(step -> step instanceof Step.Run(Script script) ? Stream.of(script.parameters()) : Stream.of())
+                .filter(parameters -> parameters.getFirst().equals(new Value.Text(name)))
+                .map(parameters -> parameters.stream()
+                        .skip(2)
+                        .map(value -> value instanceof Value.Text(String text) ? text : "")
+                        .toList())
+                .findFirst();
+    }
+
+    private static HostPath path(String text) {
+        return new HostPath("/").leadsTo(text);
+    }
+
+    private static Undo.Steps removeHome(List<String> parameters) {
+        HostPath home = path(parameters.getFirst());
+        String subject = PathUndo.treeSubject(home);
+        String skeleton = parameters.size() < 2 || parameters.get(1).isEmpty() ? "/etc/skel" : parameters.get(1);
+        return new Undo.Steps(List.of(
+                PathChangeSteps.run(REMOVE_HOME, home.text(), subject, skeleton), PathUndo.inspectNew(subject)));
+    }
+
+    private List<Undo.Steps> removeKey(HostPath key) {
+        List<Undo.Steps> parts = new ArrayList<>();
+        if (!before.sshDirectory()) {
+            parts.add(PathUndo.ofDirectories(List.of(key.parent())));
+        }
+        for (HostPath file : List.of(key, path(key.text() + ".pub"))) {
+            parts.add(PathUndo.of(file, PathUndo.Original.ABSENT, PathUndo.Written.NOTED, false));
+        }
+        return parts;
+    }
+
+    private Step restore(UserModule.Entry entry) {
+        return UserModule.step(
+                args,
+                "back",
+                entry.gid(),
+                entry.group(),
+                "-u",
+                Long.toString(entry.uid()),
+                "-c",
+                entry.comment(),
+                "-d",
+                entry.home(),
+                "-s",
+                entry.shell(),
+                "-G",
+                String.join(",", before.groups()));
+    }
+
+    private Step inspection() {
+        Optional<UserModule.Entry> old = before.entry();
+        boolean savesShadow = old.isPresent()
+                && Stream.of("password", "keep", "remove")
+                        .anyMatch(name -> operation(name).isPresent());
+        String written = String.join(
+                ":",
+                args.uid()
+                        .or(() -> old.map(UserModule.Entry::uid))
+                        .map(String::valueOf)
+                        .orElse(ANY),
+                old.filter(_ -> args.group().isEmpty())
+                        .map(UserModule.Entry::gid)
+                        .orElse(ANY),
+                args.comment().or(() -> old.map(UserModule.Entry::comment)).orElse(ANY),
+                args.home().or(() -> old.map(UserModule.Entry::home)).orElse(ANY),
+                args.shell().or(() -> old.map(UserModule.Entry::shell)).orElse(ANY));
+        return PathUndo.inspection(
+                INSPECT,
+                args.name(),
+                savesShadow ? "shadow" : "",
+                old.map(e -> String.join(":", "" + e.uid(), e.gid(), e.comment(), e.home(), e.shell()))
+                        .orElse(""),
+                String.join(",", before.groups()),
+                args.state() == GroupArguments.State.ABSENT ? "" : written);
+    }
+}

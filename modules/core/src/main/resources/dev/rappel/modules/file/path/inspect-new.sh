@@ -1,0 +1,3 @@
+# shellcheck shell=sh
+# Reports whether the new directory $1 still exists. Later changes may have filled it, so its contents are not judged.
+if [ -e "$1" ] || [ -L "$1" ]; then report applied "$1"; else report reverted "$1"; fi

@@ -1,0 +1,11 @@
+# shellcheck shell=sh disable=SC2154
+# Makes $1 a symlink to $2. The link is staged outside its directory, so that readers never see two links.
+make_link() {
+  allocate "$1"
+  ln -s -- "$2" "$backup.link$$" || return
+  # The mv of Ubuntu 25.10 mistakes a link to a directory for that directory.
+  mv -f -T -- "$backup.link$$" "$1" 2>/dev/null || { rm -f -- "$backup.link$$" "$1" && ln -s -- "$2" "$1"; }
+  linked=$?
+  clean_up
+  return "$linked"
+}

@@ -1,0 +1,7 @@
+# shellcheck shell=sh
+# Removes the given directories, deepest first. Stops at one that is not empty.
+for directory do
+  if [ -e "$directory" ] || [ -L "$directory" ]; then
+    rmdir -- "$directory" 2>/dev/null || { report kept "$directory"; exit 0; }
+  fi
+done

@@ -1,0 +1,42 @@
+# shellcheck shell=sh disable=SC2154,SC2317
+# Reverts the change of a path. Deletes nothing that is not disposable.
+holds_written() { case $1 in *"$prefix${change%-*}"-*) identify "$1" && [ "$fingerprint" = "$after" ] ;; *) false ;; esac; }
+
+# Whether a later change of this run has replaced the path, as when a machine has two inventory names.
+is_superseded() { ! is_as_written && [ -n "$(find_other holds_written)" ]; }
+
+make_way() { [ "$now" = absent ] || is_disposable || preserve "$path"; }
+
+if [ "$before" = absent ]; then
+  if is_disposable; then rm -f -- "$path" || exit; elif [ "$now" != absent ]; then report kept "$subject"; fi
+  discard
+  exit
+fi
+
+if ! exists "$backup" && ! is_original "$path" && [ "${before%%:*}" = file ]; then
+  # The backup of another change will do if it has the same content.
+  twin=$(find_other is_original) && allocate "$path" && cp -a -- "$twin" "$backup.copy" &&
+    mv -T -- "$backup.copy" "$backup"
+fi
+
+if is_unreplaced; then
+  :
+elif has_backup; then
+  ! is_superseded || exit 0
+  identify "$backup"
+  if [ "$now" = other ] || [ "$now" != "$fingerprint" ]; then make_way || exit; fi
+  if [ -L "$path" ] || [ -d "$backup" ]; then rm -f -- "$path" || exit; fi
+  mv -f -T -- "$backup" "$path" || exit
+elif is_original "$path"; then
+  :
+elif [ "${before%%:*}" = link ]; then
+  # A retargeted link holds no data, and may be the work of another change.
+  if is_superseded || { [ -L "$path" ] && ! is_as_written; }; then exit 0; fi
+  make_way && make_link "$path" "${before#link:}" || exit
+else
+  echo "the backup of $path is gone" >&2
+  exit 1
+fi
+discard || exit
+has_owner || chown -h -- "$ids" "$path" || exit
+has_mode || chmod -- "$mode" "$path"

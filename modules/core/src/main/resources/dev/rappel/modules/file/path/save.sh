@@ -1,0 +1,12 @@
+# shellcheck shell=sh disable=SC2154,SC3013
+# Preserves the entry $1 where no pruning reaches it, and reports the new path. A file also stays in place, so that it
+# can be replaced atomically.
+preserve() (
+  locate "$1"
+  create_root "/saved/$change$at"
+  if [ -n "$root" ]; then saved=$root/saved/$change$at/${1##*/}; else saved=$at/${prefix%before-}saved-$change~; fi
+  while exists "$saved" && { [ -L "$1" ] || [ ! "$1" -ef "$saved" ]; }; do saved=$saved~; done
+  exists "$saved" || { [ -f "$1" ] && [ ! -L "$1" ] && ln -- "$1" "$saved" 2>/dev/null; } ||
+    mv -T -- "$1" "$saved" || exit
+  report saved "$saved"
+)
