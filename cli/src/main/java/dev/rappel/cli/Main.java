@@ -14,6 +14,7 @@ import dev.rappel.cli.command.ResumeCommand;
 import dev.rappel.cli.command.RunCommand;
 import dev.rappel.cli.command.RunStatusCommand;
 import dev.rappel.cli.command.SchemaCommand;
+import dev.rappel.cli.command.UndoCommand;
 import dev.rappel.cli.lab.LabCommand;
 import dev.rappel.cli.lab.PassThroughCommand;
 import dev.rappel.cli.rehearse.RehearseCommand;
@@ -73,7 +74,8 @@ public final class Main implements Callable<Integer>, SignalHandling.Source {
             ResumeCommand.class,
             RunCommand.class,
             SchemaCommand.class,
-            RunStatusCommand.class);
+            RunStatusCommand.class,
+            UndoCommand.class);
 
     private static final String[] VERSION = {"--version"};
 

@@ -8,6 +8,7 @@ import dev.rappel.cli.session.PlaybookOptions;
 import dev.rappel.cli.session.RunExecution;
 import dev.rappel.cli.session.RunHistory;
 import dev.rappel.cli.session.RunOptions;
+import dev.rappel.cli.session.StateDirectory;
 import dev.rappel.cli.terminal.CommandOutput;
 import dev.rappel.cli.terminal.ExitCode;
 import dev.rappel.cli.terminal.OutputCapabilities;
@@ -16,6 +17,7 @@ import dev.rappel.engine.event.Event;
 import dev.rappel.engine.event.EventJson;
 import dev.rappel.engine.event.NextCommand;
 import dev.rappel.engine.event.NextCommands;
+import dev.rappel.engine.event.RecordedRun;
 import dev.rappel.engine.plan.ObservedResult;
 import dev.rappel.engine.plan.Plan;
 import dev.rappel.engine.report.BlockedPlanText;
@@ -57,12 +59,20 @@ final class PlanAndRun {
         this.work = work;
         this.runOptions = runOptions;
         this.output = new CommandOutput(
-                spec.commandLine().getOut(), spec.commandLine().getErr(), work.json(), new KnownSecrets());
+                spec.commandLine().getOut(),
+                spec.commandLine().getErr(),
+                work.json(),
+                StateDirectory.ofThisUser().newSecrets());
     }
 
     /** The body of a command. */
     interface Work {
         ExitCode run(PlanAndRun run) throws Failure, InterruptedException;
+    }
+
+    /** Reads the playbooks and plans them. */
+    interface Planning {
+        PlanCreation.Result plan(PlanCreation planning) throws Failure, InterruptedException;
     }
 
     /** A condition that a plan must meet to be run. */
@@ -78,6 +88,14 @@ final class PlanAndRun {
     /** Sets the commands to suggest if the plan turns out to be blocked or stale. */
     void suggest(List<NextCommand> commands) {
         next = List.copyOf(commands);
+    }
+
+    /** Prints which run the command is about. */
+    void announce(String verb, RecordedRun previous) {
+        if (!output.json()) {
+            output.text(List.of(
+                    verb + " " + RecordedRunText.forStandardOutput(secrets()).line(previous), ""));
+        }
     }
 
     CommandOutput output() {
@@ -106,13 +124,28 @@ final class PlanAndRun {
             Optional<RunHistory.Entry> resumed,
             Condition condition)
             throws Failure, InterruptedException {
+        return execute(
+                become,
+                resumed.map(entry -> PlanCreation.Continuation.after(entry.run())),
+                planning -> planning.plan(playbooks, options),
+                resumed,
+                condition);
+    }
+
+    /** Creates a plan that continues a ledger, and runs it once it is approved. */
+    ExitCode execute(
+            boolean become,
+            Optional<PlanCreation.Continuation> continuation,
+            Planning step,
+            Optional<RunHistory.Entry> resumed,
+            Condition condition)
+            throws Failure, InterruptedException {
         Duration reconnect = runOptions.reconnect();
-        try (PlanCreation planning =
-                new PlanCreation(output, work, work.become() || become, resumed.map(RunHistory.Entry::run))) {
-            return switch (planning.plan(playbooks, options)) {
+        try (PlanCreation planning = new PlanCreation(output, work, work.become() || become, continuation)) {
+            return switch (step.plan(planning)) {
                 case PlanCreation.Result.Failed failed -> failed.code();
                 case PlanCreation.Result.Created made -> {
-                    if (next.isEmpty()) {
+                    if (next.isEmpty() && !made.plan().resumed().isReverting()) {
                         suggest(List.of(new NextCommands(made.plan(), secrets()).plan()));
                     }
 
@@ -154,7 +187,8 @@ final class PlanAndRun {
         if (needsApproval(plan)) {
             runOptions.requireApproval(output);
         }
-        RunExecution execution = new RunExecution(output, work.verbose(), interruption(), reconnect);
+        RunExecution execution =
+                new RunExecution(output, work.verbose(), interruption(), reconnect, runOptions.rollsBack());
         Event.RunEnded ended =
                 resultsOnly ? execution.runForResults(made) : execution.run(made, newRunDirectory(made, resumed));
         if (resultsOnly && !plan.isReadOnly() && ended.failure().isEmpty()) {
@@ -165,6 +199,9 @@ final class PlanAndRun {
 
     private static Path newRunDirectory(PlanCreation.Result.Created made, Optional<RunHistory.Entry> resumed)
             throws Failure {
+        if (resumed.isPresent()) {
+            RunHistory.ofThisUser().requireLatest(resumed.get());
+        }
         Path directory = RunExecution.newRunDirectory(made);
         if (resumed.isPresent()) {
             resumed.get().markResumedBy(directory);

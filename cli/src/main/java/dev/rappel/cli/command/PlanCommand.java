@@ -8,6 +8,7 @@ import dev.rappel.cli.session.ConnectingCommandOptions;
 import dev.rappel.cli.session.PlanCreation;
 import dev.rappel.cli.session.PlaybookOptions;
 import dev.rappel.cli.session.SavedPlan;
+import dev.rappel.cli.session.StateDirectory;
 import dev.rappel.cli.terminal.CommandOutput;
 import dev.rappel.cli.terminal.ExitCode;
 import dev.rappel.cli.terminal.OutputCapabilities;
@@ -89,7 +90,7 @@ public final class PlanCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws Failure, InterruptedException {
-        KnownSecrets secrets = new KnownSecrets();
+        KnownSecrets secrets = StateDirectory.ofThisUser().newSecrets();
         CommandOutput output = new CommandOutput(
                 spec.commandLine().getOut(), spec.commandLine().getErr(), connectionOptions.json(), secrets);
         return output.reportingFailures(() -> call(output));

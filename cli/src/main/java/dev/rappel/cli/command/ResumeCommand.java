@@ -78,33 +78,30 @@ public final class ResumeCommand implements Callable<Integer> {
         PlaybookOptions extraOptions =
                 PlaybookOptions.of(new InventoryOptions(List.of(), extra, Optional.empty(), access));
         return switch (previous) {
-            case History.Single(RunHistory.Entry entry) -> resume(run, entry, extraOptions);
+            case History.Single(RunHistory.Entry entry) -> resume(run, history, entry, extraOptions);
             case History.OfFleet(RecordedFleet fleet) ->
                 run.fleet(rolloutOptions).resume(fleet, extraOptions);
         };
     }
 
-    private ExitCode resume(PlanAndRun run, RunHistory.Entry previous, PlaybookOptions extraOptions)
+    private ExitCode resume(PlanAndRun run, History history, RunHistory.Entry named, PlaybookOptions extraOptions)
             throws Failure, InterruptedException {
         rolloutOptions.requireAbsent();
-        if (previous.run().state() instanceof RecordedRun.State.Running) {
-            throw Failure.of(Failure.Kind.LOCKED, previous.run().name() + " is still running")
-                    .why("started by " + previous.run().start().by())
-                    .help("follow it with: rappel status");
-        }
-        if (!connectionOptions.json()) {
-            run.output()
-                    .text(List.of(
-                            "resuming "
-                                    + RecordedRunText.forStandardOutput(run.secrets())
-                                            .line(previous.run()),
-                            ""));
-        }
+        // A run that has been resumed before is continued from where its latest successor stopped.
+        RunHistory.Entry previous = history.chainOf(named).getLast();
+        previous.requireEnded();
         run.suggest(previous.run().next());
+        if (previous.run().isUndo() && !previous.run().isDone()) {
+            return new RunReversal(run, history, previous).resume(extraOptions);
+        }
+        if (named.run().isUndo()) {
+            throw Failure.of(Failure.Kind.REFUSED, "no run to resume").why("the undo has finished");
+        }
+        run.announce("resuming", previous.run());
         SavedPlan plan = new SavedPlan(previous.journal(), previous.run().plan());
         return run.execute(
                 plan.playbooks(),
-                plan.options(extraOptions),
+                plan.options(extraOptions, run.secrets()),
                 plan.plan().request().become(),
                 Optional.of(previous),
                 now -> requireSameServices(previous.run(), now, run));

@@ -88,7 +88,9 @@ public final class RunCommand implements Callable<Integer> {
         if (savedFleet.isPresent()) {
             try (ClusterPlans _ = savedFleet.get().plans()) {
                 return runFleet(
-                        run, FleetInput.of(files.getFirst(), savedFleet.get().request(), options), savedFleet);
+                        run,
+                        FleetInput.of(files.getFirst(), savedFleet.get().request(), options, run.secrets()),
+                        savedFleet);
             }
         }
         Optional<SavedPlan> saved = SavedPlan.among(files);
@@ -112,7 +114,7 @@ public final class RunCommand implements Callable<Integer> {
         }
         return run.execute(
                 plan.playbooks(),
-                plan.options(options),
+                plan.options(options, run.secrets()),
                 plan.plan().request().become(),
                 Optional.empty(),
                 now -> plan.check(now, run.secrets()));

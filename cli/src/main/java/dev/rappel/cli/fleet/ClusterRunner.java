@@ -29,12 +29,14 @@ import java.util.concurrent.locks.ReentrantLock;
 /** Runs the plans of clusters, without prompts and without printing their logs. Thread-safe. */
 final class ClusterRunner {
     private final Duration reconnect;
+    private final boolean rollsBack;
     private final Set<PlanRunner> running = ConcurrentHashMap.newKeySet();
 
     /** Serializes the runs that change nothing but lock a shared host. Those that change something are scheduled. */
     private final ReentrantLock sharedHosts = new ReentrantLock();
 
-    ClusterRunner(Duration reconnect) {
+    ClusterRunner(Duration reconnect, boolean rollsBack) {
+        this.rollsBack = rollsBack;
         this.reconnect = reconnect;
     }
 
@@ -50,7 +52,8 @@ final class ClusterRunner {
                                     session,
                                     String.valueOf(directory.getFileName()),
                                     Prompter.NON_INTERACTIVE,
-                                    reconnect));
+                                    reconnect,
+                                    rollsBack));
             running.add(runner);
             try {
                 return runner.run(made.plan(), session.loaded().playbooks());

@@ -7,6 +7,7 @@ import dev.rappel.engine.fleet.FleetRequest;
 import dev.rappel.engine.plan.Plan;
 import dev.rappel.engine.plan.PlanRequest;
 import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.text.KnownSecrets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -29,11 +30,12 @@ public record FleetInput(List<Path> playbooks, PlaybookOptions options, String e
      *
      * @param given the options on the current command line
      */
-    public static FleetInput of(Path file, FleetRequest request, PlaybookOptions given) throws Failure {
+    public static FleetInput of(Path file, FleetRequest request, PlaybookOptions given, KnownSecrets secrets)
+            throws Failure, InterruptedException {
         SavedPlan saved = new SavedPlan(file, request.plan());
         return new FleetInput(
                 saved.playbooks(),
-                saved.options(given),
+                saved.options(given, secrets),
                 request.each(),
                 request.plan().request().become());
     }

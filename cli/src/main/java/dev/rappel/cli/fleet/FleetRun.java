@@ -3,6 +3,7 @@ package dev.rappel.cli.fleet;
 import dev.rappel.cli.session.ConnectingCommandOptions;
 import dev.rappel.cli.session.History;
 import dev.rappel.cli.session.PlaybookOptions;
+import dev.rappel.cli.session.PublicNames;
 import dev.rappel.cli.session.RunExecution;
 import dev.rappel.cli.session.RunHistory;
 import dev.rappel.cli.session.RunOptions;
@@ -91,14 +92,14 @@ public final class FleetRun {
 
     /** Continues all shards of a run in this process, and tries its failed and skipped clusters again. */
     public ExitCode resume(RecordedFleet fleet, PlaybookOptions given) throws Failure, InterruptedException {
-        FleetInput input = FleetInput.of(FleetLog.file(fleet.directory()), fleet.request(), given);
+        FleetInput input = FleetInput.of(FleetLog.file(fleet.directory()), fleet.request(), given, output.secrets());
         return execute(new Job(input, Shard.ALL, Optional.of(fleet.name()), Optional.empty(), true));
     }
 
     private ExitCode execute(Job job) throws Failure, InterruptedException {
         RolloutPolicy policy = rolloutOptions.applyTo(RolloutPolicy.DEFAULT);
         Duration firstWaveTimeout = rolloutOptions.firstWaveTimeout();
-        ClusterRunner runner = new ClusterRunner(runOptions.reconnect());
+        ClusterRunner runner = new ClusterRunner(runOptions.reconnect(), runOptions.rollsBack());
         FleetInput given = job.input();
         FleetInput input = new FleetInput(
                 given.playbooks(), given.options(), given.each(), given.become() || connectionOptions.become());
@@ -117,6 +118,7 @@ public final class FleetRun {
             signals.trackUnfinished(runner::unfinishedChanges);
             FleetRequest request = input.toRequest(
                     job.saved().map(saved -> saved.request().clusters()).orElseGet(inventory.get()::names));
+            output.secrets().addPublicNames(PublicNames.of(request.plan().request()));
             return attempt.run(
                     new FleetEntry.Started(
                             Instant.now(), request, policy, job.shard().count(), RunExecution.operator()),

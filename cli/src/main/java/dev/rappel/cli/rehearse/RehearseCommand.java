@@ -3,11 +3,11 @@ package dev.rappel.cli.rehearse;
 import dev.rappel.cli.command.PlaybookFinder;
 import dev.rappel.cli.session.ConnectingCommandOptions;
 import dev.rappel.cli.session.PlaybookOptions;
+import dev.rappel.cli.session.StateDirectory;
 import dev.rappel.cli.terminal.CommandOutput;
 import dev.rappel.cli.terminal.ExitCode;
 import dev.rappel.cli.terminal.SignalHandling;
 import dev.rappel.engine.text.Failure;
-import dev.rappel.engine.text.KnownSecrets;
 import dev.rappel.engine.value.DurationText;
 import dev.rappel.lab.twin.Bundle;
 import dev.rappel.lab.twin.TwinBuilder;
@@ -109,7 +109,10 @@ public final class RehearseCommand implements Callable<Integer> {
     @Override
     public Integer call() throws Failure, InterruptedException {
         CommandOutput output = new CommandOutput(
-                spec.commandLine().getOut(), spec.commandLine().getErr(), connectionOptions.json(), new KnownSecrets());
+                spec.commandLine().getOut(),
+                spec.commandLine().getErr(),
+                connectionOptions.json(),
+                StateDirectory.ofThisUser().newSecrets());
         return output.reportingFailures(() -> {
             checkUsage();
             try {

@@ -78,8 +78,8 @@ record TwinRuns(
             return notRun(title, Failure.of(Failure.Kind.FAILED, "no task applies to the twin's hosts"));
         }
         Path directory = workspace.newRun(name);
-        Event.RunEnded ended =
-                new RunExecution(to, connectionOptions.verbose(), signals, RunSettings.RECONNECT).run(made, directory);
+        Event.RunEnded ended = new RunExecution(to, connectionOptions.verbose(), signals, RunSettings.RECONNECT, true)
+                .run(made, directory);
         if (Thread.interrupted()) {
             throw new InterruptedException();
         }

@@ -52,14 +52,43 @@ public record History(StateDirectory state) {
                 .toList();
     }
 
+    /** Returns the latest run with changes. */
+    public Optional<Run> latestWithChanges() throws Failure {
+        return Stream.<Run>concat(runs().latestWithChanges().stream().map(Single::new), recentFleets().stream())
+                .max(Comparator.comparing(Run::time));
+    }
+
     /** Returns the latest run with changes, if that run did not finish. */
     public Optional<Run> unfinished() throws Failure {
-        return Stream.<Run>concat(runs().latestWithChanges().stream().map(Single::new), recentFleets().stream())
-                .max(Comparator.comparing(Run::time))
-                .filter(latest -> switch (latest) {
-                    case Single(RunHistory.Entry entry) -> !entry.run().isDone();
-                    case OfFleet(RecordedFleet fleet) -> !fleet.isDone();
-                });
+        return latestWithChanges().filter(latest -> switch (latest) {
+            case Single(RunHistory.Entry entry) -> !entry.run().isDone();
+            case OfFleet(RecordedFleet fleet) -> !fleet.isDone();
+        });
+    }
+
+    /** Returns the runs that share a ledger with this one, oldest first, as far as their journals exist. */
+    public List<RunHistory.Entry> chainOf(RunHistory.Entry entry) throws Failure {
+        String origin = entry.run().plan().resumed().origin();
+        Optional<RunHistory.Entry> first = origin.isEmpty() ? Optional.empty() : findSingle(origin);
+        List<RunHistory.Entry> chain = new ArrayList<>(
+                first.isEmpty()
+                        ? List.of()
+                        : runs().withSuccessors(first.get()).stream()
+                                .takeWhile(earlier -> !earlier.journal().equals(entry.journal()))
+                                .toList());
+        chain.addAll(runs().withSuccessors(entry));
+        return chain;
+    }
+
+    private Optional<RunHistory.Entry> findSingle(String name) throws Failure {
+        Optional<RunHistory.Entry> found = runs().find(name);
+        for (Path fleet : found.isEmpty() ? fleets() : List.<Path>of()) {
+            found = RunHistory.of(new StateDirectory(fleet)).find(name);
+            if (found.isPresent()) {
+                break;
+            }
+        }
+        return found;
     }
 
     /** Finds a run, a fleet run, or the run of one of its clusters, by its name or the end of its name. */
@@ -72,8 +101,8 @@ public record History(StateDirectory state) {
         if (found.isEmpty()) {
             found = fleet(fleets, candidate -> candidate.endsWith(name));
         }
-        for (int i = 0; found.isEmpty() && i < fleets.size(); i++) {
-            found = RunHistory.of(new StateDirectory(fleets.get(i))).find(name).map(Single::new);
+        if (found.isEmpty()) {
+            found = findSingle(name).map(Single::new);
         }
         return found.isPresent() ? found.get() : new Single(runs().named(name));
     }

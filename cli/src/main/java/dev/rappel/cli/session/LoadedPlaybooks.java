@@ -1,9 +1,12 @@
 package dev.rappel.cli.session;
 
 import dev.rappel.engine.inventory.AnsibleConfig;
+import dev.rappel.engine.inventory.Inventory;
 import dev.rappel.engine.inventory.InventoryVariable;
 import dev.rappel.engine.inventory.VariableLayers;
 import dev.rappel.engine.inventory.VariableOrigin;
+import dev.rappel.engine.plan.CallResolver;
+import dev.rappel.engine.plan.OfflineTaskCheck;
 import dev.rappel.engine.playbook.model.Playbook;
 import dev.rappel.engine.playbook.model.PlaybookErrorCode;
 import dev.rappel.engine.playbook.read.DocumentKind;
@@ -11,6 +14,7 @@ import dev.rappel.engine.playbook.read.PlaybookContext;
 import dev.rappel.engine.text.Diagnostic;
 import dev.rappel.engine.text.DiagnosticCollector;
 import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.text.KnownSecrets;
 import dev.rappel.engine.text.SourceText;
 import java.nio.file.Path;
 import java.util.Collections;
@@ -62,9 +66,32 @@ public record LoadedPlaybooks(
     }
 
     boolean hasHosts() {
+        return !hosts().isEmpty();
+    }
+
+    /** Returns the hosts that the plays select. */
+    public List<String> hosts() {
         return playbooks.stream()
                 .flatMap(playbook -> playbook.plays().stream())
-                .anyMatch(play -> !play.hosts().isEmpty());
+                .flatMap(play -> play.hosts().stream())
+                .distinct()
+                .toList();
+    }
+
+    /** Registers the secrets that the files hold, as far as they can be found without a host. */
+    void registerSecrets(KnownSecrets secrets) throws Failure {
+        if (request.inventory().isPresent()) {
+            Inventory inventory = request.inventory().get();
+            ConnectionSettingsByHost connections =
+                    ConnectionSettingsByHost.of(this, inventory, secrets, new DiagnosticCollector());
+            if (!problems.hasErrors()) {
+                var _ = OfflineTaskCheck.errors(
+                        playbooks,
+                        new CallResolver(request.modules(), connections.all(), false, secrets),
+                        inventory,
+                        secrets);
+            }
+        }
     }
 
     /**

@@ -5,6 +5,7 @@ import dev.rappel.cli.terminal.ExitCode;
 import dev.rappel.engine.event.RecordedRun;
 import dev.rappel.engine.inventory.ConnectionSettings;
 import dev.rappel.engine.inventory.Inventory;
+import dev.rappel.engine.ledger.Ledger;
 import dev.rappel.engine.module.ReportsUnreachableHosts;
 import dev.rappel.engine.plan.CallResolver;
 import dev.rappel.engine.plan.LearnedValues;
@@ -36,11 +37,23 @@ public final class PlanCreation implements AutoCloseable {
     private final CommandOutput output;
     private final ConnectingCommandOptions connectionOptions;
     private final boolean become;
-    private final Optional<RecordedRun> resumed;
+    private final Optional<Continuation> continuation;
     private Optional<Sandbox> sandbox = Optional.empty();
     private Optional<SharedConnections> shared = Optional.empty();
     private Optional<SharedConnections> owned = Optional.empty();
     private Optional<PlaybookSession> site = Optional.empty();
+
+    /** Supplies the ledger that a plan continues. */
+    @FunctionalInterface
+    public interface Continuation {
+        /** @param hosts the hosts that the playbooks select */
+        Ledger ledger(KnownSecrets secrets, List<String> hosts) throws Failure;
+
+        /** Continues the playbook after this run, even if that was an {@code undo}. */
+        static Continuation after(RecordedRun run) {
+            return (secrets, _) -> run.isUndo() ? run.ledger(secrets).undoing(List.of()) : run.ledger(secrets);
+        }
+    }
 
     /** The outcome of planning. */
     public sealed interface Result {
@@ -103,16 +116,13 @@ public final class PlanCreation implements AutoCloseable {
     }
 
     /**
-     * Creates an instance whose plan may resume an earlier run.
-     *
-     * @param resumed the run that the plan resumes
-     */
+     * Creates an instance whose plan may continue an earlier run. */
     public PlanCreation(
             CommandOutput output,
             ConnectingCommandOptions connectionOptions,
             boolean become,
-            Optional<RecordedRun> resumed) {
-        this.resumed = resumed;
+            Optional<Continuation> continuation) {
+        this.continuation = continuation;
         this.output = output;
         this.connectionOptions = connectionOptions;
         this.become = become;
@@ -132,7 +142,7 @@ public final class PlanCreation implements AutoCloseable {
             ConnectingCommandOptions connectionOptions,
             boolean become,
             Optional<RecordedRun> resumed) {
-        PlanCreation creation = new PlanCreation(output, connectionOptions, become, resumed);
+        PlanCreation creation = new PlanCreation(output, connectionOptions, become, resumed.map(Continuation::after));
         creation.shared = Optional.of(connections);
         return creation;
     }
@@ -154,6 +164,11 @@ public final class PlanCreation implements AutoCloseable {
     public Result plan(LoadedPlaybooks loaded, List<Path> files, PlaybookOptions options)
             throws Failure, InterruptedException {
         return plan(loaded, options.toRequest(files, loaded.request().ansible().become()), false);
+    }
+
+    /** Plans the playbooks that {@link #load} has read, on behalf of this request. */
+    public Result plan(LoadedPlaybooks loaded, PlanRequest request) throws Failure, InterruptedException {
+        return plan(loaded, request, false);
     }
 
     /** Observes the reachable hosts and reports the unreachable ones. */
@@ -181,6 +196,7 @@ public final class PlanCreation implements AutoCloseable {
         }
         MissingLocalFileCheck.missing(loaded.playbooks(), inventory.get()).forEach(problems::add);
         KnownSecrets secrets = output.secrets();
+        secrets.addPublicNames(PublicNames.of(request, inventory.get()));
         ConnectionSettingsByHost connections = ConnectionSettingsByHost.of(loaded, inventory.get(), secrets, problems);
         Map<String, ConnectionSettings> all = connections.all();
         CallResolver calls = new CallResolver(
@@ -202,7 +218,7 @@ public final class PlanCreation implements AutoCloseable {
                 loaded,
                 inventory.get(),
                 connections.used(),
-                resumed.isPresent() ? calls.resuming(resumed.get().ledger(secrets)) : calls,
+                continuation.isPresent() ? calls.resuming(continuation.get().ledger(secrets, loaded.hosts())) : calls,
                 sandbox.isPresent() ? sandbox.get().connect() : connect(connections, request),
                 secrets,
                 connectionOptions.forks(request.config()));

@@ -86,6 +86,14 @@ public final class PlaybookOptions {
         return with(hosts.on(inventory.toString(), hostVariables, extra));
     }
 
+    /** Returns a copy with another limit. */
+    public PlaybookOptions withLimit(String limit) {
+        PlaybookOptions options = with(hosts.with(Optional.of(limit), hosts.extra()));
+        options.task = task;
+        options.cluster = cluster;
+        return options;
+    }
+
     private PlaybookOptions with(InventoryOptions otherHosts) {
         PlaybookOptions options = of(otherHosts);
         options.tags = tags;

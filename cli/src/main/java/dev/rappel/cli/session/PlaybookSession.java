@@ -129,12 +129,14 @@ public record PlaybookSession(
         Instant createdAt = Instant.now();
         Session.Planned planned = engine().plan(loaded.playbooks(), new StrategyHostSorter(inventory), unreachable);
         List<PlayPlan> plays = planned.plays();
+        List<Plan.FileHash> files = PlanInputHashes.of(loaded, inventory, plays);
+        secrets.addPublicNames(files.stream().map(Plan.FileHash::path).toList());
         return new Planned(
                 new Plan(
                         id,
                         createdAt,
                         request,
-                        PlanInputHashes.of(loaded, inventory, plays),
+                        files,
                         plays,
                         new IdentityProbe(inventory, calls, connections).of(plays, forks),
                         calls.ledger(),

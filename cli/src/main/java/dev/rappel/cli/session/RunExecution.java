@@ -40,8 +40,11 @@ public final class RunExecution {
     private final boolean verbose;
     private final SignalHandling signals;
     private final Duration reconnect;
+    private final boolean rollsBack;
 
-    public RunExecution(CommandOutput output, boolean verbose, SignalHandling signals, Duration reconnect) {
+    public RunExecution(
+            CommandOutput output, boolean verbose, SignalHandling signals, Duration reconnect, boolean rollsBack) {
+        this.rollsBack = rollsBack;
         this.output = output;
         this.verbose = verbose;
         this.signals = signals;
@@ -70,6 +73,7 @@ public final class RunExecution {
             PlanCreation.Result.Created made, Path directory, Function<OutputSanitizer, RunText> format)
             throws Failure {
         KnownSecrets secrets = output.secrets();
+        secrets.addPublicNames(List.of(directory.resolve("journal.jsonl").toString()));
         OutputSanitizer style = OutputCapabilities.out(secrets);
         RunText text = format.apply(style);
         EventListener plain = output.json() ? jsonListener() : new PlainRunView(style, text, output.out());
@@ -113,13 +117,21 @@ public final class RunExecution {
                 .runner(
                         journal,
                         printsResults ? new AdHocResultView(view, output.secrets()) : view,
-                        settings(session, name, prompter, reconnect));
+                        settings(session, name, prompter, reconnect, rollsBack));
     }
 
     /** Returns the settings of a run of this name. */
-    public static RunSettings settings(PlaybookSession session, String name, Prompter prompter, Duration reconnect) {
+    public static RunSettings settings(
+            PlaybookSession session, String name, Prompter prompter, Duration reconnect, boolean rollsBack) {
         return new RunSettings(
-                name, lockHolder(name), session.forks(), TimeSource.SYSTEM, prompter, session.secrets(), reconnect);
+                name,
+                lockHolder(name),
+                session.forks(),
+                TimeSource.SYSTEM,
+                prompter,
+                session.secrets(),
+                reconnect,
+                rollsBack);
     }
 
     private EventListener jsonListener() {

@@ -43,6 +43,15 @@ public record RunHistory(Path directory) {
             }
         }
 
+        /** @throws Failure of kind LOCKED if the run's process is alive */
+        public void requireEnded() throws Failure {
+            if (run.state() instanceof RecordedRun.State.Running) {
+                throw Failure.of(Failure.Kind.LOCKED, run.name() + " is still running")
+                        .why("started by " + run.start().by())
+                        .help("follow it with: rappel status");
+            }
+        }
+
         private List<String> resumedBy() throws Failure {
             Path marker = journal.resolveSibling(RESUMED_BY);
             try {
@@ -79,7 +88,7 @@ public record RunHistory(Path directory) {
     public Optional<Entry> latestWithChanges() throws Failure {
         for (Path runDirectory : newestFirst()) {
             Optional<Entry> found = readEntry(runDirectory);
-            if (found.isPresent() && found.get().run().plan().changes()) {
+            if (found.isPresent() && found.get().run().hasChanges()) {
                 return found;
             }
         }
@@ -88,13 +97,29 @@ public record RunHistory(Path directory) {
 
     /** Returns the last of a fleet's runs that has begun, or the run of this history that has since resumed it. */
     public Optional<Entry> latestOf(StateDirectory fleet, List<String> runs) throws Failure {
-        Optional<Entry> latest = Optional.empty();
-        for (Optional<Entry> next = lastBegun(fleet.runs(), runs);
+        Optional<Entry> last = lastBegun(fleet.runs(), runs);
+        return last.isEmpty() ? last : Optional.of(withSuccessors(last.get()).getLast());
+    }
+
+    /** Returns a run and those of this history that have continued it, oldest first. */
+    public List<Entry> withSuccessors(Entry first) throws Failure {
+        List<Entry> chain = new ArrayList<>();
+        for (Optional<Entry> next = Optional.of(first);
                 next.isPresent();
                 next = lastBegun(directory, next.get().resumedBy())) {
-            latest = next;
+            chain.add(next.get());
         }
-        return latest;
+        return chain;
+    }
+
+    /** @throws Failure of kind STALE if another run has continued this one, whose ledger is therefore out of date */
+    public void requireLatest(Entry entry) throws Failure {
+        Entry latest = withSuccessors(entry).getLast();
+        if (!latest.journal().equals(entry.journal())) {
+            throw Failure.of(Failure.Kind.STALE, entry.run().name() + " has been continued in the meantime")
+                    .why("by " + latest.run().name() + "; nothing was touched")
+                    .help("see its state with: rappel status");
+        }
     }
 
     private static Optional<Entry> lastBegun(Path parent, List<String> runs) throws Failure {

@@ -24,6 +24,13 @@ public final class RunOptions {
                     "How long to keep reconnecting to a host that is lost during the run, such as 30s (default: 5m).")
     private String reconnect = DurationText.print(RunSettings.RECONNECT);
 
+    @Option(names = "--no-rollback", description = "Stop at a failure and leave everything as it is, for inspection.")
+    private boolean noRollback;
+
+    public boolean rollsBack() {
+        return !noRollback;
+    }
+
     public boolean yes() {
         return yes;
     }

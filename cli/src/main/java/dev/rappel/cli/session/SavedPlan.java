@@ -44,8 +44,9 @@ public record SavedPlan(Path file, Plan plan) {
      * Returns the options for reading the plan's input files again.
      *
      * @param given the options on the current command line
+     * @param secrets receives the secrets of the files, if a saved {@code -e} argument was masked
      */
-    public PlaybookOptions options(PlaybookOptions given) throws Failure {
+    public PlaybookOptions options(PlaybookOptions given, KnownSecrets secrets) throws Failure, InterruptedException {
         if (!given.onlyExtra()) {
             throw Failure.of(Failure.Kind.USAGE, "hosts and tasks cannot be selected for a saved plan")
                     .why("-i, -l, -t and --skip-tags apply when the plan is created")
@@ -57,19 +58,37 @@ public record SavedPlan(Path file, Plan plan) {
         }
         rejectPipes();
         rejectMaskedOptions();
+        List<String> unmasked = plan.request().extra().stream()
+                .filter(saved -> !saved.contains(SecretMasker.MASK))
+                .toList();
+        if (!unmasked.equals(plan.request().extra())) {
+            // An argument may have been masked only because it contains a word that a vault also holds.
+            LoadedPlaybooks.of(
+                            playbooks(),
+                            options(given, unmasked),
+                            plan.request().become(),
+                            0)
+                    .registerSecrets(secrets);
+        }
         List<String> extra = new ArrayList<>();
-        for (String saved : plan.request().extra()) {
+        for (String stored : plan.request().extra()) {
+            String saved = secrets.unseal(stored);
             if (!saved.contains(SecretMasker.MASK)) {
-                extra.add(behindAt(saved));
+                extra.add(saved);
             } else if (given.hosts().extra().isEmpty()) {
                 throw Failure.of(
                                 Failure.Kind.REFUSED,
                                 "the plan requires a secret, and secrets are not saved in plan files")
-                        .why("-e " + saved)
+                        .why("-e " + secrets.mask(saved))
                         .help("pass it again with -e");
             }
         }
-        extra.addAll(given.hosts().extra());
+        return options(given, extra);
+    }
+
+    private PlaybookOptions options(PlaybookOptions given, List<String> savedExtra) {
+        List<String> extra = Stream.concat(savedExtra.stream().map(this::behindAt), given.hosts().extra().stream())
+                .toList();
         PlanRequest request = plan.request();
         return PlaybookOptions.of(
                 new PlanRequest(
@@ -105,7 +124,7 @@ public record SavedPlan(Path file, Plan plan) {
         }
     }
 
-    /** Rejects a plan whose paths or selection were masked: {@code -l '!HOST'} would no longer exclude the host. */
+    /** Rejects a plan of an older version that masked its paths or selection: {@code -l '!HOST'} would no longer exclude the host. */
     private void rejectMaskedOptions() throws Failure {
         PlanRequest request = plan.request();
         Optional<String> masked = Stream.concat(

@@ -1,6 +1,8 @@
 package dev.rappel.cli.session;
 
+import dev.rappel.engine.text.DigestKey;
 import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.text.KnownSecrets;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -33,6 +35,11 @@ public record StateDirectory(Path directory) {
 
     public static StateDirectory ofThisUser() {
         return of(System.getenv(), System.getProperty("user.home"));
+    }
+
+    /** Returns an empty registry of secrets whose digests use this directory's key. */
+    public KnownSecrets newSecrets() {
+        return new KnownSecrets(new DigestKey(() -> DigestKeyFile.read(directory.resolve("digest.key"))));
     }
 
     public Path fleets() {

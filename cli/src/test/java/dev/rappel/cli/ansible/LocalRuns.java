@@ -12,20 +12,20 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** Runs commands in this process, on the local hosts of the corpus. */
-final class LocalRuns {
+public final class LocalRuns {
     static final Path CORPUS = Path.of("src/test/resources/ansible").toAbsolutePath();
     private static final int LOCKED = 6;
     private static final Duration LOCK_TIMEOUT = Duration.ofSeconds(45);
 
     private LocalRuns() {}
 
-    record Outcome(int code, String out, String err) {
-        String text() {
+    public record Outcome(int code, String out, String err) {
+        public String text() {
             return out + err;
         }
 
         /** Checks the exit code. A failure shows the output, or the last of its JSON events. */
-        Outcome expect(int expected) {
+        public Outcome expect(int expected) {
             assertThat(code)
                     .as(() -> out.replaceAll("(?m)^\\{.*\\n(?=\\{)", "") + err)
                     .isEqualTo(expected);
@@ -50,7 +50,7 @@ final class LocalRuns {
      *
      * @param home the directory under which journals are stored
      */
-    static Outcome rappel(Path home, String... arguments) throws InterruptedException {
+    public static Outcome rappel(Path home, String... arguments) throws InterruptedException {
         String realHome = System.setProperty("user.home", home.toString());
         try {
             Instant deadline = Instant.now().plus(LOCK_TIMEOUT);

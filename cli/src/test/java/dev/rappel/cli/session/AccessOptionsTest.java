@@ -54,7 +54,7 @@ final class AccessOptionsTest {
     void a_saved_plan_whose_limit_was_masked_is_refused() {
         PlanRequest request = parse("-l", "all:!" + SecretMasker.MASK + "1").toRequest(List.of(), false);
         SavedPlan saved = new SavedPlan(directory, new Plan("7K3", Instant.EPOCH, request, List.of(), List.of()));
-        assertThatThrownBy(() -> saved.options(parse()))
+        assertThatThrownBy(() -> saved.options(parse(), new KnownSecrets()))
                 .isInstanceOfSatisfying(
                         Failure.class, failure -> assertThat(failure.kind()).isEqualTo(Failure.Kind.REFUSED));
     }
@@ -76,9 +76,9 @@ final class AccessOptionsTest {
                                 .plan()
                                 .arguments()))
                 .isEqualTo("plan -u ops --vault-id prod@prompt --vault-id default@/a@b --script-timeout 5m");
-        assertThat(saved.options(parse()).toRequest(List.of(), false))
+        assertThat(saved.options(parse(), new KnownSecrets()).toRequest(List.of(), false))
                 .isEqualTo(saved.plan().request());
-        assertThat(saved.options(parse("--vault-id", "/moved"))
+        assertThat(saved.options(parse("--vault-id", "/moved"), new KnownSecrets())
                         .toRequest(List.of(), false)
                         .arguments())
                 .containsExactly("-u", "ops", "--vault-id", "/moved", "--script-timeout", "5m");

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.rappel.engine.plan.Plan;
 import dev.rappel.engine.plan.PlanRequest;
 import dev.rappel.engine.plan.PlannedOutcome;
+import dev.rappel.engine.text.KnownSecrets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -60,6 +61,7 @@ final class SavedPlanTest {
     void a_plan_from_process_substitution_is_rejected() {
         SavedPlan plan = saved(request(List.of("p.yml"), List.of("@/dev/fd/63")), List.of());
         PlaybookOptions nothing = new PlaybookOptions();
-        assertThatThrownBy(() -> plan.options(nothing)).hasMessageContaining("@/dev/fd/63 existed only while");
+        assertThatThrownBy(() -> plan.options(nothing, new KnownSecrets()))
+                .hasMessageContaining("@/dev/fd/63 existed only while");
     }
 }

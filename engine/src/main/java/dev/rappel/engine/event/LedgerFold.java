@@ -72,6 +72,9 @@ public final class LedgerFold {
     private String origin = "";
     private long firstOwnId;
 
+    /** Whether the run has got past locking its hosts. */
+    private boolean begun;
+
     /** Returns the ledger after these events. */
     static Ledger of(List<Event> events) {
         LedgerFold fold = new LedgerFold();
@@ -82,6 +85,7 @@ public final class LedgerFold {
     synchronized void apply(Event event) {
         switch (event) {
             case Event.RunStarted started -> start(started);
+            case Event.PlayStarted _ -> begun = true;
             case Event.BatchStarted batch -> {
                 batch.hosts().forEach(host -> currentBatch.put(host, batches.size()));
                 batches.add(new Ledger.Batch(batch.play(), batch.hosts(), true, false));
@@ -394,9 +398,10 @@ public final class LedgerFold {
     }
 
     private void end(Event.RunEnded ended) {
-        if (ended.failure()
-                .filter(failure -> failure.kind() == Failure.Kind.INTERRUPTED)
-                .isPresent()) {
+        if (!begun
+                || ended.failure()
+                        .filter(failure -> failure.kind() == Failure.Kind.INTERRUPTED)
+                        .isPresent()) {
             return;
         }
         Settlement settlement =

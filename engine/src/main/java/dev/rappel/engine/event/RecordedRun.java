@@ -3,6 +3,7 @@ package dev.rappel.engine.event;
 import dev.rappel.engine.event.Event.HostSummary;
 import dev.rappel.engine.ledger.Ledger;
 import dev.rappel.engine.ledger.Outline;
+import dev.rappel.engine.module.RollbackRecipe;
 import dev.rappel.engine.plan.Outlines;
 import dev.rappel.engine.plan.Plan;
 import dev.rappel.engine.plan.PlayPlan;
@@ -148,6 +149,39 @@ public record RecordedRun(Event.RunStarted start, List<Event> events) {
     /** Whether the run was going to change a host, has changed one, or continues a run that has. */
     public boolean hasChanges() {
         return plan().changes() || !LedgerFold.of(events).entries().isEmpty();
+    }
+
+    /** Whether any of its changes, or of those before it, is still in place and can be reverted. */
+    public boolean isUndoable() {
+        return LedgerFold.of(events).undoable().values().stream()
+                .flatMap(List::stream)
+                .anyMatch(entry -> !entry.isIrreversible());
+    }
+
+    /** Returns the hosts whose changes {@code undo} would consider. */
+    public List<String> undoableHosts() {
+        return List.copyOf(LedgerFold.of(events).undoable().keySet());
+    }
+
+    /** Returns the instructions for rolling back the last change that had any. */
+    public Optional<RollbackRecipe> rollbackRecipe() {
+        Optional<RollbackRecipe> current = Optional.empty();
+        Optional<RollbackRecipe> used = Optional.empty();
+        for (Event event : events) {
+            if (event instanceof Event.RollbackChanged changed) {
+                current = changed.rollback();
+            } else if (event instanceof Event.ActStarted started
+                    && started.act().kind().changes()
+                    && current.isPresent()) {
+                used = current;
+            }
+        }
+        return used;
+    }
+
+    /** Returns the hosts that have started a change in the last play and have not finished it. */
+    public List<String> changingHosts() {
+        return RunState.after(events).changingHosts();
     }
 
     /** Whether it is an {@code undo} of another run. */

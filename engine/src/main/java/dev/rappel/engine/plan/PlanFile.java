@@ -37,7 +37,7 @@ public final class PlanFile {
                 file,
                 out -> out.write((new ObjectMapper()
                                         .writerWithDefaultPrettyPrinter()
-                                        .writeValueAsString(new PlanJson(secrets).write(plan))
+                                        .writeValueAsString(new PlanJson(secrets.sealing()).write(plan))
                                 + "\n")
                         .getBytes(StandardCharsets.UTF_8)));
     }

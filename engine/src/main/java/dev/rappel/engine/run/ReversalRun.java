@@ -1,5 +1,6 @@
 package dev.rappel.engine.run;
 
+import dev.rappel.engine.event.Event;
 import dev.rappel.engine.ledger.BatchFailure;
 import dev.rappel.engine.ledger.Entry;
 import dev.rappel.engine.ledger.Ledger;
@@ -24,12 +25,19 @@ record ReversalRun(RunContext context, Plan plan, List<Play> plays) {
         List<HostFailure> failures = new ArrayList<>();
         for (BatchFailure failure : ledger.failures()) {
             new RollbackTracker(context).enter(plays.get(failure.play()));
+            announce(failure.play(), plays.get(failure.play()).title());
             failures.addAll(new FailureHandling(context.handles().guards(context, failure.play())).finish(failure));
         }
         if (!ledger.undoing().isEmpty()) {
+            announce(0, "Undo " + ledger.origin());
             undo(ledger.undoable());
         }
         return failures;
+    }
+
+    private void announce(int play, String title) {
+        context.emit(new Event.PlayStarted(
+                context.now(), play, title, plan.plays().get(play).hosts(), true));
     }
 
     /** Reverts one host at a time, and stops at the first that cannot be reverted. */

@@ -1,0 +1,108 @@
+package dev.rappel.cli.command;
+
+import dev.rappel.cli.session.AccessOptions;
+import dev.rappel.cli.session.ConnectingCommandOptions;
+import dev.rappel.cli.session.History;
+import dev.rappel.cli.session.InventoryOptions;
+import dev.rappel.cli.session.PlaybookOptions;
+import dev.rappel.cli.session.RunHistory;
+import dev.rappel.cli.session.RunOptions;
+import dev.rappel.cli.session.StateDirectory;
+import dev.rappel.cli.terminal.ExitCode;
+import dev.rappel.engine.event.NextCommand;
+import dev.rappel.engine.event.NextCommands;
+import dev.rappel.engine.event.RecordedRun;
+import dev.rappel.engine.fleet.ClusterRecord;
+import dev.rappel.engine.fleet.RecordedFleet;
+import dev.rappel.engine.text.Failure;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** Reverts the changes of a run. */
+@Command(
+        name = "undo",
+        mixinStandardHelpOptions = true,
+        description = {
+            "Reverts the latest run with changes, or the named run.",
+            "The reversal is planned, shown and run after approval, one host at a time under the service guards. A file"
+                    + " that has changed since, or a missing backup, blocks it.",
+            "The exit codes are the same as for `rappel run`."
+        })
+public final class UndoCommand implements Callable<Integer> {
+    @Spec
+    private CommandSpec spec = CommandSpec.create();
+
+    @Parameters(
+            paramLabel = "RUN",
+            arity = "0..1",
+            description = "A run name, or its last three characters; see rappel status.")
+    private @Nullable String name;
+
+    @Option(
+            names = {"-l", "--limit"},
+            paramLabel = "PATTERN",
+            description = "Revert only the hosts matching the pattern; @FILE reads one pattern per line.")
+    private @Nullable String limit;
+
+    @Option(
+            names = {"-e", "--extra-vars"},
+            paramLabel = "NAME=VALUE|@FILE",
+            description = "Variables in addition to those of the original run. Secrets must be passed again.")
+    private List<String> extra = List.of();
+
+    @Mixin
+    private ConnectingCommandOptions connectionOptions = new ConnectingCommandOptions();
+
+    @Mixin
+    private AccessOptions access = new AccessOptions();
+
+    @Mixin
+    private RunOptions runOptions = new RunOptions();
+
+    @Override
+    public Integer call() throws Failure, InterruptedException {
+        return new PlanAndRun(spec, connectionOptions, runOptions).reportingFailures(this::call);
+    }
+
+    private ExitCode call(PlanAndRun run) throws Failure, InterruptedException {
+        History history = History.ofThisUser();
+        History.Run chosen = (name == null ? history.latestWithChanges() : Optional.of(history.named(name)))
+                .orElseThrow(() ->
+                        Failure.of(Failure.Kind.REFUSED, "no run to undo").why("no recorded run has changed a host"));
+        return switch (chosen) {
+            case History.Single(RunHistory.Entry entry) ->
+                new RunReversal(run, history, entry)
+                        .undo(
+                                PlaybookOptions.of(new InventoryOptions(List.of(), extra, Optional.empty(), access)),
+                                Optional.ofNullable(limit));
+            case History.OfFleet(RecordedFleet fleet) -> throw eachCluster(run, history, fleet);
+        };
+    }
+
+    /** Refuses a whole fleet, whose clusters an operator must revert and check one by one. */
+    private static Failure eachCluster(PlanAndRun run, History history, RecordedFleet fleet) throws Failure {
+        List<NextCommand> commands = new ArrayList<>();
+        for (ClusterRecord cluster : fleet.clusters().reversed()) {
+            history.runs()
+                    .latestOf(new StateDirectory(fleet.directory()), cluster.runs())
+                    .map(RunHistory.Entry::run)
+                    .filter(RecordedRun::isUndoable)
+                    .ifPresent(last -> commands.add(new NextCommands(last.plan(), run.secrets()).undo(last.name())));
+        }
+        run.suggest(commands);
+        return Failure.of(Failure.Kind.REFUSED, fleet.name() + " is the run of a fleet")
+                .why(
+                        commands.isEmpty()
+                                ? "none of its clusters has changes to undo"
+                                : "its clusters are undone one by one; nothing was touched");
+    }
+}

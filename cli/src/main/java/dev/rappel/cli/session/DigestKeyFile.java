@@ -1,0 +1,60 @@
+package dev.rappel.cli.session;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.security.SecureRandom;
+import java.util.HexFormat;
+import java.util.Objects;
+
+/** Stores the key of the digests in journals and plans. It is created on first use, readable only by its owner. */
+final class DigestKeyFile {
+    private static final int KEY_BYTES = 32;
+
+    private DigestKeyFile() {}
+
+    /** Returns the key in a file. If that cannot be written, no journal can be either, and a temporary key serves. */
+    static byte[] read(Path file) {
+        try {
+            if (!Files.exists(file)) {
+                create(file);
+            }
+            byte[] key = Files.readAllBytes(file);
+            return key.length == 0 ? generate() : key;
+        } catch (IOException e) {
+            return generate();
+        }
+    }
+
+    private static byte[] generate() {
+        byte[] key = new byte[KEY_BYTES];
+        new SecureRandom().nextBytes(key);
+        return HexFormat.of().formatHex(key).getBytes(StandardCharsets.US_ASCII);
+    }
+
+    private static void create(Path file) throws IOException {
+        Path directory = Files.createDirectories(
+                Objects.requireNonNull(file.toAbsolutePath().getParent()));
+        Path temporary = Files.createTempFile(directory, ".digest", ".key");
+        try {
+            Files.write(temporary, generate(), StandardOpenOption.WRITE, StandardOpenOption.SYNC);
+            publish(temporary, file);
+        } catch (FileAlreadyExistsException raced) {
+            // Another process was first; all use its key.
+        } finally {
+            Files.deleteIfExists(temporary);
+        }
+    }
+
+    /** Unlike a rename, a hard link never replaces an existing key. Some file systems have none. */
+    private static void publish(Path temporary, Path file) throws IOException {
+        try {
+            Files.createLink(file, temporary);
+        } catch (IOException | UnsupportedOperationException e) {
+            Files.move(temporary, file);
+        }
+    }
+}

@@ -1,0 +1,213 @@
+package dev.rappel.cli.command;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.rappel.cli.ansible.LocalRuns;
+import dev.rappel.cli.ansible.LocalRuns.Outcome;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** {@code undo}, {@code --no-rollback} and {@code resume} with real files, on two names of this machine. */
+final class UndoCommandTest {
+    private static final String EDIT = "copy: {dest: '@/{{inventory_hostname}}.conf', content: \"new\\n\"}";
+    private static final String FAIL = "name: Check, wait_for: {path: '@/healthy', timeout: 1}";
+
+    @TempDir
+    private Path directory;
+
+    @BeforeEach
+    void createHosts() throws IOException {
+        write("hosts.ini", "one ansible_connection=local\ntwo ansible_connection=local\n");
+        write("one.conf", "old\n");
+        write("two.conf", "old\n");
+    }
+
+    private void write(String file, String text) throws IOException {
+        Files.writeString(directory.resolve(file), text.replace("@", directory.toString()));
+    }
+
+    private String read(String file) throws IOException {
+        return Files.readString(directory.resolve(file));
+    }
+
+    private Outcome rappel(String... arguments) throws InterruptedException {
+        return LocalRuns.rappel(directory, arguments);
+    }
+
+    private Outcome run(List<String> tasks, String... options) throws Exception {
+        write(
+                "p.yml",
+                tasks.stream()
+                        .collect(Collectors.joining(
+                                "}\n    - {", "- hosts: all\n  serial: 1\n  tasks:\n    - {", "}\n")));
+        List<String> arguments =
+                new ArrayList<>(List.of("run", "-y", directory + "/p.yml", "-i", directory + "/hosts.ini"));
+        arguments.addAll(List.of(options));
+        return rappel(arguments.toArray(String[]::new));
+    }
+
+    /** Runs the command that the output offers under this label. */
+    private Outcome follow(Outcome outcome, String label) throws InterruptedException {
+        Matcher line = Pattern.compile(label + ": +rappel (.*)").matcher(outcome.text());
+        assertThat(line.find()).as(outcome.text()).isTrue();
+        return rappel((line.group(1) + " -y").split(" ", -1));
+    }
+
+    private Path latestJournal() throws IOException {
+        try (Stream<Path> runs = Files.list(directory.resolve(".local/state/rappel/runs"))) {
+            return runs.map(run -> run.resolve("journal.jsonl"))
+                    .max(Comparator.comparing(journal -> journal.toFile().lastModified()))
+                    .orElseThrow();
+        }
+    }
+
+    private String latestRun() throws IOException {
+        return String.valueOf(
+                Objects.requireNonNull(latestJournal().getParent()).getFileName());
+    }
+
+    @Test
+    void a_finished_run_is_shown_with_diffs_and_reverted_after_approval() throws Exception {
+        run(List.of(EDIT, "name: Migrate, command: {cmd: 'true'}")).expect(0);
+
+        assertThat(rappel("undo").expect(4).out()).contains("-new", "+old", "cannot be undone");
+        assertThat(read("one.conf")).isEqualTo("new\n");
+
+        rappel("undo", "-y").expect(0);
+        assertThat(read("one.conf") + read("two.conf")).isEqualTo("old\nold\n");
+        assertThat(rappel("undo", "-y").expect(0).out()).contains("Nothing to undo");
+    }
+
+    @Test
+    void a_limit_reverts_only_those_hosts_and_a_later_undo_the_rest() throws Exception {
+        run(List.of(EDIT)).expect(0);
+
+        rappel("undo", "-y", "-l", "two").expect(0);
+        assertThat(read("one.conf") + read("two.conf")).isEqualTo("new\nold\n");
+        rappel("undo", "-y", "-l", "two").expect(4);
+
+        rappel("undo", "-y").expect(0);
+        assertThat(read("one.conf")).isEqualTo("old\n");
+    }
+
+    @Test
+    void a_file_that_has_changed_since_blocks_all_hosts() throws Exception {
+        run(List.of(EDIT)).expect(0);
+        write("one.conf", "by hand\n");
+
+        assertThat(rappel("undo", "-y").expect(4).text()).contains("one.conf has changed since the run");
+        assertThat(read("one.conf") + read("two.conf")).isEqualTo("by hand\nnew\n");
+    }
+
+    @Test
+    void a_missing_backup_blocks_the_plan() throws Exception {
+        run(List.of(EDIT), "-e", "rappel_undo_runs=0").expect(0);
+
+        assertThat(rappel("undo", "-y").expect(4).text()).contains("the backup of", "is gone");
+        assertThat(read("two.conf")).isEqualTo("new\n");
+    }
+
+    @Test
+    void successive_runs_are_undone_newest_first_even_without_their_playbook() throws Exception {
+        run(List.of(EDIT)).expect(0);
+        String first = latestRun();
+        run(List.of(EDIT.replace("new", "newer"))).expect(0);
+        String second = latestRun();
+        Files.delete(directory.resolve("p.yml"));
+
+        rappel("undo", "-y", first).expect(4);
+        rappel("undo", "-y", second).expect(0);
+        rappel("undo", "-y", first).expect(0);
+
+        assertThat(read("one.conf") + read("two.conf")).isEqualTo("old\nold\n");
+    }
+
+    @Test
+    void an_undo_that_was_killed_is_resumed() throws Exception {
+        run(List.of(EDIT)).expect(0);
+        rappel("undo", "-y", "-l", "two").expect(0);
+        // As if an undo of both hosts had been killed after the first.
+        Path journal = latestJournal();
+        List<String> lines = Files.readAllLines(journal);
+        Files.write(
+                journal,
+                lines.subList(0, lines.size() - 1).stream()
+                        .map(line -> line.replace("\"undoing\":[\"two\"]", "\"undoing\":[\"one\",\"two\"]")
+                                .replaceAll("\"process\":\\d+", "\"process\":0"))
+                        .toList());
+
+        follow(rappel("status"), "resume").expect(0);
+
+        assertThat(read("one.conf") + read("two.conf")).isEqualTo("old\nold\n");
+    }
+
+    @Test
+    void without_a_rollback_everything_stays_until_the_printed_undo() throws Exception {
+        Outcome failed = run(List.of(EDIT, FAIL), "--no-rollback").expect(9);
+        assertThat(read("one.conf") + read("two.conf")).isEqualTo("new\nold\n");
+        rappel("resume", "-y", "--no-rollback").expect(9);
+        assertThat(read("one.conf")).isEqualTo("new\n");
+
+        follow(failed, "undo").expect(0);
+
+        assertThat(read("one.conf")).isEqualTo("old\n");
+    }
+
+    @Test
+    void a_resumed_run_rolls_back_what_the_run_before_it_left() throws Exception {
+        Outcome failed = run(List.of(EDIT, FAIL), "--no-rollback").expect(9);
+
+        follow(failed, "resume").expect(8);
+
+        assertThat(read("one.conf")).isEqualTo("old\n");
+    }
+
+    @Test
+    void resuming_an_old_run_again_does_not_repeat_what_its_successor_did() throws Exception {
+        Outcome failed =
+                run(List.of(FAIL, "shell: {cmd: 'echo ran >> @/migrations'}")).expect(3);
+        write("healthy", "");
+        follow(failed, "resume").expect(0);
+
+        follow(failed, "resume").expect(0);
+
+        assertThat(read("migrations")).isEqualTo("ran\nran\n");
+    }
+
+    @Test
+    void a_secret_that_is_an_ordinary_word_affects_neither_resume_nor_rollback() throws Exception {
+        // The word occurs in the inventory's name, a host's name, a path and an -e argument.
+        write("hosts.ini", "host1 ansible_connection=local\n");
+        write("host1.conf", "old\n");
+        String secret = "vars: {word: !secret host}, name: Edit, copy: {dest: '@/{{target}}', content: '{{word}}'}";
+        Outcome failed = run(List.of(secret, FAIL), "--no-rollback", "-e", "target=host1.conf", "-e", "kind=hostile")
+                .expect(9);
+        assertThat(failed.text()).contains("host1");
+        assertThat(Files.readString(latestJournal())).doesNotContain("hostile");
+
+        rappel("resume", "-y").expect(8);
+
+        assertThat(read("host1.conf")).isEqualTo("old\n");
+    }
+
+    @Test
+    void a_journal_is_not_matched_under_another_key() throws Exception {
+        run(List.of("shell: {cmd: 'echo ran >> @/migrations'}", FAIL)).expect(9);
+        Files.delete(directory.resolve(".local/state/rappel/digest.key"));
+
+        assertThat(rappel("resume", "-y").expect(4).text()).contains("digest.key");
+        assertThat(read("migrations")).isEqualTo("ran\n");
+    }
+}
