@@ -38,7 +38,10 @@ public final class UndoInspection {
         SAVED
     }
 
-    /** @param subject a path or another name that identifies the subject on its host */
+    /**
+     * @param subject a path or another name that identifies the subject on its host. A path that ends with a slash
+     *     stands for a directory with everything in it.
+     */
     public record Finding(Status status, String subject) {}
 
     /** Returns an inspection that runs this script. */
@@ -51,6 +54,12 @@ public final class UndoInspection {
 
     public static boolean isInspection(Step step) {
         return step instanceof Step.Run(Script script) && script.environment().containsKey(MARKER);
+    }
+
+    /** Whether a change of one subject may alter what an inspection finds for another. */
+    public static boolean alters(String changed, String inspected) {
+        String tree = inspected.endsWith("/") ? inspected : inspected + "/";
+        return (changed + "/").startsWith(tree) || (changed.endsWith("/") && tree.startsWith(changed));
     }
 
     /** Parses the findings in a step's output, ignoring all other lines. */

@@ -80,8 +80,7 @@ public final class UndoBlockers {
         List<String> modified = (entry.inspections().isEmpty() && hasDrifted(entry)
                         ? subjects.stream()
                         : subjects(findings, Status.MODIFIED))
-                .filter(subject ->
-                        covered.stream().noneMatch(other -> other.equals(subject) || other.startsWith(subject + "/")))
+                .filter(subject -> covered.stream().noneMatch(other -> UndoInspection.alters(other, subject)))
                 .toList();
         covered.addAll(subjects);
         findings.forEach(finding -> covered.add(finding.subject()));

@@ -45,7 +45,13 @@ final class BackupRetention {
     void validate(Plan plan) throws Failure {
         for (int play = 0; play < plays.size(); play++) {
             for (String host : plan.plays().get(play).hosts()) {
-                var _ = policy(play, host);
+                try {
+                    var _ = policy(play, host);
+                } catch (Failure invalid) {
+                    throw Failure.of(Failure.Kind.REFUSED, "invalid retention settings for " + host)
+                            .why(invalid.why())
+                            .help(invalid.help());
+                }
             }
         }
     }

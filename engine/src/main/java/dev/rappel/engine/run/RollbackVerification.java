@@ -34,6 +34,7 @@ final class RollbackVerification {
     private final RunContext context;
     private final List<RecordedChange> changes;
     private final Map<RecordedChange, String> differences = new LinkedHashMap<>();
+    private final Map<RecordedChange, Set<String>> unrestored = new LinkedHashMap<>();
     private final Map<RecordedChange, Set<String>> kept = new HashMap<>();
 
     /** @param changes the changes that are being reverted, oldest first */
@@ -57,21 +58,39 @@ final class RollbackVerification {
     }
 
     void inspect(RecordedChange change) throws Failure, InterruptedException {
-        Set<String> unrestored = new LinkedHashSet<>();
+        unrestored.put(change, findUnrestored(change));
+    }
+
+    private Set<String> findUnrestored(RecordedChange change) throws Failure, InterruptedException {
+        Set<String> subjects = new LinkedHashSet<>();
         Set<String> accepted = new HashSet<>(kept.getOrDefault(change, Set.of()));
         for (Step inspection : change.entry().inspections()) {
             for (Finding finding : UndoInspection.findings(change.run(change.host(), inspection))) {
-                (finding.status() == Status.REVERTED ? accepted : unrestored).add(finding.subject());
+                (finding.status() == Status.REVERTED ? accepted : subjects).add(finding.subject());
             }
         }
-        unrestored.removeAll(accepted);
-        if (!unrestored.isEmpty()) {
-            differences.put(change, "not restored: " + String.join(", ", unrestored));
+        subjects.removeAll(accepted);
+        return subjects;
+    }
+
+    /** Describes the subjects that the follow-up steps, which delete new users for example, have not restored either. */
+    private Optional<String> remaining(RecordedChange change, Set<String> subjects) throws InterruptedException {
+        try {
+            if (!subjects.isEmpty() && !change.entry().followUpSteps().isEmpty()) {
+                subjects.retainAll(findUnrestored(change));
+            }
+        } catch (Failure failure) {
+            return Optional.of(failure.getMessage());
         }
+        return subjects.isEmpty() ? Optional.empty() : Optional.of("not restored: " + String.join(", ", subjects));
     }
 
     /** @param servicesRestarted whether the previously running services were restarted */
     List<Failure> finish(boolean servicesRestarted) throws InterruptedException {
+        for (var inspected : unrestored.entrySet()) {
+            remaining(inspected.getKey(), inspected.getValue())
+                    .ifPresent(why -> differences.put(inspected.getKey(), why));
+        }
         List<Entry> earlier = new ArrayList<>();
         for (RecordedChange change : changes) {
             Entry entry = change.entry();
