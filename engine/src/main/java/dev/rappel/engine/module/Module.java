@@ -212,4 +212,9 @@ public interface Module<A extends Record, S> {
     default GuardVerdict guardUndo(HostAccess host, ModuleCall<A> call, Act act) throws Failure, InterruptedException {
         return guard(host, call, act);
     }
+
+    /** Returns the fields of {@link #result} that are known although {@link #diff} has blocked the call. */
+    default Value.MapValue blockedResult(S state, ModuleCall<A> call) {
+        return ModuleCall.nothing();
+    }
 }

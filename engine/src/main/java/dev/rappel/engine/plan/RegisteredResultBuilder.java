@@ -54,8 +54,12 @@ public final class RegisteredResultBuilder {
 
     /** Returns the result of a module that has failed, for a task that tolerates failure. */
     public static Value.MapValue failed(String message) {
-        return with(
-                with(of(ModuleCall.nothing(), false), "failed", new Value.Bool(true)), "msg", new Value.Text(message));
+        return failed(message, ModuleCall.nothing());
+    }
+
+    /** @param known the fields that the module has returned nevertheless */
+    public static Value.MapValue failed(String message, Value.MapValue known) {
+        return with(with(of(known, false), "failed", new Value.Bool(true)), "msg", new Value.Text(message));
     }
 
     /** Returns a copy with one field added or replaced. */

@@ -7,6 +7,7 @@ import dev.rappel.engine.ledger.StoredValues;
 import dev.rappel.engine.ledger.TaskOutcome;
 import dev.rappel.engine.playbook.model.Play;
 import dev.rappel.engine.playbook.model.Task;
+import dev.rappel.engine.value.Value;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -49,7 +50,17 @@ public final class ReplayedValues {
             outcome.facts().fields().forEach((name, value) -> values.put(host, name, value));
         }
         if (!outcomes.isEmpty()) {
-            task.register(values, outcomes.stream().map(TaskOutcome::result).toList(), true);
+            List<Value.MapValue> results =
+                    outcomes.stream().map(TaskOutcome::result).toList();
+            task.register(values, results, true);
+            if (outcomes.getLast()
+                            .failed()
+                            .filter(TaskOutcome.Failed::rescuable)
+                            .isPresent()
+                    && task.play().rescuingBlock(task.task()).isPresent()) {
+                task.failureVariables(results)
+                        .forEach((name, value) -> values.put(task.host().name(), name, value));
+            }
         } else if (task.skipped().isPresent() && !task.keepsRegistered()) {
             task.register(values, List.of(RegisteredResultBuilder.skipped()), true);
         }

@@ -1,6 +1,8 @@
 package dev.rappel.engine.plan;
 
 import dev.rappel.engine.inventory.Host;
+import dev.rappel.engine.module.Modules;
+import dev.rappel.engine.playbook.model.BlockSection;
 import dev.rappel.engine.playbook.model.BuiltInNames;
 import dev.rappel.engine.playbook.model.Play;
 import dev.rappel.engine.playbook.model.ResultFormat;
@@ -9,8 +11,11 @@ import dev.rappel.engine.playbook.model.TemplatedValueEvaluator;
 import dev.rappel.engine.value.EvaluationResult;
 import dev.rappel.engine.value.NameBindings;
 import dev.rappel.engine.value.Value;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -122,6 +127,27 @@ public record TaskEvaluation(Play play, Task task, Host host, NameBindings learn
         return task.loop().isPresent()
                 ? Optional.of(format.ofLoop(RegisteredResultBuilder.ofLoop(converted, items().orElse(List.of()))))
                 : converted.stream().reduce((_, last) -> last);
+    }
+
+    /**
+     * Returns the variables that describe the task's failure to a {@code rescue}.
+     *
+     * @param results those of its iterations, the last of which has failed
+     */
+    public Map<String, Value> failureVariables(List<Value.MapValue> results) {
+        SequencedMap<String, Value> failedTask = new LinkedHashMap<>();
+        failedTask.put("name", new Value.Text(CallResolver.title(task, names())));
+        String module = Modules.plainName(task.module().name());
+        String written = task.span().text();
+        failedTask.put("action", new Value.Text(Modules.plainName(written).equals(module) ? written : module));
+        SequencedMap<String, Value> result =
+                new LinkedHashMap<>(registered(results).orElseThrow().fields());
+        // The result of a native loop has neither field.
+        result.putIfAbsent(ResultJudge.FAILED, new Value.Bool(true));
+        result.putIfAbsent("msg", results.getLast().fields().getOrDefault("msg", new Value.Text("")));
+        return Map.of(
+                BlockSection.FAILED_TASK, new Value.MapValue(failedTask),
+                BlockSection.FAILED_RESULT, new Value.MapValue(result));
     }
 
     /** Stores the value for {@code register}, or marks the variable as unknown if the results are incomplete. */

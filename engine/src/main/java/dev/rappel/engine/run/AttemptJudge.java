@@ -126,7 +126,7 @@ record AttemptJudge(
                 : new Outcome(
                         new AttemptResult.Failed(failure, retry),
                         Optional.empty(),
-                        Optional.of(judged.result()).filter(_ -> judged.hasFailed()));
+                        retry ? Optional.of(judged.result()).filter(_ -> judged.hasFailed()) : Optional.of(last));
     }
 
     /** Returns a module's error as the plan reports it. The summary of a blocked call is only the task's title. */

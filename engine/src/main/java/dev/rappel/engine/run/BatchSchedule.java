@@ -94,14 +94,14 @@ final class BatchSchedule {
         return flow(host).openBlocks(began, failed);
     }
 
-    /** Runs the rest of a block's {@code always} on this schedule's only host, after a failure. Returns its own failure. */
-    Optional<Failure> runAlways(BatchFailure.OpenBlock block) throws InterruptedException {
-        String host = hosts.getFirst();
+    /** Runs the rest of a block's {@code always} on one host, after a failure. Returns its own failure. */
+    Optional<Failure> runAlways(String host, BatchFailure.OpenBlock block) throws InterruptedException {
+        List<String> alone = List.of(host);
         flows.put(host, new BlockFlow(play.tasks(), block.always()));
-        interruptions.admit(hosts);
-        context.prompts().beginBatch(hosts);
+        interruptions.admit(alone);
+        context.prompts().beginBatch(alone);
         while (flow(host).next() < block.end()) {
-            Optional<Failures> failures = runTask(hosts, flow(host).next());
+            Optional<Failures> failures = runTask(alone, flow(host).next());
             if (failures.isPresent()) {
                 return Optional.ofNullable(failures.get().byHost().get(host));
             }
@@ -250,13 +250,10 @@ final class BatchSchedule {
                 deferred.remove(host), () -> new HostTaskRun(guards, interruptions, task, number, host));
         try {
             HostResult result = run.run();
-            if (result instanceof HostResult.Failed failed && run.isRescuable()) {
-                return new HostResult.Rescuable(failed.failure(), run.valuesForRescue());
-            }
             if (result instanceof HostResult.Deferred) {
                 deferred.put(host, run);
-            } else if (result instanceof HostResult.Succeeded) {
-                if (task.runOnce()) {
+            } else if (!(result instanceof HostResult.Stopped)) {
+                if (task.runOnce() && result instanceof HostResult.Succeeded) {
                     doneOnce.add(number);
                 }
                 for (String recipient : task.runOnce() ? hosts : List.of(host)) {
@@ -264,7 +261,9 @@ final class BatchSchedule {
                             .forEach((name, value) -> context.values().put(recipient, name, value));
                 }
             }
-            return result;
+            return result instanceof HostResult.Failed failed && run.isRescuable()
+                    ? new HostResult.Rescuable(failed.failure(), run.failureVariables())
+                    : result;
         } catch (InterruptedException stopped) {
             return new HostResult.Stopped();
         }

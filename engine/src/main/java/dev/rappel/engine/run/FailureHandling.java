@@ -41,12 +41,16 @@ record FailureHandling(PlayGuards guards) {
         RunContext context = guards.context();
         List<HostRollback.Result> results = context.parallel().each(failure.hosts(), host -> rollBack(host, failure));
         boolean othersRolledBack = results.stream().anyMatch(HostRollback.Result::rolledBack);
+        // One schedule for all hosts, so that a `run_once` task in `always` runs once.
+        BatchSchedule schedule = new BatchSchedule(
+                guards,
+                failure.hosts().stream().map(BatchFailure.HostState::host).toList());
         List<HostFailure> failures = new ArrayList<>();
         for (int i = 0; i < results.size(); i++) {
             BatchFailure.HostState host = failure.hosts().get(i);
             Optional<HostFailure> own =
                     results.get(i).failure().map(found -> othersRolledBack ? found.withBatchRolledBack() : found);
-            Optional<Failure> always = context.settings().rollsBack() ? runAlways(host) : Optional.empty();
+            Optional<Failure> always = context.settings().rollsBack() ? runAlways(schedule, host) : Optional.empty();
             always.map(why -> own.map(found -> found.withFailedAlways(why))
                             .orElseGet(() ->
                                     new HostFailure(host.host(), why, Optional.empty(), false).withFailedAlways(why)))
@@ -66,10 +70,11 @@ record FailureHandling(PlayGuards guards) {
     }
 
     /** Runs a host's remaining {@code always} tasks, innermost block first. Returns the first failure. */
-    private Optional<Failure> runAlways(BatchFailure.HostState host) throws InterruptedException {
+    private static Optional<Failure> runAlways(BatchSchedule schedule, BatchFailure.HostState host)
+            throws InterruptedException {
         Optional<Failure> first = Optional.empty();
         for (BatchFailure.OpenBlock block : host.blocks()) {
-            Optional<Failure> failed = new BatchSchedule(guards, List.of(host.host())).runAlways(block);
+            Optional<Failure> failed = schedule.runAlways(host.host(), block);
             first = first.or(() -> failed);
         }
         return first;

@@ -5,6 +5,7 @@ import dev.rappel.engine.inventory.Host;
 import dev.rappel.engine.ledger.Entry;
 import dev.rappel.engine.ledger.Invocation;
 import dev.rappel.engine.ledger.TaskOutcome;
+import dev.rappel.engine.module.FailedResult;
 import dev.rappel.engine.module.Module;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.Probe;
@@ -18,7 +19,6 @@ import dev.rappel.engine.plan.RegisteredResultBuilder;
 import dev.rappel.engine.plan.ResultJudge;
 import dev.rappel.engine.plan.TaskEvaluation;
 import dev.rappel.engine.plan.ValueJson;
-import dev.rappel.engine.playbook.model.BlockSection;
 import dev.rappel.engine.playbook.model.Play;
 import dev.rappel.engine.playbook.model.Task;
 import dev.rappel.engine.text.Diagnostic;
@@ -33,6 +33,7 @@ import java.util.Deque;
 import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
@@ -60,8 +61,7 @@ final class HostTaskRun {
 
     private int nextIteration;
 
-    /** The result of the iteration that has failed, if a {@code rescue} may handle that failure. */
-    private Optional<Value.MapValue> rescuable = Optional.empty();
+    private boolean rescuable;
 
     /** Whether the current iteration was deferred. */
     private boolean queued;
@@ -90,21 +90,12 @@ final class HostTaskRun {
 
     /** Whether the task has failed in a way that a {@code rescue} may handle. */
     boolean isRescuable() {
-        return rescuable.isPresent();
+        return rescuable;
     }
 
-    /** Returns the values for later tasks after a rescued failure. */
-    SequencedMap<String, Value> valuesForRescue() {
-        Value.MapValue result = rescuable.orElseThrow();
-        results.add(result);
-        SequencedMap<String, Value> failedTask = new LinkedHashMap<>();
-        failedTask.put(
-                "name", new Value.Text(CallResolver.title(task, evaluation().names())));
-        failedTask.put("action", new Value.Text(task.module().name()));
-        SequencedMap<String, Value> all = learnedValues();
-        all.put(BlockSection.FAILED_TASK, new Value.MapValue(failedTask));
-        all.put(BlockSection.FAILED_RESULT, task.results().format().ofIteration(result));
-        return all;
+    /** Returns the variables that describe the task's failure to a {@code rescue}. */
+    Map<String, Value> failureVariables() {
+        return started.failureVariables(results);
     }
 
     /**
@@ -228,7 +219,9 @@ final class HostTaskRun {
                         Optional.empty(),
                         watch);
             case CallResolution.Invalid(Diagnostic diagnostic) ->
-                failedRescuably(place, invalidTask(place, diagnostic), Optional.empty(), watch);
+                diagnostic.code().isRescuable()
+                        ? failedRescuably(place, invalidTask(place, diagnostic), Optional.empty(), watch)
+                        : failed(place, invalidTask(place, diagnostic), watch);
             case CallResolution.Ready<?, ?> ready -> runAttempts(place, iteration, ready, watch);
         };
     }
@@ -401,7 +394,7 @@ final class HostTaskRun {
         result.ifPresent(known -> reportResult(place, known, ModuleCall.nothing()));
         return failed.rescuable()
                 ? failedRescuably(place, failed.failure(), result, watch)
-                : failed(place, failed.failure(), watch);
+                : failed(place, failed.failure(), result, watch);
     }
 
     private void reportSuccess(
@@ -470,11 +463,23 @@ final class HostTaskRun {
     /** Ends with a failure of the task itself, as opposed to a guard's refusal, an unapproved act or a lost host. */
     private HostResult failedRescuably(
             Event.TaskPlace place, Failure failure, Optional<Value.MapValue> result, TimeSource.Stopwatch watch) {
-        rescuable = result.or(() -> Optional.of(RegisteredResultBuilder.failed(AttemptJudge.message(failure))));
-        return failed(place, failure, watch);
+        rescuable = true;
+        return failed(place, failure, result, watch);
     }
 
     private HostResult failed(Event.TaskPlace place, Failure failure, TimeSource.Stopwatch watch) {
+        return failed(place, failure, Optional.empty(), watch);
+    }
+
+    /** @param result the result, if it has been reported */
+    private HostResult failed(
+            Event.TaskPlace place, Failure failure, Optional<Value.MapValue> result, TimeSource.Stopwatch watch) {
+        results.add(result.orElseGet(
+                () -> RegisteredResultBuilder.failed(AttemptJudge.message(failure), FailedResult.of(failure))));
+        if (result.isEmpty() && !task.sections().isEmpty()) {
+            // A run that resumes in the block's `rescue` or `always` reads it from the journal.
+            reportResult(place, results.getLast(), ModuleCall.nothing());
+        }
         Failure masked = context.settings().secrets().mask(failure);
         context.approval().recordFailure(place, failure);
         context.emit(new Event.TaskFailed(context.now(), place, masked, isRescuable()));

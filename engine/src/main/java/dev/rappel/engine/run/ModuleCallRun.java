@@ -6,6 +6,7 @@ import dev.rappel.engine.ledger.TaskOutcome;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Change;
 import dev.rappel.engine.module.ChangeId;
+import dev.rappel.engine.module.FailedResult;
 import dev.rappel.engine.module.GuardVerdict;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.Module;
@@ -101,7 +102,10 @@ final class ModuleCallRun<A extends Record, S> {
             }
             case Change.Blocked<S>(String why, String help, Change.Lifted lifted) ->
                 new AttemptResult.Failed(
-                        Failure.of(Failure.Kind.REFUSED, ready.title()).why(why).help(help),
+                        Failure.of(Failure.Kind.REFUSED, ready.title())
+                                .why(why)
+                                .help(help)
+                                .cause(new FailedResult(module.blockedResult(state, call))),
                         lifted != Change.Lifted.NEVER,
                         true);
             case Change.Some<S> some
@@ -501,6 +505,7 @@ final class ModuleCallRun<A extends Record, S> {
                 Failure.of(Failure.Kind.FAILED, ready.title() + " ran, but the host is not in the desired state")
                         .why(why)
                         .help(help),
-                true);
+                true,
+                started().stream().allMatch(entry -> entry.interruptions().isEmpty()));
     }
 }

@@ -239,4 +239,9 @@ abstract class CommandOrShellModule<A extends Record & CommandOrShellArguments> 
         List<String> lines = output.lines().filter(l -> !l.isBlank()).toList();
         return lines.subList(Math.max(0, lines.size() - MAX_OUTPUT_LINES), lines.size());
     }
+
+    @Override
+    public Value.MapValue blockedResult(CommandState state, ModuleCall<A> call) {
+        return state.ran().map(CommandResultFormat::full).orElseGet(ModuleCall::nothing);
+    }
 }

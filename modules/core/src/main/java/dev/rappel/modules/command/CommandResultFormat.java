@@ -1,5 +1,6 @@
 package dev.rappel.modules.command;
 
+import dev.rappel.engine.module.FailedResult;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
 import dev.rappel.modules.command.CommandState.Ran;
@@ -80,7 +81,8 @@ final class CommandResultFormat {
         evidence.addAll(errors);
         Failure failure = Failure.of(Failure.Kind.FAILED, ended(command, ran))
                 .why(errors.isEmpty() ? "" : errors.getLast())
-                .evidence(evidence);
+                .evidence(evidence)
+                .cause(new FailedResult(full(ran)));
         return failure.help(
                 switch (ran.status()) {
                     case NOT_FOUND -> "the command was probably not found on the host; use its absolute path";

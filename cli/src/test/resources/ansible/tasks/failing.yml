@@ -1,0 +1,3 @@
+- debug: {msg: before the failure}
+- {name: In a file, fail: {}, when: number != 2}
+- debug: {msg: after the failure}
