@@ -1,5 +1,6 @@
 package dev.rappel.engine.run;
 
+import dev.rappel.engine.event.Event;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.plan.Allowance;
 import dev.rappel.engine.plan.CallResolution;
@@ -30,8 +31,7 @@ record ApprovalCheck(
             return List.of();
         }
         List<PastChange> changes = PastChange.on(context, ready.on());
-        EvidenceCollector evidence = new EvidenceCollector(
-                play, task, ready, changes, context.approval().lastFailure(host));
+        EvidenceCollector evidence = new EvidenceCollector(play, task, ready, changes, failure());
         List<Act> unexplained = allowance.unapproved(needed, evidence.collect(needed, _ -> true));
         List<Act> unobserved = baseline()
                 .map(baseline -> allowance
@@ -47,6 +47,17 @@ record ApprovalCheck(
     Failure refusal(List<Act> unapproved) {
         return new ApprovalRefusal(allowance())
                 .of(ready.title(), unapproved, context.state().isChanged());
+    }
+
+    /** A host also runs {@code always} after the failure of another host, or of the run being resumed. */
+    private Optional<ApprovalState.FailedTask> failure() {
+        Optional<ApprovalState.FailedTask> own = context.approval().lastFailure(host);
+        if (!context.ledger().isHandlingFailure(host)) {
+            return own;
+        }
+        Event.TaskPlace here = new Event.TaskPlace(play.number(), task, iteration, host, ready.title());
+        return Optional.of(new ApprovalState.FailedTask(
+                here, own.filter(ApprovalState.FailedTask::unapproved).isPresent()));
     }
 
     private Allowance allowance() {

@@ -8,10 +8,17 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /** What a run has seen on each host, apart from its own changes, that bears on approval. Thread-safe. */
 final class ApprovalState {
+    /**
+     * A failure, after which a host's tasks find a state that no plan has predicted.
+     *
+     * @param unapproved whether the task failed because its change was not in the plan
+     */
+    record FailedTask(Event.TaskPlace place, boolean unapproved) {}
+
     private record PlayOnHost(int play, String host) {}
 
     private final Map<PlayOnHost, Baseline> baselines = new ConcurrentHashMap<>();
-    private final Map<String, Event.TaskPlace> failures = new ConcurrentHashMap<>();
+    private final Map<String, FailedTask> failures = new ConcurrentHashMap<>();
 
     /** Returns the latest baseline of a host in a play. */
     Optional<Baseline> baseline(int play, String host) {
@@ -22,15 +29,11 @@ final class ApprovalState {
         baselines.put(new PlayOnHost(play, host), baseline);
     }
 
-    /** Returns the host's latest failed task. The tasks that run after it find a state that no plan has predicted. */
-    Optional<Event.TaskPlace> lastFailure(String host) {
+    Optional<FailedTask> lastFailure(String host) {
         return Optional.ofNullable(failures.get(host));
     }
 
-    /** Records a failure, unless it was the refusal of a change: that must not approve the change for another task. */
     void recordFailure(Event.TaskPlace place, Failure failure) {
-        if (!failure.is(ApprovalRefusal.Reason.NOT_IN_PLAN)) {
-            failures.put(place.host(), place);
-        }
+        failures.put(place.host(), new FailedTask(place, failure.is(ApprovalRefusal.Reason.NOT_IN_PLAN)));
     }
 }

@@ -31,12 +31,18 @@ record EvidenceCollector(
         int task,
         CallResolution.Ready<?, ?> ready,
         List<PastChange> changes,
-        Optional<Event.TaskPlace> failure) {
+        Optional<ApprovalState.FailedTask> failure) {
 
     /** @param unobserved selects the tasks whose side effects no observation has accounted for */
     Evidence collect(List<Act> needed, Predicate<Event.TaskPlace> unobserved) {
         Set<Cause> causes = EnumSet.of(Cause.RUN);
-        failure.filter(unobserved).ifPresent(place -> addCommand(place, causes));
+        failure.filter(failed -> unobserved.test(failed.place())).ifPresent(failed -> {
+            causes.add(Cause.SIDE_EFFECT);
+            // An edit that has stopped one task must not be overwritten by the next.
+            if (!failed.unapproved()) {
+                addCommand(failed.place(), causes);
+            }
+        });
         boolean rewritten = false;
         for (PastChange change : changes.reversed()) {
             if (isInPlay(change.place()) && wasKnownLater(change.place())) {

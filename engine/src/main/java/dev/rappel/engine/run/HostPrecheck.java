@@ -60,7 +60,7 @@ record HostPrecheck(RunContext context, Play play, PlayPlan plan, HostPartitions
         if (needed) {
             Set<Event.TaskPlace> earlier = Stream.concat(
                             changes.stream().map(PastChange::place),
-                            context.approval().lastFailure(host.name()).stream())
+                            context.approval().lastFailure(host.name()).map(ApprovalState.FailedTask::place).stream())
                     .collect(Collectors.toSet());
             context.approval()
                     .recordBaseline(

@@ -215,9 +215,7 @@ final class ModuleCallRun<A extends Record, S> {
     }
 
     private AttemptResult change(S before, Change.Some<S> some) throws InterruptedException {
-        // The plan shows `always` tasks as they follow a success; it cannot know what a failure leaves for them.
-        List<Act> unapproved =
-                context.ledger().isHandlingFailure(place.host()) ? List.of() : approval.unapproved(some.acts());
+        List<Act> unapproved = approval.unapproved(some.acts());
         if (!unapproved.isEmpty()) {
             return new AttemptResult.Failed(approval.refusal(unapproved), false);
         }

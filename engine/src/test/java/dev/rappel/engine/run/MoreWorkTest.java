@@ -25,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 final class MoreWorkTest {
     private static final String NOTE = "may cause more work than shown";
     private static final String CREATES_DATA = "action: {key: data}";
+    private static final String FAILS = "keep: {key: broken, value: one, mode: fails}";
     private static final String DROP = "drop: {key: data}";
     private static final String CONFIG = "keep: {key: conf, value: new, mode: shown}";
 
@@ -162,6 +163,54 @@ final class MoreWorkTest {
                         .failure())
                 .isEmpty();
         assertThat(trial.hosts.done()).containsExactly("h2 put conf=new");
+    }
+
+    @Test
+    void a_rescue_that_ran_explains_more_work() throws Exception {
+        trial.putEverywhere("conf", "new");
+        String block = "block: [{%s}], rescue: [{keep: {key: conf, value: safe}}]".formatted(FAILS);
+        assertThat(trial.run(play("", block, CONFIG)).failure()).isEmpty();
+        assertThat(trial.hosts.done()).contains("h1 put conf=safe", "h1 put conf=new");
+    }
+
+    @Test
+    void a_rescue_that_did_not_run_explains_nothing() throws Exception {
+        trial.putEverywhere("conf", "new");
+        trial.hosts.onPut = (host, _) -> trial.hosts.of(host).put("conf", "hot fix");
+        assertRefused(roll("block: [{keep: {key: a, value: one}}], rescue: [{" + CREATES_DATA + "}]", CONFIG));
+        assertThat(trial.hosts.of("h1")).containsEntry("conf", "hot fix");
+    }
+
+    @Test
+    void always_may_do_what_a_failure_has_made_necessary() throws Exception {
+        trial.putEverywhere("pool", "in");
+        String restore = "{keep: {key: pool, value: in, mode: shown}}";
+        trial.hosts.onPut = (host, key) -> {
+            if (key.equals("broken")) {
+                trial.hosts.of(host).put("pool", "out");
+            }
+        };
+        assertThat(trial.run(roll("block: [{" + FAILS + "}], always: [" + restore + "]"))
+                        .failure())
+                .isPresent();
+        assertThat(trial.hosts.done()).contains("h1 put pool=in");
+    }
+
+    @Test
+    void a_refused_change_is_neither_rescued_nor_approved_for_always() throws Exception {
+        trial.putEverywhere("conf", "old");
+        trial.putEverywhere("pool", "in");
+        trial.hosts.onPut = (host, key) -> {
+            if (key.equals("a")) {
+                trial.hosts.of(host).put("pool", "out");
+                trial.hosts.of(host).put("conf", "hot fix");
+            }
+        };
+        String overwrite = "[{keep: {key: conf, value: other, mode: shown}}]";
+        String always = "[{keep: {key: pool, value: in}}, {keep: {key: conf, value: last, mode: shown}}]";
+        assertRefused(roll("block: [{keep: {key: a, value: one}}, {%s}], rescue: %s, always: %s"
+                .formatted(CONFIG, overwrite, always)));
+        assertThat(trial.hosts.of("h1")).containsEntry("conf", "hot fix").containsEntry("pool", "in");
     }
 
     @Test

@@ -704,10 +704,8 @@ final class HostConnectionsIT {
         }
     }
 
-    @Test
-    void two_names_of_one_machine_resolve_to_the_first(@TempDir Path early) throws Exception {
-        LabHost plain = hosts.host("plain");
-        SshTarget again = new SshTarget(
+    private static SshTarget againAsRoot(LabHost plain) {
+        return new SshTarget(
                 "again",
                 "plain",
                 OptionalInt.empty(),
@@ -717,7 +715,27 @@ final class HostConnectionsIT {
                 Optional.empty(),
                 List.of("-F", plain.directory().sshConfig().toString()),
                 Optional.empty());
-        List<SshTarget> both = List.of(target(plain, "ops", Optional.empty()), again);
+    }
+
+    @Test
+    void two_names_share_the_lock_even_if_one_user_cannot_see_the_other() throws Exception {
+        LabHost plain = hosts.host("plain");
+        List<SshTarget> both = List.of(target(plain, "ops", Optional.empty()), againAsRoot(plain));
+        plain.exec("mount -o remount,hidepid=2 /proc");
+        try (HostConnections names = HostConnections.open(both, KeyPassphraseSource.NONE)) {
+            names.lock("again", "a test");
+            names.lock("plain", "a test");
+            assertThat(names.machine("plain")).isEqualTo("again");
+            assertThat(names.machineId("plain")).isNotEqualTo(links.machineId("chatty"));
+        } finally {
+            plain.exec("mount -o remount,hidepid=0 /proc");
+        }
+    }
+
+    @Test
+    void two_names_of_one_machine_resolve_to_the_first(@TempDir Path early) throws Exception {
+        LabHost plain = hosts.host("plain");
+        List<SshTarget> both = List.of(target(plain, "ops", Optional.empty()), againAsRoot(plain));
         try (HostConnections names = HostConnections.open(both, KeyPassphraseSource.NONE)) {
             names.lock("plain", "a test");
             names.lock("again", "a test");
