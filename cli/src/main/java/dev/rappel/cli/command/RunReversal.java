@@ -8,9 +8,8 @@ import dev.rappel.cli.session.PlaybookOptions;
 import dev.rappel.cli.session.RunHistory;
 import dev.rappel.cli.session.SavedPlan;
 import dev.rappel.cli.terminal.ExitCode;
-import dev.rappel.engine.event.NextCommands;
+import dev.rappel.engine.event.NextCommand;
 import dev.rappel.engine.event.RecordedRun;
-import dev.rappel.engine.module.RollbackRecipe;
 import dev.rappel.engine.plan.PlanRequest;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.text.SourceText;
@@ -54,12 +53,11 @@ final class RunReversal {
 
     /** A version change, for example, needs steps that no reversal of files and restarts provides. */
     private void refuseIfPlaybookIsNeeded() throws Failure {
-        for (RunHistory.Entry entry : chain.reversed()) {
-            Optional<RollbackRecipe> recipe = entry.run().rollbackRecipe();
-            if (recipe.isPresent()) {
-                run.suggest(new NextCommands(entry.run().plan(), run.secrets())
-                        .rollback(recipe.get(), entry.run().changingHosts()).stream()
-                                .toList());
+        // Oldest first: a resumed run knows only the version that it found, not the one that the first run left behind.
+        for (RunHistory.Entry entry : chain) {
+            Optional<NextCommand> rollback = entry.run().rollbackCommand(run.secrets());
+            if (rollback.isPresent()) {
+                run.suggest(List.of(rollback.get()));
                 throw Failure.of(Failure.Kind.REFUSED, entry.run().name() + " cannot be reverted with `rappel undo`")
                         .why("the cluster must be taken back by a playbook; nothing was touched");
             }

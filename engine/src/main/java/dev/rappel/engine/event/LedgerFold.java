@@ -289,7 +289,9 @@ public final class LedgerFold {
         Value.MapValue result = task.result.get().result();
         boolean changed = RegisteredResultBuilder.isTrue(result, ResultJudge.CHANGED);
         boolean tolerated = RegisteredResultBuilder.isTrue(result, ResultJudge.FAILED);
-        List<Entry> attempts = task.entry.isPresent() || firstOwnId > 0 ? attempts(place, task) : List.of();
+        List<Entry> attempts = task.entry.isPresent() || (firstOwnId > 0 && task.invocation.isPresent())
+                ? attempts(place, task)
+                : List.of();
         for (Entry attempt : attempts) {
             // The task has found the work of a killed attempt complete.
             Entry entry = attempt.state() == State.STARTED && attempt.equals(attempts.getLast()) && !tolerated

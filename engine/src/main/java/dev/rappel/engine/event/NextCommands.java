@@ -89,7 +89,7 @@ public final class NextCommands {
     }
 
     /** Returns the command that applies a recipe; empty if that needs unfinished hosts and there are none. */
-    public Optional<NextCommand> rollback(RollbackRecipe rollback, List<String> changingHosts) {
+    Optional<NextCommand> rollback(RollbackRecipe rollback, List<String> changingHosts) {
         List<String> variables = new ArrayList<>(rollback.variables());
         if (rollback.hostsVariable().isPresent()) {
             if (changingHosts.isEmpty()) {

@@ -14,9 +14,12 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -163,25 +166,24 @@ public record RecordedRun(Event.RunStarted start, List<Event> events) {
         return List.copyOf(LedgerFold.of(events).undoable().keySet());
     }
 
-    /** Returns the instructions for rolling back the last change that had any. */
-    public Optional<RollbackRecipe> rollbackRecipe() {
+    /** Returns the command that takes back the last changes for which a module has named a rollback playbook. */
+    public Optional<NextCommand> rollbackCommand(KnownSecrets secrets) {
         Optional<RollbackRecipe> current = Optional.empty();
-        Optional<RollbackRecipe> used = Optional.empty();
+        SequencedMap<RollbackRecipe, Set<String>> changedHosts = new LinkedHashMap<>();
         for (Event event : events) {
             if (event instanceof Event.RollbackChanged changed) {
                 current = changed.rollback();
             } else if (event instanceof Event.ActStarted started
                     && started.act().kind().changes()
                     && current.isPresent()) {
-                used = current;
+                changedHosts
+                        .computeIfAbsent(current.get(), _ -> new LinkedHashSet<>())
+                        .add(started.place().host());
             }
         }
-        return used;
-    }
-
-    /** Returns the hosts that have started a change in the last play and have not finished it. */
-    public List<String> changingHosts() {
-        return RunState.after(events).changingHosts();
+        return Optional.ofNullable(changedHosts.lastEntry())
+                .flatMap(last ->
+                        new NextCommands(plan(), secrets).rollback(last.getKey(), List.copyOf(last.getValue())));
     }
 
     /** Whether it is an {@code undo} of another run. */

@@ -21,6 +21,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -79,6 +80,9 @@ public final class RunState {
     private Optional<RollbackRecipe> rollback = Optional.empty();
     private boolean leftForUndo;
 
+    /** The task of each ledger entry whose rollback has begun. */
+    private final Map<Long, TaskPlace> reverting = new HashMap<>();
+
     /** The state after these events. */
     public static RunState after(List<Event> events) {
         RunState state = new RunState();
@@ -136,7 +140,16 @@ public final class RunState {
                 host.open.keySet().forEach(place -> host.reached.remove(task(place)));
                 host.finished = new LinkedHashMap<>();
             }
-            case Event.UndoStepStarted step -> of(step.place().host()).undoing.add(task(step.place()));
+            case Event.UndoStepStarted step -> {
+                of(step.place().host()).undoing.add(task(step.place()));
+                step.entry().ifPresent(id -> reverting.put(id, step.place()));
+            }
+            case Event.UndoProgressed progressed
+            when progressed.reached() == Entry.Reversal.VERIFIED ->
+                progressed.entries().stream()
+                        .map(reverting::remove)
+                        .filter(Objects::nonNull)
+                        .forEach(place -> of(place.host()).changed.remove(task(place)));
             case Event.HostLost lost -> of(lost.host()).status = HostStatus.UNREACHABLE;
             case Event.UndoEnded ended -> {
                 HostState host = of(ended.host());

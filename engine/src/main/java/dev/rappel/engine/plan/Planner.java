@@ -106,7 +106,7 @@ public final class Planner {
         for (Playbook playbook : playbooks) {
             for (Play play : playbook.plays()) {
                 traits.clear();
-                PlayPlan plan = plan(play, plans.size());
+                PlayPlan plan = PointOfNoReturn.mark(play, plan(play, plans.size()));
                 if (changes || unpredictable) {
                     machines.identifyAll(plan.hosts());
                 }

@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.rappel.engine.event.Event.HostStatus;
 import dev.rappel.engine.event.Event.HostSummary;
 import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.text.KnownSecrets;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Objects;
 import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.Test;
@@ -73,5 +75,34 @@ final class ReleasedJournalTest {
                         new HostSummary("etcd1", HostStatus.UNTOUCHED, 0, 2, 0),
                         new HostSummary("etcd2", HostStatus.STUCK, 0, 4, 0),
                         new HostSummary("etcd3", HostStatus.UNTOUCHED, 0, 1, 0));
+    }
+
+    private List<String> entries(String name) throws Exception {
+        return run(name).ledger(new KnownSecrets()).entries().stream()
+                .map(entry -> entry.place().title() + " " + entry.state()
+                        + (entry.isIrreversible() ? " irreversible" : "") + (entry.isOpen() ? " open" : ""))
+                .toList();
+    }
+
+    @Test
+    void a_killed_run_in_format_2_can_still_be_rolled_back() throws Exception {
+        assertThat(entries("format2-killed")).containsExactly("Migrate DONE irreversible open", "Configure DONE open");
+    }
+
+    @Test
+    void a_resumed_run_in_format_2_lacks_the_rollback_of_the_run_before_it() throws Exception {
+        assertThat(entries("format2-resumed"))
+                .containsExactly(
+                        "Migrate DONE irreversible open",
+                        "Configure DONE irreversible open",
+                        "Configure STARTED irreversible",
+                        "Tune DONE open");
+    }
+
+    @Test
+    void a_rollback_in_format_1_leaves_nothing_open_on_its_host() throws Exception {
+        assertThat(run("rolled-back").ledger(new KnownSecrets()).entries())
+                .filteredOn(entry -> entry.place().host().equals("etcd3") && entry.isOpen())
+                .isEmpty();
     }
 }

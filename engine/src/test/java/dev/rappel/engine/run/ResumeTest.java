@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.rappel.engine.event.Event;
 import dev.rappel.engine.event.RecordedRun;
+import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Modules;
 import dev.rappel.engine.module.OnlyModule;
 import dev.rappel.engine.plan.PlannedOutcome;
@@ -185,6 +186,7 @@ final class ResumeTest {
         assertThat(Files.readString(trial.journal)).doesNotContain("output-of-");
         resume(playbook);
         assertThat(times("h1 put ran=done")).isEqualTo(2);
+        assertThat(plannedDescriptions().getFirst()).contains("runs again", "secret result");
         assertThat(trial.hosts.of("h1")).containsEntry("copy", "output-of-h1");
     }
 
@@ -367,5 +369,78 @@ final class ResumeTest {
         assertThatThrownBy(() -> resume(roll("action: {key: other}", "action: {key: ran}")))
                 .isInstanceOfSatisfying(
                         Failure.class, refusal -> assertThat(refusal.kind()).isEqualTo(Failure.Kind.REFUSED));
+    }
+
+    private List<String> plannedDescriptions() {
+        return trial.plans
+                .getLast()
+                .outcomes()
+                .flatMap(outcome -> outcome.changingActs().stream())
+                .map(Act::description)
+                .toList();
+    }
+
+    @Test
+    void the_plan_says_that_a_command_without_a_recorded_end_runs_again() throws Exception {
+        assertThat(trial.run(roll(COMMAND)).failure()).isEmpty();
+        killedAfter("act_started");
+
+        resume(roll(COMMAND));
+
+        assertThat(plannedDescriptions()).containsExactly("runs\nruns again: its end was not recorded", "runs", "runs");
+    }
+
+    @Test
+    void a_command_whose_secret_result_nothing_needs_is_not_repeated() throws Exception {
+        String playbook = play("  secrets: [ran]\n", COMMAND, "keep: {key: conf, value: new}");
+        assertThat(trial.run(playbook).failure()).isEmpty();
+
+        resume(playbook);
+
+        assertThat(times("h1 put ran=done")).isEqualTo(1);
+    }
+
+    @Test
+    void a_loop_item_is_recognized_after_another_was_put_before_it() throws Exception {
+        String playbook = roll("action: {key: '{{item}}'}, loop: [one, two]");
+        assertThat(trial.run(playbook).failure()).isEmpty();
+
+        resume(playbook.replace("[one", "[zero, one"));
+
+        assertThat(trial.hosts.done())
+                .filteredOn(line -> line.startsWith("h1"))
+                .containsExactly("h1 put one=done", "h1 put two=done", "h1 put zero=done");
+    }
+
+    @Test
+    void a_task_that_had_nothing_to_do_is_not_made_to_look_undone_by_a_later_one() throws Exception {
+        String playbook = roll(MAINTENANCE_OFF, COMMAND, MAINTENANCE_ON);
+        trial.putEverywhere("maintenance", "disabled");
+        assertThat(trial.run(playbook).failure()).isEmpty();
+
+        resume(playbook);
+
+        assertThat(times("h1 put maintenance=disabled")).isZero();
+    }
+
+    @Test
+    void a_failure_after_a_kill_rolls_back_what_the_killed_run_did() throws Exception {
+        String config = "keep: {key: conf, value: new}";
+        String failing = "keep: {key: check, value: ok, mode: fails}";
+        trial.rollsBack = false;
+        assertThat(trial.run(roll(config, failing)).failure()).isPresent();
+        killedAfter("task_ended");
+        trial.hosts.of("h1").remove("check");
+        trial.rollsBack = true;
+
+        resume(roll(config, failing));
+
+        assertThat(trial.hosts.of("h1")).isEmpty();
+        assertThat(trial.all(Event.RunEnded.class)
+                        .getLast()
+                        .failure()
+                        .orElseThrow()
+                        .kind())
+                .isEqualTo(Failure.Kind.PUT_BACK);
     }
 }
