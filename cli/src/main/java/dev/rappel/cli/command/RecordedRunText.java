@@ -42,7 +42,7 @@ record RecordedRunText(OutputSanitizer style, ZoneId zone) {
         RecordedRun run = entry.run();
         List<String> lines = new ArrayList<>();
         lines.add(style.paint(TextStyle.BOLD, "run") + "  " + style.line(run.name() + "   journal " + entry.journal()));
-        lines.add("  " + style.line(run.plan().request().line()));
+        lines.add("  " + style.line(run.plan().line()));
         lines.add("  "
                 + style.line("started "
                         + RecordedRun.time(run.began(), zone)
@@ -76,6 +76,6 @@ record RecordedRunText(OutputSanitizer style, ZoneId zone) {
             case RecordedRun.State.Ended(Optional<Failure> failure) ->
                 failure.map(Failure::what).orElse("done");
         };
-        return style.line(run.name() + "  " + run.plan().request().line() + ": " + state);
+        return style.line(run.name() + "  " + run.plan().line() + ": " + state);
     }
 }

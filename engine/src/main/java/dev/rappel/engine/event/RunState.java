@@ -218,9 +218,10 @@ public final class RunState {
         }
     }
 
-    private static HostStatus undone(Event.UndoEnded ended, HostStatus before) {
+    private HostStatus undone(Event.UndoEnded ended, HostStatus before) {
         if (ended.stuck().isEmpty()) {
-            return ended.partly() ? HostStatus.PARTLY : HostStatus.PUT_BACK;
+            // An undo has no play to finish, and the operator has approved what it leaves.
+            return ended.partly() && plan().resumed().undoing().isEmpty() ? HostStatus.PARTLY : HostStatus.PUT_BACK;
         }
         boolean unreachable = ended.stuck().get().kind() == Failure.Kind.UNREACHABLE;
         return unreachable && before == HostStatus.UNREACHABLE ? HostStatus.UNREACHABLE : HostStatus.STUCK;

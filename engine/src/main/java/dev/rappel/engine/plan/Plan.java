@@ -38,6 +38,11 @@ public record Plan(
         this(id, made, request, files, plays, List.of(), Ledger.EMPTY, false);
     }
 
+    /** Summarizes what the plan is for in one line. */
+    public String line() {
+        return (resumed.undoing().isEmpty() ? "" : "undo of ") + request.line();
+    }
+
     public Plan resuming(Ledger ledger) {
         return new Plan(id, made, request, files, plays, identities, ledger, legacy);
     }

@@ -159,7 +159,7 @@ public final class PlanText {
     private String head(Plan plan, Duration observing) {
         return String.join(
                 "   ",
-                style.line(plan.request().line()),
+                style.line(plan.line()),
                 QuantityText.count(hosts(plan), "host"),
                 "observed " + CLOCK.format(plan.made().atZone(zone)) + " (" + OutputSanitizer.time(observing) + ")");
     }
