@@ -134,6 +134,38 @@ final class HostChangesIT {
     }
 
     @Test
+    void a_rollback_keeps_a_used_home_and_restores_a_secret_drop_in_from_the_host() throws Exception {
+        String dropIn = "/etc/systemd/system/idle.service.d/key.conf";
+        site.on("host1", """
+            cd /etc/systemd/system && mkdir idle.service.d
+            printf '[Service]\\nExecStart=/bin/true\\n[Install]\\nWantedBy=multi-user.target\\n' > idle.service
+            printf '[Service]\\nEnvironment=KEY=before\\n' > idle.service.d/key.conf
+            systemctl daemon-reload
+            """);
+
+        LocalCommand.Result failed = run("""
+            - hosts: all
+              become: true
+              vars:
+                key: !secret hunter2
+              tasks:
+                - user: {name: writer, uid: 1700, home: /opt/writer}
+                - systemd:
+                    name: idle
+                    enabled: true
+                    drop_ins: {key.conf: "[Service]\\nEnvironment=KEY={{key}}\\n"}
+                - shell: echo data > /opt/writer/db; exit 1
+            """);
+
+        assertThat(failed.status()).as(failed.out()).isEqualTo(8);
+        assertThat(failed.out()).contains("kept /opt/writer/");
+        assertThat(site.on(
+                        "host1",
+                        "cat /opt/writer/db " + dropIn + "; systemctl is-enabled idle; getent passwd writer; :"))
+                .isEqualTo("data\n[Service]\nEnvironment=KEY=before\ndisabled\n");
+    }
+
+    @Test
     void a_package_on_hold_is_refused_before_anything_is_changed() throws Exception {
         site.on("host1", "apt-mark hold sudo");
         String playbook = """

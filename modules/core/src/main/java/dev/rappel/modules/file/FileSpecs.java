@@ -26,8 +26,8 @@ public final class FileSpecs {
     public static final ModuleSpec<CopyArguments> COPY =
             ModuleSpec.of("copy", CopyArguments.class, """
                 Copies content to a file on the host. The file is compared by hash, uploaded only \
-                if it differs, and replaced atomically. The previous file is kept until the run \
-                ends, so the change can be rolled back.\
+                if it differs, and replaced atomically. The previous file is backed up, \
+                so the change can be rolled back.\
                 """, """
                 - name: Install the new binary
                   copy:

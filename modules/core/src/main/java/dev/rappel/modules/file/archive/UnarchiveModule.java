@@ -35,8 +35,8 @@ public final class UnarchiveModule implements Module<UnarchiveArguments, Unpacke
     public static final ModuleSpec<UnarchiveArguments> SPEC = ModuleSpec.of(
                     "unarchive", UnarchiveArguments.class, """
                     Extracts an archive into a directory on the host if any of its files is missing or \
-                    differs. Existing directories keep their permissions. Replaced files are kept \
-                    until the run ends, so the change can be rolled back. An archive with an entry \
+                    differs. Existing directories keep their permissions. Replaced files are \
+                    backed up, so the change can be rolled back. An archive with an entry \
                     outside the directory is rejected.\
                     """, """
                     - name: Extract the release

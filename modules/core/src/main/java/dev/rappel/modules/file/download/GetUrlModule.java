@@ -26,7 +26,7 @@ public final class GetUrlModule implements Module<GetUrlArguments, GetUrlModule.
     public static final ModuleSpec<GetUrlArguments> SPEC =
             ModuleSpec.of("get_url", GetUrlArguments.class, """
                 Downloads a file on the host with `curl` or `wget`, and moves it into place \
-                atomically once complete. The previous file is kept until the run ends, so the \
+                atomically once complete. The previous file is backed up, so the \
                 change can be rolled back. Without `checksum`, an existing file is left unchanged \
                 unless `force` is set. For hosts without network access, use `copy` to upload a \
                 local file.\

@@ -9,7 +9,7 @@ public final class BlockinfileModule extends EditModule<BlockinfileArguments> {
             ModuleSpec.of("blockinfile", BlockinfileArguments.class, """
                 Adds, updates or removes a block of lines between two marker lines in a file. The \
                 markers are compatible with Ansible's. The plan shows a diff. The previous file is \
-                kept until the run ends, so the change can be rolled back.\
+                backed up, so the change can be rolled back.\
                 """, """
                 - name: Names of the cluster's hosts
                   blockinfile:

@@ -8,7 +8,7 @@ public final class LineinfileModule extends EditModule<LineinfileArguments> {
     public static final ModuleSpec<LineinfileArguments> SPEC =
             ModuleSpec.of("lineinfile", LineinfileArguments.class, """
                 Adds, replaces or removes a line in a file. The plan shows a diff. The previous \
-                file is kept until the run ends, so the change can be rolled back. Use \
+                file is backed up, so the change can be rolled back. Use \
                 `blockinfile` for several lines, and `template` to manage the whole file.\
                 """, """
                 - name: Root logs in with a key only
