@@ -88,6 +88,8 @@ final class UndoCommandTest {
         rappel("undo", "-y").expect(0);
         assertThat(read("one.conf") + read("two.conf")).isEqualTo("old\nold\n");
         assertThat(rappel("undo", "-y").expect(0).out()).contains("Nothing to undo");
+        rappel("report", "--out", directory + "/report.html").expect(0);
+        assertThat(read("report.html")).contains("rolled back");
     }
 
     @Test
@@ -209,5 +211,42 @@ final class UndoCommandTest {
 
         assertThat(rappel("resume", "-y").expect(4).text()).contains("digest.key");
         assertThat(read("migrations")).isEqualTo("ran\n");
+    }
+
+    @Test
+    void for_a_fleet_it_prints_the_command_for_each_changed_cluster() throws Exception {
+        write("hosts.ini", "one ansible_connection=local site=a\ntwo ansible_connection=local site=b\n");
+        write("two.conf", "new\n");
+        run(List.of(EDIT), "--each", "site", "--parallel", "1").expect(0);
+
+        Outcome refused = rappel("undo", "-y").expect(4);
+        assertThat(refused.text()).containsOnlyOnce("rappel undo 2");
+        follow(refused, "undo").expect(0);
+
+        assertThat(read("one.conf") + read("two.conf")).isEqualTo("old\nnew\n");
+    }
+
+    @Test
+    void a_saved_plan_runs_although_a_secret_occurs_in_its_options() throws Exception {
+        write(
+                "p.yml",
+                "- hosts: all\n  vars: {word: !secret host}\n  tasks:\n    - copy: {dest: '@/{{target}}', content: '{{word}}'}\n");
+        rappel(
+                        "plan",
+                        directory + "/p.yml",
+                        "-i",
+                        directory + "/hosts.ini",
+                        "-l",
+                        "one",
+                        "-e",
+                        "target=ghost.conf",
+                        "--out",
+                        directory + "/plan.json")
+                .expect(0);
+        assertThat(read("plan.json")).doesNotContain("ghost");
+
+        rappel("run", "-y", directory + "/plan.json").expect(0);
+
+        assertThat(read("ghost.conf")).isEqualTo("host");
     }
 }

@@ -219,6 +219,11 @@ public final class CallResolver {
         return resumed.hasChanged(task, host);
     }
 
+    /** Whether a task has started an irreversible change on a host in the run being resumed. */
+    boolean hasRunCommand(Task task, String host) {
+        return resumed.entries(task, host).stream().anyMatch(Entry::isIrreversible);
+    }
+
     /** The modules and service guards that tasks are resolved against. */
     public Modules modules() {
         return modules;

@@ -3,6 +3,7 @@ package dev.rappel.engine.plan;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.ServiceIdentity;
 import dev.rappel.engine.text.KnownSecrets;
+import dev.rappel.engine.text.SecretMasker;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -38,7 +39,11 @@ public final class PlanDifference {
 
     private static List<String> compare(Plan saved, Plan now, KnownSecrets secrets, boolean allowsLess) {
         // Secrets are not saved, so compare both plans in their serialized form.
-        PlanJson json = new PlanJson(secrets);
+        // Older versions masked them in host names too.
+        boolean maskedHosts = saved.plays().stream()
+                .flatMap(play -> play.hosts().stream())
+                .anyMatch(host -> host.contains(SecretMasker.MASK));
+        PlanJson json = new PlanJson(maskedHosts ? secrets.withoutPublicNames() : secrets);
         Plan before = PlanJson.read(json.write(saved));
         Plan after = PlanJson.read(json.write(now));
         PlanDifference difference = new PlanDifference(allowsLess);

@@ -401,7 +401,13 @@ public final class Planner {
                 when localWrites.affects(ready) -> PlannedCallResult.later(PlannedCallResult.EARLIER);
                 case CallResolution.Ready<?, ?> ready ->
                     ready(ready, evaluation, partitions, prefetched, afterChanges, acts);
-                case CallResolution.Later(var names) -> later(evaluation, String.join(", ", names));
+                case CallResolution.Later(var names) ->
+                    later(
+                            evaluation,
+                            String.join(", ", names)
+                                    + (calls.hasRunCommand(task, name)
+                                            ? "; runs again if its arguments have changed"
+                                            : ""));
                 case CallResolution.Invalid(var diagnostic) ->
                     // No change on a host can create a missing local file.
                     afterChanges

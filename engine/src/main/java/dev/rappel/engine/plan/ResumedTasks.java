@@ -73,8 +73,12 @@ final class ResumedTasks {
 
     /** Whether a task has changed a host, so that its handlers are notified even if it is skipped now. */
     boolean hasChanged(Task task, String host) {
+        return entries(task, host).stream().anyMatch(Resumption::reportsChange);
+    }
+
+    List<Entry> entries(Task task, String host) {
         Position position = positions.get(task);
-        return position != null && entries(position, host).stream().anyMatch(Resumption::reportsChange);
+        return position == null ? List.of() : entries(position, host);
     }
 
     Resumption of(Task task, String host, CallResolution.Ready<?, ?> call) {
