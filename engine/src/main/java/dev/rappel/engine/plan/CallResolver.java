@@ -214,6 +214,13 @@ public final class CallResolver {
         return List.copyOf(clients.values());
     }
 
+    /** Returns an outcome that is known later, with a warning if the task may repeat a command that was killed. */
+    PlannedOutcome.Later notingRepeat(PlannedOutcome.Later outcome, Task task, String host) {
+        return resumed.isCutShort(task, host)
+                ? new PlannedOutcome.Later(outcome.because() + "; runs again: its end was not recorded")
+                : outcome;
+    }
+
     /** Whether a task changed a host in the run being resumed. */
     public boolean isChangedEarlier(Task task, String host) {
         return resumed.hasChanged(task, host);

@@ -47,6 +47,10 @@ record PlannedCallResult(
                 + failure.why().lines().findFirst().orElse(failure.what()));
     }
 
+    PlannedCallResult with(PlannedOutcome other) {
+        return new PlannedCallResult(other, result, facts, changed, printsMessage);
+    }
+
     static PlannedCallResult of(PlannedOutcome outcome) {
         return new PlannedCallResult(outcome, Optional.empty(), Optional.of(Map.of()), Optional.of(false), false);
     }

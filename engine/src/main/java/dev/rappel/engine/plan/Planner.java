@@ -2,6 +2,7 @@ package dev.rappel.engine.plan;
 
 import dev.rappel.engine.inventory.Host;
 import dev.rappel.engine.inventory.Inventory;
+import dev.rappel.engine.ledger.TaskOutcome;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.Hosts;
@@ -383,6 +384,7 @@ public final class Planner {
         boolean fails = false;
         Set<String> removals = new LinkedHashSet<>();
         boolean deferred = paths.isDeferred(task, name);
+        String deferredBy = task.isRescue() ? "only on failure" : PlannedCallResult.EARLIER;
         PrefetchedHost prefetched = prefetch.at(host);
         for (CallResolver.Iteration iteration : prefetched.iterations(play, task, calls)) {
             NameBindings learned = results.isEmpty()
@@ -395,8 +397,7 @@ public final class Planner {
                 case CallResolution.Skipped(String condition) -> PlannedCallResult.skipped(condition);
                 case CallResolution.Invalid(var diagnostic)
                 when deferred && !diagnostic.code().isRescuable() -> PlannedCallResult.of(blocked(task, diagnostic));
-                case CallResolution _
-                when deferred -> later(evaluation, task.isRescue() ? "a failure" : PlannedCallResult.EARLIER);
+                case CallResolution _ when deferred -> later(evaluation, deferredBy);
                 case CallResolution.Ready<?, ?> ready
                 when localWrites.affects(ready) -> PlannedCallResult.later(PlannedCallResult.EARLIER);
                 case CallResolution.Ready<?, ?> ready ->
@@ -417,8 +418,12 @@ public final class Planner {
                             : PlannedCallResult.of(blocked(task, diagnostic));
             };
             if (call.outcome() instanceof PlannedOutcome.Blocked failure && isRescued(evaluation, resolved)) {
-                call = PlannedCallResult.rescued(failure);
+                call = deferred ? PlannedCallResult.later(deferredBy) : PlannedCallResult.rescued(failure);
                 fails |= !deferred;
+            }
+            if (call.outcome() instanceof PlannedOutcome.Later later) {
+                call = call.with(calls.notingRepeat(later, task, name));
+                fails |= hasFailedEarlier(resolved) && play.rescuingBlock(task).isPresent();
             }
             if (resolved instanceof CallResolution.Ready<?, ?> ready
                     && call.outcome() instanceof PlannedOutcome.Acts outcome
@@ -442,6 +447,16 @@ public final class Planner {
             mayChangeHost |= mayChangeHost(task, resolved);
         }
         return new HostIterations(results, acts, mayChangeHost, fails, List.copyOf(removals));
+    }
+
+    /** Whether the call has failed in the run being resumed, which then continues with a rescue. */
+    private static boolean hasFailedEarlier(CallResolution call) {
+        return call instanceof CallResolution.Ready<?, ?> ready
+                && ready.resumption()
+                        .outcome()
+                        .flatMap(TaskOutcome::failed)
+                        .filter(TaskOutcome.Failed::rescuable)
+                        .isPresent();
     }
 
     /** Whether a rescue handles the failure of a call. It does not if the call needs something unsupported. */

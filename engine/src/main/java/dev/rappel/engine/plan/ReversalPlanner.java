@@ -82,7 +82,16 @@ public final class ReversalPlanner {
                         .flatMapToInt(block -> IntStream.range(block.always(), block.end()))
                         .forEach(task -> add(
                                 new Place(failure.play(), task, 0, host.host(), ""),
-                                new PlannedOutcome.Later("the rollback")));
+                                environment
+                                        .calls()
+                                        .notingRepeat(
+                                                new PlannedOutcome.Later("the rollback"),
+                                                environment
+                                                        .plays()
+                                                        .get(failure.play())
+                                                        .tasks()
+                                                        .get(task),
+                                                host.host())));
             }
         }
         String culprit = ledger.failures().getFirst().culprit();
@@ -164,8 +173,16 @@ public final class ReversalPlanner {
             int number, String title, String module, String where, @Nullable Map<String, List<PlannedOutcome>> byHost) {
         List<TaskPlan.HostPlan> hostPlans = new ArrayList<>();
         if (byHost != null) {
-            byHost.forEach((host, iterations) -> hostPlans.add(new TaskPlan.HostPlan(host, iterations)));
+            byHost.forEach((host, iterations) -> hostPlans.add(hostPlan(host, iterations)));
         }
         return new TaskPlan(number, title, module, where, hostPlans);
+    }
+
+    /** Only the {@code always} tasks run as tasks. They are known later, so they may do anything. */
+    private static TaskPlan.HostPlan hostPlan(String host, List<PlannedOutcome> iterations) {
+        TaskPlan.HostPlan plan = new TaskPlan.HostPlan(host, iterations);
+        return iterations.stream().anyMatch(PlannedOutcome.Later.class::isInstance)
+                ? plan.withAllowance(new Allowance(List.of(new Permit(new PermitScope.Anything(), Cause.NONE))))
+                : plan;
     }
 }

@@ -29,10 +29,12 @@ final class PlannedOutcomeText {
      * @param margin the number of cells that the caller puts before each line
      */
     List<String> lines(TaskPlan task, TaskPlan.HostPlan host, int margin) {
-        if (task.onFailure()
-                && host.iterations().stream().anyMatch(PlannedOutcome.Later.class::isInstance)
-                && host.iterations().stream().noneMatch(PlannedOutcome.Blocked.class::isInstance)) {
-            return List.of(style.paint(TextStyle.UNKNOWN, "?") + " only on failure");
+        if (task.onFailure() && host.iterations().stream().noneMatch(PlannedOutcome.Blocked.class::isInstance)) {
+            for (PlannedOutcome outcome : host.iterations()) {
+                if (outcome instanceof PlannedOutcome.Later(String because)) {
+                    return style.wrap(margin, style.paint(TextStyle.UNKNOWN, "?") + " ", style.line(because));
+                }
+            }
         }
         List<List<String>> blocks = host.iterations().stream()
                 .filter(outcome -> verbose || !(task.readOnly() && outcome instanceof PlannedOutcome.Later))

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 
 import dev.rappel.engine.event.Event;
 import dev.rappel.engine.event.RecordedRun;
+import dev.rappel.engine.plan.PlannedOutcome;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -291,5 +292,26 @@ final class RescueTest {
 
         assertThat(run("hosts: h1", "%s", tasks).failure().isPresent()).isEqualTo(rescueFails);
         assertThat(host).isEqualTo(expected).containsKey("note").doesNotContainKey("rest");
+    }
+
+    @Test
+    void a_resumed_plan_follows_the_rescue_and_names_the_command_that_it_repeats() throws Exception {
+        String tasks = "{block: [%s, %s], rescue: [{keep: {key: repair, value: x, mode: forever}}, %2$s]}";
+        run("hosts: h1", tasks, FAIL, EDIT);
+        List<String> lines = Files.readAllLines(trial.journal);
+        int kill = (int) lines.stream()
+                .takeWhile(line -> !line.contains("\"act_ended\"") || !line.contains("repair"))
+                .count();
+        Files.write(trial.journal, lines.subList(0, kill));
+        trial.resumed = RecordedRun.read(trial.journal).orElseThrow().ledger(trial.secrets);
+        Files.delete(trial.journal);
+
+        run("hosts: h1", tasks, FAIL, EDIT);
+
+        assertThat(trial.plans.getLast().outcomes().skip(1))
+                .containsExactly(
+                        new PlannedOutcome.Later("earlier tasks"),
+                        new PlannedOutcome.Later("only on failure; runs again: its end was not recorded"),
+                        new PlannedOutcome.Later("only on failure"));
     }
 }
