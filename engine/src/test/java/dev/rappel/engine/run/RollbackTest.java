@@ -71,6 +71,14 @@ final class RollbackTest {
     }
 
     @Test
+    void invalid_retention_settings_are_refused_before_any_change() throws Exception {
+        Event.RunEnded end = trial.run(tasks("kept").replace("  tasks:", "  vars: {rappel_undo_days: -1}\n  tasks:"));
+        assertThat(end.failure().orElseThrow().kind()).isEqualTo(Failure.Kind.REFUSED);
+        assertThat(end.failure().orElseThrow().why()).contains("rappel_undo_days must not be negative");
+        assertThat(trial.hosts.done()).isEmpty();
+    }
+
+    @Test
     void backups_are_removed_after_success() throws Exception {
         Event.RunEnded end = trial.run(tasks("kept", "plain") + tasks("kept"));
         assertThat(end.failure()).isEmpty();
