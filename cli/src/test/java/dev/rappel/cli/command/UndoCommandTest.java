@@ -68,7 +68,7 @@ final class UndoCommandTest {
     private Path latestJournal() throws IOException {
         try (Stream<Path> runs = Files.list(directory.resolve(".local/state/rappel/runs"))) {
             return runs.map(run -> run.resolve("journal.jsonl"))
-                    .max(Comparator.comparing(journal -> journal.toFile().lastModified()))
+                    .max(Comparator.comparingLong(journal -> journal.toFile().lastModified()))
                     .orElseThrow();
         }
     }
