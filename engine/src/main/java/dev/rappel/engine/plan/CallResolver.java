@@ -214,21 +214,21 @@ public final class CallResolver {
         return List.copyOf(clients.values());
     }
 
-    /** Returns an outcome that is known later, with a warning if the task may repeat a command that was killed. */
+    /** Returns an outcome that is known later, with a warning if the task may repeat a command of the resumed run. */
     PlannedOutcome.Later notingRepeat(PlannedOutcome.Later outcome, Task task, String host) {
-        return resumed.isCutShort(task, host)
-                ? new PlannedOutcome.Later(outcome.because() + "; runs again: its end was not recorded")
-                : outcome;
+        return resumed.entries(task, host).reversed().stream()
+                .findFirst()
+                .filter(entry -> entry.isIrreversible() && !entry.onlyRead())
+                .map(last -> Resumption.whyUnfinished(last)
+                        .map(why -> "runs again: " + why)
+                        .orElse("runs again only if its arguments have changed"))
+                .map(note -> new PlannedOutcome.Later(outcome.because() + "; " + note))
+                .orElse(outcome);
     }
 
     /** Whether a task changed a host in the run being resumed. */
     public boolean isChangedEarlier(Task task, String host) {
         return resumed.hasChanged(task, host);
-    }
-
-    /** Whether a task has started an irreversible change on a host in the run being resumed. */
-    boolean hasRunCommand(Task task, String host) {
-        return resumed.entries(task, host).stream().anyMatch(Entry::isIrreversible);
     }
 
     /** The modules and service guards that tasks are resolved against. */

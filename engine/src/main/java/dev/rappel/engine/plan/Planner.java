@@ -402,13 +402,7 @@ public final class Planner {
                 when localWrites.affects(ready) -> PlannedCallResult.later(PlannedCallResult.EARLIER);
                 case CallResolution.Ready<?, ?> ready ->
                     ready(ready, evaluation, partitions, prefetched, afterChanges, acts);
-                case CallResolution.Later(var names) ->
-                    later(
-                            evaluation,
-                            String.join(", ", names)
-                                    + (calls.hasRunCommand(task, name)
-                                            ? "; runs again if its arguments have changed"
-                                            : ""));
+                case CallResolution.Later(var names) -> later(evaluation, String.join(", ", names));
                 case CallResolution.Invalid(var diagnostic) ->
                     // No change on a host can create a missing local file.
                     afterChanges
@@ -422,7 +416,7 @@ public final class Planner {
                 fails |= !deferred;
             }
             if (call.outcome() instanceof PlannedOutcome.Later later) {
-                call = call.with(calls.notingRepeat(later, task, name));
+                call = hasFailedEarlier(resolved) ? call : call.with(calls.notingRepeat(later, task, name));
                 fails |= hasFailedEarlier(resolved) && play.rescuingBlock(task).isPresent();
             }
             if (resolved instanceof CallResolution.Ready<?, ?> ready

@@ -6,7 +6,6 @@ import dev.rappel.engine.ledger.Ledger;
 import dev.rappel.engine.ledger.Place;
 import dev.rappel.engine.ledger.StoredValues;
 import dev.rappel.engine.ledger.TaskOutcome;
-import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.playbook.model.Play;
 import dev.rappel.engine.playbook.model.Task;
 import dev.rappel.engine.value.NameBindings;
@@ -80,16 +79,6 @@ final class ResumedTasks {
     List<Entry> entries(Task task, String host) {
         Position position = positions.get(task);
         return position == null ? List.of() : entries(position, host);
-    }
-
-    /** Whether an irreversible act of the task, such as a command, has started on a host and has no recorded end. */
-    boolean isCutShort(Task task, String host) {
-        Position position = positions.get(task);
-        return position != null
-                && entries(position, host).reversed().stream()
-                        .limit(1)
-                        .anyMatch(entry ->
-                                entry.state() == Entry.State.STARTED && entry.undo() instanceof Undo.Impossible);
     }
 
     Resumption of(Task task, String host, CallResolution.Ready<?, ?> call) {

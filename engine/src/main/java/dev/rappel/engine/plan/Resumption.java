@@ -218,10 +218,8 @@ public record Resumption(
             return Optional.empty();
         }
         Entry last = attempts.getLast();
-        if (last.state() != Entry.State.DONE) {
-            return Optional.of(last.state() == Entry.State.FAILED ? "it failed" : "its end was not recorded");
-        } else if (last.has(Entry.Mark.OUTDATED)) {
-            return Optional.of("the work before it has been reverted or changed");
+        if (whyUnfinished(last).isPresent()) {
+            return whyUnfinished(last);
         } else if (!ready.identity().hasSameArguments(last.invocation(), ready.on())) {
             return Optional.of("its arguments have changed");
         }
@@ -229,5 +227,15 @@ public record Resumption(
                 history.resultNeeded()
                         ? "a remaining task may need its secret result, which was not stored"
                         : "its result no longer holds");
+    }
+
+    static Optional<String> whyUnfinished(Entry change) {
+        return switch (change.state()) {
+            case STARTED -> Optional.of("its end was not recorded");
+            case FAILED -> Optional.of("it failed");
+            case DONE ->
+                Optional.of("the work before it has been reverted or changed")
+                        .filter(_ -> change.has(Entry.Mark.OUTDATED));
+        };
     }
 }

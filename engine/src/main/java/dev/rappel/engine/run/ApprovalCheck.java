@@ -1,6 +1,7 @@
 package dev.rappel.engine.run;
 
-import dev.rappel.engine.event.Event;
+import dev.rappel.engine.ledger.Entry;
+import dev.rappel.engine.ledger.Place;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.plan.Allowance;
 import dev.rappel.engine.plan.CallResolution;
@@ -30,7 +31,7 @@ record ApprovalCheck(
         if (allowance.unapproved(needed, Evidence.UNCHANGED).isEmpty()) {
             return List.of();
         }
-        List<PastChange> changes = PastChange.on(context, ready.on());
+        List<Entry> changes = context.ownChangesOn(ready.on());
         EvidenceCollector evidence = new EvidenceCollector(play, task, ready, changes, failure());
         List<Act> unexplained = allowance.unapproved(needed, evidence.collect(needed, _ -> true));
         List<Act> unobserved = baseline()
@@ -55,7 +56,7 @@ record ApprovalCheck(
         if (!context.ledger().isHandlingFailure(host)) {
             return own;
         }
-        Event.TaskPlace here = new Event.TaskPlace(play.number(), task, iteration, host, ready.title());
+        Place here = new Place(play.number(), task, iteration, host, ready.title());
         return Optional.of(new ApprovalState.FailedTask(
                 here, own.filter(ApprovalState.FailedTask::unapproved).isPresent()));
     }

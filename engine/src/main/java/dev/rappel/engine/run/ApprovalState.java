@@ -1,6 +1,7 @@
 package dev.rappel.engine.run;
 
 import dev.rappel.engine.event.Event;
+import dev.rappel.engine.ledger.Place;
 import dev.rappel.engine.text.Failure;
 import java.util.Map;
 import java.util.Optional;
@@ -13,7 +14,7 @@ final class ApprovalState {
      *
      * @param unapproved whether the task failed because its change was not in the plan
      */
-    record FailedTask(Event.TaskPlace place, boolean unapproved) {}
+    record FailedTask(Place place, boolean unapproved) {}
 
     private record PlayOnHost(int play, String host) {}
 
@@ -34,6 +35,6 @@ final class ApprovalState {
     }
 
     void recordFailure(Event.TaskPlace place, Failure failure) {
-        failures.put(place.host(), new FailedTask(place, failure.is(ApprovalRefusal.Reason.NOT_IN_PLAN)));
+        failures.put(place.host(), new FailedTask(place.inLedger(), failure.is(ApprovalRefusal.Reason.NOT_IN_PLAN)));
     }
 }

@@ -1,6 +1,7 @@
 package dev.rappel.engine.run;
 
-import dev.rappel.engine.event.Event;
+import dev.rappel.engine.ledger.Entry;
+import dev.rappel.engine.ledger.Place;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.plan.Allowance;
 import dev.rappel.engine.plan.CallResolution;
@@ -23,7 +24,7 @@ import java.util.stream.Stream;
  *
  * @param earlier the tasks that had changed the host or failed by then
  */
-record Baseline(Set<Event.TaskPlace> earlier, List<TaskLookahead.Observed> calls) {
+record Baseline(Set<Place> earlier, List<TaskLookahead.Observed> calls) {
     Baseline {
         earlier = Set.copyOf(earlier);
         calls = List.copyOf(calls);
@@ -43,7 +44,7 @@ record Baseline(Set<Event.TaskPlace> earlier, List<TaskLookahead.Observed> calls
     }
 
     /** Whether a task changed the host or failed after this baseline. */
-    boolean precedes(Event.TaskPlace place) {
+    boolean precedes(Place place) {
         return !earlier.contains(place);
     }
 
@@ -51,7 +52,7 @@ record Baseline(Set<Event.TaskPlace> earlier, List<TaskLookahead.Observed> calls
      * Returns what the earlier changes still explain: the observed acts, and the consequences of any act since then
      * that the observation could not foresee.
      */
-    Allowance explained(List<PastChange> changes) {
+    Allowance explained(List<Entry> changes) {
         List<Permit> permits = new ArrayList<>();
         acts().map(Baseline::scopeOf).forEach(scope -> permits.add(new Permit(scope, Cause.RUN)));
         Set<String> unforeseen = changes.stream()

@@ -1,5 +1,6 @@
 package dev.rappel.engine.run;
 
+import dev.rappel.engine.event.Event;
 import dev.rappel.engine.ledger.BatchFailure;
 import dev.rappel.engine.ledger.Interruption;
 import dev.rappel.engine.module.Parallel;
@@ -196,6 +197,7 @@ final class BatchSchedule {
                 when flow(host).canRescue() -> {
                     values.forEach((name, value) -> context.values().put(host, name, value));
                     flow(host).rescue();
+                    reportRescue(host, number);
                 }
                 case HostResult.Rescuable(Failure failure, var _) -> failed.put(host, failure);
                 case HostResult.Failed result -> failed.put(host, result.failure());
@@ -207,6 +209,16 @@ final class BatchSchedule {
             throw new InterruptedException();
         }
         return failed.isEmpty() ? Optional.empty() : Optional.of(new Failures(number, failed));
+    }
+
+    private void reportRescue(String host, int task) {
+        Event.TaskPlace place = new Event.TaskPlace(
+                guards.plan().number(),
+                task,
+                0,
+                host,
+                guards.plan().tasks().get(task).title());
+        context.emit(new Event.Progress(context.now(), place, "the failure is handled by `rescue`"));
     }
 
     /**

@@ -1,6 +1,7 @@
 package dev.rappel.engine.run;
 
-import dev.rappel.engine.event.Event;
+import dev.rappel.engine.ledger.Entry;
+import dev.rappel.engine.ledger.Place;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.plan.CallResolution;
 import dev.rappel.engine.plan.Cause;
@@ -30,11 +31,11 @@ record EvidenceCollector(
         PlayPlan play,
         int task,
         CallResolution.Ready<?, ?> ready,
-        List<PastChange> changes,
+        List<Entry> changes,
         Optional<ApprovalState.FailedTask> failure) {
 
     /** @param unobserved selects the tasks whose side effects no observation has accounted for */
-    Evidence collect(List<Act> needed, Predicate<Event.TaskPlace> unobserved) {
+    Evidence collect(List<Act> needed, Predicate<Place> unobserved) {
         Set<Cause> causes = EnumSet.of(Cause.RUN);
         failure.filter(failed -> unobserved.test(failed.place())).ifPresent(failed -> {
             causes.add(Cause.SIDE_EFFECT);
@@ -44,7 +45,7 @@ record EvidenceCollector(
             }
         });
         boolean rewritten = false;
-        for (PastChange change : changes.reversed()) {
+        for (Entry change : changes.reversed()) {
             if (isInPlay(change.place()) && wasKnownLater(change.place())) {
                 causes.add(Cause.KNOWN_LATER);
             }
@@ -53,9 +54,9 @@ record EvidenceCollector(
                     && unobserved.test(change.place())) {
                 addCommand(change.place(), causes);
             }
-            if (change.sideEffects() && unobserved.test(change.place()) && !(rewritten && isAlias(change))) {
+            if (change.changesAnything() && unobserved.test(change.place()) && !(rewritten && isAlias(change))) {
                 causes.add(Cause.SIDE_EFFECT);
-                if (change.isCommand()) {
+                if (change.ranProgram()) {
                     addCommand(change.place(), causes);
                 }
             }
@@ -66,7 +67,7 @@ record EvidenceCollector(
         return new Evidence(causes, subjectCauses, ready.removals());
     }
 
-    private void addCommand(Event.TaskPlace place, Set<Cause> causes) {
+    private void addCommand(Place place, Set<Cause> causes) {
         causes.addAll(Set.of(Cause.SIDE_EFFECT, Cause.COMMAND));
         if (isInPlay(place)) {
             causes.add(Cause.COMMAND_IN_PLAY);
@@ -74,11 +75,11 @@ record EvidenceCollector(
     }
 
     private Set<Cause> causesFor(Act act) {
-        List<PastChange> sameSubject = changes.stream()
+        List<Entry> sameSubject = changes.stream()
                 .filter(change -> isInPlay(change.place()) && touches(change, act))
                 .toList();
         Set<Cause> causes = EnumSet.noneOf(Cause.class);
-        for (PastChange change : sameSubject) {
+        for (Entry change : sameSubject) {
             if (!isAlias(change)) {
                 causes.add(Cause.OWN_CHANGE);
             } else if (isAsLeft(act, sameSubject.getLast())) {
@@ -92,7 +93,7 @@ record EvidenceCollector(
     }
 
     /** Whether the act finds the content that the change has written, as far as both show content. */
-    private static boolean isAsLeft(Act act, PastChange change) {
+    private static boolean isAsLeft(Act act, Entry change) {
         Optional<Value> found = act.difference().map(Act.Difference::before).filter(Value.Text.class::isInstance);
         Optional<Value> left = change.acts().stream()
                 .filter(earlier -> earlier.subject().equals(act.subject()))
@@ -103,22 +104,22 @@ record EvidenceCollector(
         return found.isEmpty() || left.isEmpty() || found.equals(left);
     }
 
-    private static boolean touches(PastChange change, Act act) {
+    private static boolean touches(Entry change, Act act) {
         return change.acts().stream().anyMatch(earlier -> earlier.subject().equals(act.subject()));
     }
 
-    private boolean wasKnownLater(Event.TaskPlace place) {
+    private boolean wasKnownLater(Place place) {
         List<PlannedOutcome> outcomes = play.tasks().get(place.task()).iterations(place.host());
         // If a loop's list was unknown, its iterations share one outcome.
         int index = outcomes.size() == 1 ? 0 : place.iteration();
         return index < outcomes.size() && outcomes.get(index) instanceof PlannedOutcome.Later;
     }
 
-    private boolean isInPlay(Event.TaskPlace place) {
+    private boolean isInPlay(Place place) {
         return place.play() == play.number();
     }
 
-    private boolean isAlias(PastChange change) {
+    private boolean isAlias(Entry change) {
         return !change.on().equals(ready.on());
     }
 }

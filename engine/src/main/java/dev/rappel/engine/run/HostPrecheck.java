@@ -2,6 +2,8 @@ package dev.rappel.engine.run;
 
 import dev.rappel.engine.event.Event;
 import dev.rappel.engine.inventory.Host;
+import dev.rappel.engine.ledger.Entry;
+import dev.rappel.engine.ledger.Place;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.plan.HostPartitions;
 import dev.rappel.engine.plan.IdentityProbe;
@@ -51,15 +53,15 @@ record HostPrecheck(RunContext context, Play play, PlayPlan plan, HostPartitions
      * changes on it. Only another program renews a baseline: a restart must not hide an edit made in the meantime.
      */
     void beforeWait(Event.TaskPlace place) throws InterruptedException {
-        List<PastChange> changes = PastChange.on(context, host.name());
+        List<Entry> changes = context.ownChangesOn(host.name());
         boolean needed = context.approval()
                 .baseline(plan.number(), host.name())
                 .map(baseline ->
-                        changes.stream().anyMatch(change -> change.isCommand() && baseline.precedes(change.place())))
-                .orElseGet(() -> changes.stream().anyMatch(PastChange::sideEffects));
+                        changes.stream().anyMatch(change -> change.ranProgram() && baseline.precedes(change.place())))
+                .orElseGet(() -> changes.stream().anyMatch(Entry::changesAnything));
         if (needed) {
-            Set<Event.TaskPlace> earlier = Stream.concat(
-                            changes.stream().map(PastChange::place),
+            Set<Place> earlier = Stream.concat(
+                            changes.stream().map(Entry::place),
                             context.approval().lastFailure(host.name()).map(ApprovalState.FailedTask::place).stream())
                     .collect(Collectors.toSet());
             context.approval()
@@ -105,15 +107,16 @@ record HostPrecheck(RunContext context, Play play, PlayPlan plan, HostPartitions
      * Commands of the current roll do not count, because they have run only on other hosts.
      */
     private boolean mayHaveReplacedService(Plan approved) {
-        Map<Integer, List<PastChange>> byPlay = PastChange.all(context).stream()
+        Map<Integer, List<Entry>> byPlay = context.ledger().all().stream()
+                .filter(context.ledger()::isOwn)
                 .collect(Collectors.groupingBy(change -> change.place().play()));
         return byPlay.entrySet().stream()
                 .anyMatch(entry -> approved.plays().get(entry.getKey()).involvesOutage()
                         || entry.getValue().stream().anyMatch(this::mayReplaceService));
     }
 
-    private boolean mayReplaceService(PastChange change) {
-        boolean command = change.sideEffects() && change.irreversible();
+    private boolean mayReplaceService(Entry change) {
+        boolean command = change.changesAnything() && change.isIrreversible();
         boolean inThisRoll = plan.rolls() && change.place().play() == plan.number();
         return (command && !inThisRoll) || change.acts().stream().anyMatch(Act::causesOutage);
     }
