@@ -4,7 +4,7 @@ import dev.rappel.cli.session.AnsibleOptions;
 import dev.rappel.cli.session.ConnectingCommandOptions;
 import dev.rappel.cli.session.InventoryOptions;
 import dev.rappel.cli.session.PlaybookOptions;
-import dev.rappel.cli.session.RunOptions;
+import dev.rappel.cli.session.PlaybookRunOptions;
 import dev.rappel.engine.plan.AdHocTask;
 import dev.rappel.engine.text.Failure;
 import java.util.List;
@@ -60,7 +60,7 @@ public final class ExecCommand implements Callable<Integer> {
     private ConnectingCommandOptions connectionOptions = new ConnectingCommandOptions();
 
     @Mixin
-    private RunOptions runOptions = new RunOptions();
+    private PlaybookRunOptions runOptions = new PlaybookRunOptions();
 
     @Override
     public Integer call() throws Failure, InterruptedException {

@@ -6,8 +6,8 @@ import dev.rappel.cli.session.ConnectingCommandOptions;
 import dev.rappel.cli.session.History;
 import dev.rappel.cli.session.InventoryOptions;
 import dev.rappel.cli.session.PlaybookOptions;
+import dev.rappel.cli.session.PlaybookRunOptions;
 import dev.rappel.cli.session.RunHistory;
-import dev.rappel.cli.session.RunOptions;
 import dev.rappel.cli.session.SavedPlan;
 import dev.rappel.cli.terminal.ExitCode;
 import dev.rappel.engine.event.NextCommands;
@@ -59,7 +59,7 @@ public final class ResumeCommand implements Callable<Integer> {
     private AccessOptions access = new AccessOptions();
 
     @Mixin
-    private RunOptions runOptions = new RunOptions();
+    private PlaybookRunOptions runOptions = new PlaybookRunOptions();
 
     @Mixin
     private RolloutOptions rolloutOptions = new RolloutOptions();

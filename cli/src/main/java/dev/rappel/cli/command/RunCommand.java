@@ -5,7 +5,7 @@ import dev.rappel.cli.fleet.FleetOptions;
 import dev.rappel.cli.fleet.RolloutOptions;
 import dev.rappel.cli.session.ConnectingCommandOptions;
 import dev.rappel.cli.session.PlaybookOptions;
-import dev.rappel.cli.session.RunOptions;
+import dev.rappel.cli.session.PlaybookRunOptions;
 import dev.rappel.cli.session.SavedPlan;
 import dev.rappel.cli.terminal.ExitCode;
 import dev.rappel.engine.fleet.ClusterPlans;
@@ -62,7 +62,7 @@ public final class RunCommand implements Callable<Integer> {
     private ConnectingCommandOptions connectionOptions = new ConnectingCommandOptions();
 
     @Mixin
-    private RunOptions runOptions = new RunOptions();
+    private PlaybookRunOptions runOptions = new PlaybookRunOptions();
 
     @Mixin
     private FleetOptions fleetOptions = new FleetOptions();

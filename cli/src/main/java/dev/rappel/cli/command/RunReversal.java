@@ -16,6 +16,8 @@ import dev.rappel.engine.text.SourceText;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Starts or continues the {@code undo} of a run, together with the runs that have resumed it. */
 final class RunReversal {
@@ -86,7 +88,7 @@ final class RunReversal {
                 request.become(),
                 Optional.of(undo),
                 planning -> planning.plan(
-                        load(planning, saved, options, limit.isPresent() ? List.of() : changed, changed), request),
+                        load(planning, saved, options, limit.isPresent() ? List.of() : changed, recorded), request),
                 Optional.of(latest),
                 recorded::requireSameServices);
     }
@@ -100,16 +102,23 @@ final class RunReversal {
             SavedPlan saved,
             PlaybookOptions options,
             List<String> required,
-            List<String> changed)
+            RecordedRun recorded)
             throws Failure, InterruptedException {
         LoadedPlaybooks loaded = planning.load(saved.playbooks(), options);
 
         if (!loaded.problems().hasErrors() && Set.copyOf(loaded.hosts()).containsAll(required)) {
             return loaded;
         }
-        // A JSON string is also a YAML scalar.
-        String play = "- name: Undo\n  hosts: " + TextNode.valueOf(String.join(",", changed))
-                + "\n  tasks:\n    - debug: {msg: undo}\n";
+        // The tasks never run; they make the session connect to the delegates. A JSON string is also a YAML scalar.
+        String play = Stream.concat(
+                        Stream.of(""),
+                        recorded.delegates().stream().map(host -> ", delegate_to: " + TextNode.valueOf(host)))
+                .map(delegation -> "    - {debug: {msg: undo}" + delegation + "}\n")
+                .collect(Collectors.joining(
+                        "",
+                        "- name: Undo\n  hosts: " + TextNode.valueOf(String.join(",", recorded.undoableHosts()))
+                                + "\n  tasks:\n",
+                        ""));
         return LoadedPlaybooks.of(new SourceText("undo", play), options);
     }
 }

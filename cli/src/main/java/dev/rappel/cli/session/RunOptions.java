@@ -10,8 +10,8 @@ import java.time.Duration;
 import java.util.Optional;
 import picocli.CommandLine.Option;
 
-/** Approval and reconnect options, shared by {@code run} and {@code resume}. */
-public final class RunOptions {
+/** Approval and reconnect options, shared by the commands that change hosts. */
+public sealed class RunOptions permits PlaybookRunOptions {
     @Option(
             names = {"-y", "--yes"},
             description = "Do not ask for approval. Required without a terminal.")
@@ -24,11 +24,9 @@ public final class RunOptions {
                     "How long to keep reconnecting to a host that is lost during the run, such as 30s (default: 5m).")
     private String reconnect = DurationText.print(RunSettings.RECONNECT);
 
-    @Option(names = "--no-rollback", description = "Stop at a failure and leave everything as it is, for inspection.")
-    private boolean noRollback;
-
+    /** Whether a failure is followed by a rollback. */
     public boolean rollsBack() {
-        return !noRollback;
+        return true;
     }
 
     public boolean yes() {

@@ -249,4 +249,24 @@ final class UndoCommandTest {
 
         assertThat(read("ghost.conf")).isEqualTo("host");
     }
+
+    @Test
+    void a_delegated_change_is_undone_without_its_playbook() throws Exception {
+        run(List.of(EDIT + ", delegate_to: two"), "-l", "one").expect(0);
+        Files.delete(directory.resolve("p.yml"));
+
+        rappel("undo", "-y").expect(0);
+
+        assertThat(read("one.conf")).isEqualTo("old\n");
+    }
+
+    @Test
+    void a_run_of_an_older_version_is_blocked_because_its_backups_are_unknown() throws Exception {
+        run(List.of(EDIT)).expect(0);
+        Files.writeString(
+                latestJournal(), Files.readString(latestJournal()).replaceAll("\"(call|ledger)\":", "\"ignored\":"));
+
+        assertThat(rappel("undo", "-y").expect(4).text()).contains("older version");
+        assertThat(read("one.conf")).isEqualTo("new\n");
+    }
 }

@@ -1,6 +1,7 @@
 package dev.rappel.engine.event;
 
 import dev.rappel.engine.event.Event.HostSummary;
+import dev.rappel.engine.ledger.Entry;
 import dev.rappel.engine.ledger.Ledger;
 import dev.rappel.engine.ledger.Outline;
 import dev.rappel.engine.module.RollbackRecipe;
@@ -159,6 +160,15 @@ public record RecordedRun(Event.RunStarted start, List<Event> events) {
         return LedgerFold.of(events).undoable().values().stream()
                 .flatMap(List::stream)
                 .anyMatch(entry -> !entry.isIrreversible());
+    }
+
+    /** Returns the hosts that were changed on behalf of others. */
+    public List<String> delegates() {
+        return LedgerFold.of(events).entries().stream()
+                .filter(entry -> !entry.on().equals(entry.place().host()))
+                .map(Entry::on)
+                .distinct()
+                .toList();
     }
 
     /** Returns the hosts whose changes {@code undo} would consider. */

@@ -1,5 +1,6 @@
 package dev.rappel.engine.ledger;
 
+import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.RunAs;
 import dev.rappel.engine.module.Undo;
 import java.util.Comparator;
@@ -52,6 +53,10 @@ public record RollbackScope(
         if (lastLoad > point) {
             open.subList(0, point + 1).stream().filter(RollbackScope::isEdit).forEach(staying::add);
         }
+        // The undo steps of older versions remove a new file even if it has become the only copy of some data.
+        open.subList(0, lastIndex(open, Entry::isIrreversible) + 1).stream()
+                .filter(RollbackScope::isLegacyCreation)
+                .forEach(staying::add);
         List<Entry> reversible =
                 open.stream().filter(entry -> !entry.isIrreversible()).toList();
         if (point >= 0
@@ -137,6 +142,10 @@ public record RollbackScope(
         return entry.invocation().isLegacy() && !entry.undoSteps().isEmpty() && loadedSince
                 ? Optional.of("an older version of rappel did not record whether its data would still be readable")
                 : Optional.empty();
+    }
+
+    private static boolean isLegacyCreation(Entry entry) {
+        return entry.invocation().isLegacy() && entry.acts().stream().anyMatch(act -> act.kind() == Act.Kind.CREATE);
     }
 
     private static boolean isEdit(Entry entry) {

@@ -59,7 +59,10 @@ public final class UndoBlockers {
     }
 
     private Optional<PlannedOutcome.Blocked> check(Entry entry, List<Entry> all) throws Failure, InterruptedException {
-        Optional<String> unrecorded = RollbackScope.whyUnrecorded(entry, all);
+        Optional<String> unrecorded =
+                entry.invocation().isLegacy() && !entry.undoSteps().isEmpty()
+                        ? Optional.of("an older version of rappel made this change, and kept no backups for `undo`")
+                        : RollbackScope.whyUnrecorded(entry, all);
         if (unrecorded.isPresent()) {
             return blocked(entry, unrecorded.get(), "revert this change with a playbook");
         }

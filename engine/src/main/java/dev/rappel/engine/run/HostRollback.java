@@ -45,6 +45,9 @@ record HostRollback(RunContext context, String host) {
         }
         RollbackScope scope = RollbackScope.of(open, true);
         Optional<Failure> stuck = revert(scope, pointOfNoReturn(scope).or(() -> irreversible(scope.irreversible())));
+        if (scope.pointOfNoReturn().isEmpty()) {
+            scope.kept().forEach(entry -> context.reportKept(entry, "may hold data that exists nowhere else"));
+        }
         if (stuck.isEmpty()) {
             return new HostFailure(host, failure, stuck, true);
         }

@@ -8,9 +8,15 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.rappel.engine.event.Event;
 import dev.rappel.engine.event.RecordedRun;
+import dev.rappel.engine.ledger.Entry;
+import dev.rappel.engine.ledger.Invocation;
+import dev.rappel.engine.ledger.Place;
+import dev.rappel.engine.ledger.RollbackScope;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Modules;
 import dev.rappel.engine.module.OnlyModule;
+import dev.rappel.engine.module.RunAs;
+import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.plan.PlannedOutcome;
 import dev.rappel.engine.text.Failure;
 import java.io.IOException;
@@ -18,6 +24,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -442,5 +449,28 @@ final class ResumeTest {
                         .orElseThrow()
                         .kind())
                 .isEqualTo(Failure.Kind.PUT_BACK);
+    }
+
+    @Test
+    void what_an_older_version_created_before_a_command_is_not_removed() throws Exception {
+        Act created = Act.quiet(Act.Kind.CREATE, "/backup", "new");
+        Entry copy = new Entry(
+                        0,
+                        new Place(0, 0, 0, "h1", "copy"),
+                        Invocation.legacy(Optional.empty(), "h1", RunAs.LOGIN),
+                        0,
+                        new Entry.Intent(List.of(created), new Undo.Steps(List.of()), false, Optional.empty()),
+                        Entry.Progress.NONE)
+                .withStarted(1, List.of());
+        Entry command = new Entry(
+                1,
+                copy.place(),
+                copy.invocation(),
+                0,
+                new Entry.Intent(List.of(), new Undo.Impossible(""), true, Optional.empty()),
+                Entry.Progress.NONE);
+
+        assertThat(RollbackScope.of(List.of(copy), true).reverted()).containsExactly(copy);
+        assertThat(RollbackScope.of(List.of(copy, command), true).kept()).containsExactly(copy);
     }
 }
