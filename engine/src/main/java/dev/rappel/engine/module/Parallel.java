@@ -16,13 +16,15 @@ import java.util.concurrent.Semaphore;
  * one is deterministic. No work is still running when a method returns.
  */
 public final class Parallel {
+    private final int limit;
     private final Semaphore permits;
 
     /**
      * @param limit the maximum concurrency, at least one
      */
     public Parallel(int limit) {
-        this.permits = new Semaphore(Math.max(1, limit));
+        this.limit = Math.max(1, limit);
+        this.permits = new Semaphore(this.limit);
     }
 
     /** A function of one item that may fail. */
@@ -61,6 +63,9 @@ public final class Parallel {
         if (all.size() == 1) {
             return List.of(work.of(all.getFirst()));
         }
+        if (limit == 1) {
+            return inSequence(all, work);
+        }
         List<R> results = new ArrayList<>();
         List<Failure> failures = new ArrayList<>();
         try (ExecutorService threads = Threads.perTask("parallel")) {
@@ -86,6 +91,26 @@ public final class Parallel {
             } catch (InterruptedException e) {
                 threads.shutdownNow();
                 throw e;
+            }
+        }
+        if (!failures.isEmpty()) {
+            throw failures.getFirst();
+        }
+        return results;
+    }
+
+    /** Does the work on the calling thread, as nothing could run alongside it. */
+    private <T, R> List<R> inSequence(List<T> all, Work<T, R> work) throws Failure, InterruptedException {
+        List<R> results = new ArrayList<>();
+        List<Failure> failures = new ArrayList<>();
+        for (T item : all) {
+            permits.acquire();
+            try {
+                results.add(work.of(item));
+            } catch (Failure failure) {
+                failures.add(failure);
+            } finally {
+                permits.release();
             }
         }
         if (!failures.isEmpty()) {
