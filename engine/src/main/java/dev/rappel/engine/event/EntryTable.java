@@ -61,6 +61,10 @@ final class EntryTable {
         return List.copyOf(byId.values());
     }
 
+    boolean hasAny(String host) {
+        return byHost.getOrDefault(host, List.of()).stream().anyMatch(byId::containsKey);
+    }
+
     List<Entry> ofHost(String host) {
         return find(byHost.getOrDefault(host, List.of()));
     }

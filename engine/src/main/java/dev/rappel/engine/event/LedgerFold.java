@@ -297,6 +297,7 @@ public final class LedgerFold {
             Entry entry = attempt.state() == State.STARTED && attempt.equals(attempts.getLast()) && !tolerated
                     ? attempt.with(State.DONE)
                     : attempt;
+            entry = attempt.equals(attempts.getLast()) ? entry.without(Mark.OUTDATED) : entry;
             entry = changed ? entry : entry.with(Mark.REPORTED_UNCHANGED);
             entries.replace(tolerated ? entry.with(Mark.TOLERATED) : entry);
         }
@@ -421,7 +422,7 @@ public final class LedgerFold {
         List<TaskOutcome> needed = outcomes.values().stream()
                 .filter(outcome -> outcome.failed().isPresent()
                         || !failures.isEmpty()
-                        || !entries.ofHost(outcome.place().host()).isEmpty())
+                        || entries.hasAny(outcome.place().host()))
                 .toList();
         return new Ledger(
                 origin, carried.outline(), entries.all(), needed, phases, batches, failures, carried.undoing());

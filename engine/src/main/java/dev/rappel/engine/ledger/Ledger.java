@@ -70,6 +70,16 @@ public record Ledger(
         return !failures.isEmpty() || !undoing.isEmpty();
     }
 
+    /** Whether a change was made by a run that was killed or stopped, as opposed to one that has failed since. */
+    public boolean isPinned(Entry entry) {
+        return entry.batch() != Entry.UNKNOWN_BATCH
+                && batches.get(entry.batch()).pinned();
+    }
+
+    public boolean hasPinnedChanges() {
+        return entries.stream().anyMatch(this::isPinned);
+    }
+
     /** Whether a host is in the middle of a play, which only a run can finish or roll back. */
     public boolean hasOpenTransaction() {
         return isReverting() || entries.stream().anyMatch(Entry::isOpen);

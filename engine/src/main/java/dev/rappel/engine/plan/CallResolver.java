@@ -153,7 +153,9 @@ public final class CallResolver {
     /** Returns the members that a killed run was restarting. The resumed run waits for them before it goes on. */
     List<Interruption.Member> restartingMembers(int play) {
         return resumed.ledger().entries().stream()
-                .filter(entry -> entry.isOpen() && entry.place().play() == play && resumed.isPinned(entry))
+                .filter(entry -> entry.isOpen()
+                        && entry.place().play() == play
+                        && resumed.ledger().isPinned(entry))
                 .flatMap(entry -> entry.interruptions().stream())
                 .filter(Interruption::down)
                 .map(Interruption::member)

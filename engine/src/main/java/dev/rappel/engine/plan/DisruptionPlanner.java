@@ -1,5 +1,6 @@
 package dev.rappel.engine.plan;
 
+import dev.rappel.engine.ledger.Interruption;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Disruption;
 import dev.rappel.engine.module.GuardVerdict;
@@ -112,12 +113,6 @@ final class DisruptionPlanner {
         if (calls.isEmpty() && stoppedByHost.isEmpty()) {
             return plan;
         }
-        // The run waits for a member that a killed run was restarting, and rolls its host back if it stays down.
-        finder.calls()
-                .restartingMembers(plan.number())
-                .forEach(member -> startedOn
-                        .computeIfAbsent(new Disruption.Unit(member.unit()), _ -> new HashSet<>())
-                        .add(member.host()));
         return new PlaySimulation(plan, finder, partitions, paths, calls, access).run(order);
     }
 
@@ -151,6 +146,10 @@ final class DisruptionPlanner {
 
         private final Map<String, Handover> handovers = new ConcurrentHashMap<>();
         private final Map<Place, PlannedOutcome> blocked = new HashMap<>();
+
+        /** The run waits for a member that a killed run was restarting, and rolls its host back if it stays down. */
+        private final List<Interruption.Member> restarting;
+
         private final SequencedMap<AffectedMember.ClusterKey, ClusterSummary> clusters = new LinkedHashMap<>();
         private final List<Map<String, List<PlannedOutcome>>> outcomes;
 
@@ -163,6 +162,7 @@ final class DisruptionPlanner {
                 Access access) {
             this.plan = plan;
             this.finder = finder;
+            this.restarting = finder.calls().restartingMembers(plan.number());
             this.play = finder.play();
             this.partitions = partitions;
             this.paths = paths;
@@ -363,13 +363,20 @@ final class DisruptionPlanner {
 
         private ServiceMember.Situation situation(
                 AffectedMember member, List<AffectedMember> together, List<Stop> stops, boolean serial) {
-            List<Disruption.Target> started = new ArrayList<>();
-            startedOn.forEach((target, hosts) -> {
-                if (member.member().isStartedBy(target)) {
+            Map<Disruption.Target, Set<String>> starts = new HashMap<>();
+            startedOn.forEach((target, hosts) -> hosts.stream()
                     // A member that runs now and is started after a planned stop adds no vote.
-                    hosts.stream()
-                            .filter(host -> !firstInterruption.containsKey(host))
-                            .forEach(_ -> started.add(target));
+                    .filter(host -> !firstInterruption.containsKey(host))
+                    .forEach(host ->
+                            starts.computeIfAbsent(target, _ -> new HashSet<>()).add(host)));
+            restarting.stream()
+                    .filter(other -> !other.host().equals(member.host()))
+                    .forEach(other -> starts.computeIfAbsent(new Disruption.Unit(other.unit()), _ -> new HashSet<>())
+                            .add(other.host()));
+            List<Disruption.Target> started = new ArrayList<>();
+            starts.forEach((target, hosts) -> {
+                if (member.member().isStartedBy(target)) {
+                    hosts.forEach(_ -> started.add(target));
                 }
             });
             return new ServiceMember.Situation(

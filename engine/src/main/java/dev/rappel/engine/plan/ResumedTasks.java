@@ -20,7 +20,10 @@ import java.util.stream.Collectors;
 
 /** Looks up what the ledger of an earlier run says about the tasks of a playbook. Thread-safe. */
 final class ResumedTasks {
-    private record Position(int play, int task) {}
+    private record Position(int play, int task) {
+        static final Comparator<Position> ORDER =
+                Comparator.comparingInt(Position::play).thenComparingInt(Position::task);
+    }
 
     private record HostTask(String host, int play, int task) {
         static HostTask of(Place place) {
@@ -36,6 +39,9 @@ final class ResumedTasks {
     private final Map<HostTask, List<TaskOutcome>> outcomes;
     private final Map<String, List<Ledger.Phase>> phases;
 
+    /** The tasks in which a killed run has changed a host, in the order of the playbook. */
+    private final List<Position> pinnedTasks;
+
     /** @param ledger aligned with the plays */
     ResumedTasks(List<Play> plays, Ledger ledger) {
         this.ledger = ledger;
@@ -46,6 +52,12 @@ final class ResumedTasks {
         this.entriesByTask = inEffect.stream()
                 .collect(Collectors.groupingBy(entry ->
                         new Position(entry.place().play(), entry.place().task())));
+        this.pinnedTasks = inEffect.stream()
+                .filter(ledger::isPinned)
+                .map(entry -> new Position(entry.place().play(), entry.place().task()))
+                .distinct()
+                .sorted(Position.ORDER)
+                .toList();
         this.outcomes =
                 ledger.outcomes().stream().collect(Collectors.groupingBy(outcome -> HostTask.of(outcome.place())));
         this.phases = ledger.phases().stream().collect(Collectors.groupingBy(Ledger.Phase::host));
@@ -120,10 +132,7 @@ final class ResumedTasks {
                 finished.filter(_ -> !resultNeeded),
                 outcome,
                 later,
-                !open.isEmpty()
-                        && isPinned(open.getLast())
-                        && open.getLast().place().play() == place.play()
-                        && !place.isBefore(open.getLast().place()),
+                isAtEndOf(open, place) || (ended.isEmpty() && followsKilledChange(place)),
                 new Resumption.History(
                         other -> finished.filter(entry -> hadStarted(other, entry))
                                 .isPresent(),
@@ -133,10 +142,18 @@ final class ResumedTasks {
                         until -> reversed.skip(place, until)));
     }
 
-    /** Whether the change was made by a run that was killed or stopped, as opposed to one that has failed since. */
-    boolean isPinned(Entry entry) {
-        return entry.batch() != Entry.UNKNOWN_BATCH
-                && ledger.batches().get(entry.batch()).pinned();
+    private boolean isAtEndOf(List<Entry> open, Place place) {
+        return !open.isEmpty()
+                && ledger.isPinned(open.getLast())
+                && open.getLast().place().play() == place.play()
+                && !place.isBefore(open.getLast().place());
+    }
+
+    /** Whether a killed run has changed any host at or before this task, and had not got past its play. */
+    private boolean followsKilledChange(Place place) {
+        return !pinnedTasks.isEmpty()
+                && pinnedTasks.getLast().play() <= place.play()
+                && Position.ORDER.compare(pinnedTasks.getFirst(), new Position(place.play(), place.task())) <= 0;
     }
 
     /** Selects the records of the call's loop item. An item with volatile content is recognized by its index. */

@@ -24,7 +24,7 @@ import java.util.function.Predicate;
  * @param finished the last of them, if it ran to its end with the same arguments and nothing has outdated it
  * @param outcome how it ended with the same arguments
  * @param later the host's changes at later places in the playbook, in the order in which they were made
- * @param frontier whether the call is at or past the last change of a transaction that is still open
+ * @param frontier whether the call is still due, and follows a change of a killed run
  * @param history the rest of the ledger, as far as it concerns this call
  */
 public record Resumption(
@@ -51,7 +51,7 @@ public record Resumption(
             boolean playFinished,
             boolean resultLost,
             boolean resultNeeded,
-            Consumer<Place> superseded) {
+            Consumer<Entry> superseded) {
         static final History NONE = new History(_ -> false, false, false, false, _ -> {});
     }
 
@@ -139,11 +139,17 @@ public record Resumption(
     }
 
     /** Calls that know a service, or publish the facts that order the hosts, always report the live state. */
-    private static boolean isReplayable(CallResolution.Ready<?, ?> ready) {
+    private static <A extends Record, S> boolean isReplayable(CallResolution.Ready<A, S> ready) {
         return ready.module().spec().facts().isEmpty()
                 && !ready.module().choosesPhase()
                 && !ServiceClient.isIn(ready.call().args().getClass())
-                && !(ready.observe() instanceof ObservationMethod.Known);
+                && !isPure(ready);
+    }
+
+    /** Whether the call neither observes nor checks the host, so that its result follows from its arguments. */
+    private static <A extends Record, S> boolean isPure(CallResolution.Ready<A, S> ready) {
+        return ready.module().observe(ready.call()) instanceof ObservationMethod.Known<S>(S state)
+                && !(ready.module().diff(state, ready.call()) instanceof Change.Some<S>);
     }
 
     /**
@@ -185,19 +191,17 @@ public record Resumption(
         if (causes.isEmpty() || causes.stream().anyMatch(Optional::isEmpty)) {
             return false;
         }
-        causes.forEach(cause -> history.superseded().accept(cause.orElseThrow().place()));
+        causes.forEach(cause -> history.superseded().accept(cause.orElseThrow()));
         return true;
     }
 
     /** Returns the later change that has made the act necessary again. */
     private Optional<Entry> causeOf(Act act) {
-        Optional<Entry> sameSubject =
-                later.reversed().stream().filter(entry -> touches(entry, act)).findFirst();
         if (Entry.loadsService(act)) {
-            // Unless a task has stopped it, a service that needs a start has crashed.
-            return sameSubject.filter(
-                    entry -> act.startsService() && entry.acts().stream().anyMatch(Entry::stopsService));
+            return causeOfLoad(act);
         }
+        Optional<Entry> sameSubject =
+                later.stream().filter(entry -> touches(entry, act)).findFirst();
         // What is missing or running again may be needed by the remaining tasks, whatever caused that.
         boolean neededLater =
                 act.kind() == Act.Kind.INTERRUPT || (act.kind() == Act.Kind.CREATE && !history.playFinished());
@@ -206,6 +210,22 @@ public record Resumption(
                 : later.reversed().stream()
                         .filter(entry -> entry.ranProgram() && !entry.onlyRead())
                         .findFirst());
+    }
+
+    /**
+     * Returns the later change that has stopped a service, or has modified the files that it runs with. If there is none
+     * since the service was last started, it has crashed or somebody has edited them.
+     */
+    private Optional<Entry> causeOfLoad(Act act) {
+        List<Entry> sinceLoad = later.reversed().stream()
+                .takeWhile(entry -> !(touches(entry, act) && entry.loadsService() && entry.state() == Entry.State.DONE))
+                .toList()
+                .reversed();
+        return sinceLoad.stream()
+                .filter(entry -> act.startsService()
+                        ? touches(entry, act) && entry.controlsService()
+                        : entry.acts().stream().anyMatch(Entry::requiresRestart))
+                .findFirst();
     }
 
     private static boolean touches(Entry entry, Act act) {

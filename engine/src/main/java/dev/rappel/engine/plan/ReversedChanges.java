@@ -1,5 +1,6 @@
 package dev.rappel.engine.plan;
 
+import dev.rappel.engine.ledger.Entry;
 import dev.rappel.engine.ledger.Place;
 import java.util.List;
 import java.util.Map;
@@ -16,14 +17,14 @@ import java.util.function.Predicate;
  */
 final class ReversedChanges {
     /** The calls that are skipped, with the last change that supersedes each. */
-    private final Map<Place, Place> skipped = new ConcurrentHashMap<>();
+    private final Map<Place, Entry> skipped = new ConcurrentHashMap<>();
 
     private final Set<Place> reopened = ConcurrentHashMap.newKeySet();
     private final Set<Place> lostResults = ConcurrentHashMap.newKeySet();
     private final Set<Place> neededResults = ConcurrentHashMap.newKeySet();
 
-    void skip(Place call, Place until) {
-        skipped.merge(untitled(call), until, (one, other) -> one.isBefore(other) ? other : one);
+    void skip(Place call, Entry reversal) {
+        skipped.merge(untitled(call), reversal, (one, other) -> one.place().isBefore(other.place()) ? other : one);
     }
 
     boolean isReopened(Place call) {
@@ -58,14 +59,17 @@ final class ReversedChanges {
         return reopened.addAll(needed) || more;
     }
 
-    /** Whether the host has work after the call, up to and including its reversal. */
-    private static boolean enclosesWork(Place call, Place until, List<PlayPlan> plays, Predicate<TaskPlan> ignored) {
+    /** Whether the host has work after the call and before its reversal, or must redo a reversal that had finished. */
+    private static boolean enclosesWork(Place call, Entry reversal, List<PlayPlan> plays, Predicate<TaskPlan> ignored) {
+        Place until = reversal.place();
         for (PlayPlan play : plays.subList(call.play(), until.play() + 1)) {
             for (TaskPlan task : play.tasks()) {
                 List<PlannedOutcome> outcomes = ignored.test(task) ? List.of() : task.iterations(call.host());
                 for (int iteration = 0; iteration < outcomes.size(); iteration++) {
                     Place place = new Place(play.number(), task.number(), iteration, call.host(), "");
-                    if (call.isBefore(place) && !until.isBefore(place) && isWork(outcomes.get(iteration))) {
+                    boolean isEnclosed =
+                            reversal.state() == Entry.State.DONE ? !until.isBefore(place) : place.isBefore(until);
+                    if (call.isBefore(place) && isEnclosed && isWork(outcomes.get(iteration))) {
                         return true;
                     }
                 }

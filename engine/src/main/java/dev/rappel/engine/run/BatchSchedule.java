@@ -2,6 +2,7 @@ package dev.rappel.engine.run;
 
 import dev.rappel.engine.event.Event;
 import dev.rappel.engine.ledger.BatchFailure;
+import dev.rappel.engine.ledger.Entry;
 import dev.rappel.engine.ledger.Interruption;
 import dev.rappel.engine.module.Parallel;
 import dev.rappel.engine.plan.AffectedMember;
@@ -21,6 +22,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /**
@@ -31,8 +33,8 @@ import java.util.stream.IntStream;
  * of its followers is queued. A host that leaves a member down continues with the following tasks, ahead of the other
  * hosts, until the member is back.
  *
- * <p>Hosts that will start a stopped member advance to that task before the first wave. This allows resuming a run
- * that was killed between a stop and a start.
+ * <p>In a resumed run, hosts that had run ahead do so again, so that every host is where it was at the kill before
+ * anything new happens. Other hosts that will start a stopped member advance to that task before the first wave.
  */
 final class BatchSchedule {
     /** Hosts that failed at a task; the batch stops there. */
@@ -47,6 +49,7 @@ final class BatchSchedule {
     private final Map<String, BlockFlow> flows = new HashMap<>();
 
     private final Set<Integer> doneOnce = new HashSet<>();
+    private final Set<String> ranAhead = new HashSet<>();
     private final Map<String, HostTaskRun> deferred = new ConcurrentHashMap<>();
 
     BatchSchedule(PlayGuards guards, List<String> hosts) {
@@ -67,7 +70,7 @@ final class BatchSchedule {
             List<String> due =
                     hosts.stream().filter(host -> flow(host).next() == number).toList();
             interruptions.admit(List.of());
-            Optional<Failures> failures = due.size() == 1 ? runWave(due, task) : runTask(due, task);
+            Optional<Failures> failures = due.size() == 1 ? runWave(due, task) : runInLockstep(due, task);
             if (failures.isEmpty() && !deferred.isEmpty()) {
                 failures = startStoppedMembers();
             }
@@ -110,10 +113,31 @@ final class BatchSchedule {
         return Optional.empty();
     }
 
-    private Optional<Failures> startStoppedMembers() throws InterruptedException {
+    private Optional<Failures> runInLockstep(List<String> due, int task) throws InterruptedException {
+        Optional<Failures> failures = runTask(due, task);
+        // Only a recorded change can have taken a member down here; a new one would have been deferred.
+        List<String> ahead = due.stream()
+                .filter(host -> flow(host).next() > task && !isDone(host) && hasMemberDown(host, task))
+                .sorted(Comparator.comparing(this::isStillDown))
+                .toList();
+        for (String host : ahead) {
+            if (failures.isEmpty() || !isStillDown(host)) {
+                ranAhead.add(host);
+                Optional<Failures> own = runWave(List.of(host), flow(host).next());
+                failures = failures.or(() -> own);
+            }
+        }
+        return failures;
+    }
 
+    private boolean isStillDown(String host) {
+        return !context.ledger().awaited(host).isEmpty();
+    }
+
+    private Optional<Failures> startStoppedMembers() throws InterruptedException {
         for (String host : hosts) {
-            while (!deferred.containsKey(host)
+            while (!ranAhead.contains(host)
+                    && !deferred.containsKey(host)
                     && flow(host).next() <= guards.planned().lastStart(host)) {
                 Optional<Failures> failures = runWave(List.of(host), flow(host).next());
                 if (failures.isPresent()) {
@@ -157,11 +181,19 @@ final class BatchSchedule {
         return Optional.empty();
     }
 
-    /** Whether a task up to this one has taken down a member that is not back. */
+    /** Whether a task up to this one has taken down a member that was not back when this one ended. */
     private boolean hasMemberDown(String host, int task) {
-        return context.ledger().awaited(host).stream()
-                .anyMatch(entry -> entry.place().play() == guards.plan().number()
-                        && entry.place().task() <= task);
+        Predicate<Entry> upToTask = entry ->
+                entry.place().play() == guards.plan().number() && entry.place().task() <= task;
+        if (context.ledger().awaited(host).stream().anyMatch(upToTask)) {
+            return true;
+        }
+        // The ledger of a resumed run already has the later task that brought the member back.
+        return context.ledger().entries(host).reversed().stream()
+                .filter(upToTask.and(entry -> !entry.has(Entry.Mark.OUTDATED)))
+                .takeWhile(entry -> !entry.has(Entry.Mark.MEMBER_RETURNED))
+                .anyMatch(entry ->
+                        !context.ledger().isOwn(entry) && !entry.interruptions().isEmpty());
     }
 
     private Optional<Failures> runTask(List<String> due, int number) throws InterruptedException {
@@ -243,6 +275,7 @@ final class BatchSchedule {
             return Optional.empty();
         }
         return context.ledger().awaited(host).stream()
+                .filter(entry -> entry.place().play() <= guards.plan().number())
                 .flatMap(entry -> entry.interruptions().stream())
                 .filter(interruption -> interruption.down()
                         && (interruption.temporary() || flow(host).hasRescued()))

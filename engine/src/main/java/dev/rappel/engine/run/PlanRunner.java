@@ -270,7 +270,15 @@ public final class PlanRunner {
                 .map(HostFailure::failure)
                 .filter(f -> failures.size() == 1 && f.kind() == Failure.Kind.INTERRUPTED)
                 .findFirst()
-                .orElseGet(() -> HostFailure.combine(failures, context.state().isChanged()));
+                .orElseGet(() -> HostFailure.combine(failures, hasChangedHosts(failures)));
+    }
+
+    /** A killed run's changes count, so that the kill does not alter the exit code. A stale plan remains just that. */
+    private boolean hasChangedHosts(List<HostFailure> failures) {
+        return context.state().isChanged()
+                || (context.state().plan().resumed().hasPinnedChanges()
+                        && failures.stream()
+                                .noneMatch(failed -> failed.failure().kind() == Failure.Kind.STALE));
     }
 
     private Failure interrupted() {
