@@ -1,0 +1,48 @@
+package dev.rappel.engine.simulation;
+
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * The state of all hosts.
+ *
+ * @param dataUpgraded whether all members have run the new binary at once, after which the old one cannot read their data
+ */
+record ClusterState(SortedMap<String, HostState> hosts, String leader, boolean dataUpgraded) {
+    static ClusterState initial(Scenario scenario) {
+        SortedMap<String, HostState> hosts = new TreeMap<>();
+        scenario.hosts().forEach(host -> hosts.put(host, HostState.initial()));
+        return new ClusterState(hosts, scenario.leader(), false);
+    }
+
+    HostState host(String name) {
+        return hosts.get(name);
+    }
+
+    /** Whether a majority would be serving without this member. */
+    boolean hasQuorumWithout(String member) {
+        return servingPeers(member).count() > hosts.size() / 2;
+    }
+
+    Stream<String> servingPeers(String member) {
+        return hosts.keySet().stream()
+                .filter(peer -> !peer.equals(member) && host(peer).isServing());
+    }
+
+    boolean canReadData(String binary) {
+        return !dataUpgraded || !binary.equals(HostState.OLD_BINARY);
+    }
+
+    ClusterState after(Operation operation) {
+        SortedMap<String, HostState> next = new TreeMap<>(hosts);
+        next.put(operation.host(), operation.after());
+        String nextLeader = operation.kind() == Operation.Kind.TRANSFER_LEADERSHIP ? operation.subject() : leader;
+        if (!next.get(nextLeader).isServing()) {
+            nextLeader = servingPeers(nextLeader).findFirst().orElse(nextLeader);
+        }
+        boolean allNew = next.values().stream()
+                .allMatch(host -> HostState.NEW_BINARY.equals(host.loaded().get(HostState.BINARY)));
+        return new ClusterState(next, nextLeader, dataUpgraded || allNew);
+    }
+}

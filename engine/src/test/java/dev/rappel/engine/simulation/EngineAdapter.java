@@ -1,0 +1,204 @@
+package dev.rappel.engine.simulation;
+
+import dev.rappel.engine.Session;
+import dev.rappel.engine.event.Event;
+import dev.rappel.engine.event.IncrementalLedger;
+import dev.rappel.engine.event.Journal;
+import dev.rappel.engine.event.JournalReader;
+import dev.rappel.engine.event.RecordedRun;
+import dev.rappel.engine.inventory.ConnectionSettings;
+import dev.rappel.engine.inventory.Host;
+import dev.rappel.engine.inventory.Inventory;
+import dev.rappel.engine.inventory.InventoryReader;
+import dev.rappel.engine.ledger.Ledger;
+import dev.rappel.engine.module.Module;
+import dev.rappel.engine.module.ModuleSource;
+import dev.rappel.engine.module.Modules;
+import dev.rappel.engine.module.OnlyModule;
+import dev.rappel.engine.plan.CallResolver;
+import dev.rappel.engine.plan.Plan;
+import dev.rappel.engine.plan.PlanRequest;
+import dev.rappel.engine.plan.PlayPlan;
+import dev.rappel.engine.playbook.model.Playbook;
+import dev.rappel.engine.playbook.read.PlaybookContext;
+import dev.rappel.engine.playbook.read.PlaybookReader;
+import dev.rappel.engine.run.Prompter;
+import dev.rappel.engine.run.RunSettings;
+import dev.rappel.engine.run.TimeSource;
+import dev.rappel.engine.text.DiagnosticCollector;
+import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.text.KnownSecrets;
+import dev.rappel.engine.text.SourceText;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Plans and runs a scenario's playbook with the real engine, as the command line does. */
+final class EngineAdapter {
+    private static final Modules MODULES = Modules.from(Stream.<Module<?, ?>>of(
+                    new PutModule(), new ExecModule(), new UnitModule(), new QueryModule(), new ProbeModule())
+            .<ModuleSource>map(OnlyModule::new)
+            .toList());
+    private static final PlanRequest REQUEST = new PlanRequest(
+            List.of("p.yml"), List.of("hosts.ini"), Optional.empty(), List.of(), List.of(), List.of(), false);
+
+    /** With one fork the engine is deterministic. {@link KillPoints} derives the states of concurrent hosts. */
+    private static final int FORKS = 1;
+
+    private final Scenario scenario;
+    private final Inventory inventory;
+    private final Map<String, ConnectionSettings> connections;
+    private final List<Playbook> playbooks;
+    private final Path journalFile;
+
+    private EngineAdapter(Scenario scenario, Inventory inventory, Playbook playbook, Path directory) {
+        this.scenario = scenario;
+        this.inventory = inventory;
+        this.connections = inventory.hosts().stream()
+                .collect(Collectors.toMap(
+                        Host::name,
+                        host -> ConnectionSettings.of(host, inventory.vars(host), new DiagnosticCollector())));
+        this.playbooks = List.of(playbook);
+        this.journalFile = directory.resolve("journal.jsonl");
+    }
+
+    /** Thrown for a playbook that the engine rejects. */
+    static final class InvalidPlaybookException extends Exception {
+        private static final long serialVersionUID = 1L;
+
+        InvalidPlaybookException(String message) {
+            super(message);
+        }
+    }
+
+    /** @param directory where journals are written */
+    static EngineAdapter load(Scenario scenario, Path directory) throws InvalidPlaybookException {
+        DiagnosticCollector problems = new DiagnosticCollector();
+        Inventory inventory = InventoryReader.read(
+                new SourceText("hosts.ini", "[all]\n" + String.join("\n", scenario.hosts())), problems);
+        Playbook playbook = new PlaybookReader(PlaybookContext.of(MODULES).with(inventory), problems)
+                .read(new SourceText("p.yml", scenario.playbook()), Path.of("p.yml"));
+        if (problems.hasErrors()) {
+            throw new InvalidPlaybookException(scenario + "\n" + problems.sorted());
+        }
+        return new EngineAdapter(scenario, inventory, playbook, directory);
+    }
+
+    enum Command {
+        /** Runs the playbook, or resumes the latest run if there is one. */
+        RUN,
+        UNDO
+    }
+
+    static boolean isUndo(Event.RunStarted started) {
+        return !started.plan().resumed().undoing().isEmpty();
+    }
+
+    /** Returns a function that is given a run's events in order, and returns all that a resumed run would know. */
+    static Function<Event, Object> resumeInput() {
+        return new IncrementalLedger()::after;
+    }
+
+    /** Returns the trace extended by the command's run; empty if there is nothing to undo. */
+    Optional<Trace> execute(Command command, Trace past, List<Fault> faults)
+            throws Failure, InterruptedException, IOException {
+        KnownSecrets secrets = new KnownSecrets();
+        Ledger ledger = ledger(past, secrets);
+        if (command == Command.UNDO) {
+            if (ledger.undoable().isEmpty()) {
+                return Optional.empty();
+            }
+            ledger = ledger.undoing(List.copyOf(ledger.undoable().keySet()));
+        }
+        Files.deleteIfExists(journalFile);
+        Recorder recorder = new Recorder();
+        SimulatedCluster cluster = new SimulatedCluster(past.state(), scenario.retainsBackups(), faults, recorder);
+        Modules modules = MODULES.guardedBy(List.of(new SimulatedGuard(cluster)));
+        CallResolver calls =
+                new CallResolver(modules, connections, false, secrets, playbooks, Optional.empty()).resuming(ledger);
+        Session session = new Session(inventory, calls, cluster, FORKS);
+        List<PlayPlan> plays = session.plan(playbooks).plays();
+        Plan plan = new Plan("SIM", Instant.EPOCH, REQUEST, List.of(), plays, List.of(), calls.ledger(), false);
+        RunSettings settings = new RunSettings(
+                "run-" + past.events(Event.RunStarted.class).count(),
+                "the simulation",
+                FORKS,
+                new VirtualClock(),
+                Prompter.NON_INTERACTIVE,
+                secrets,
+                Duration.ofSeconds(4),
+                scenario.rollsBack());
+        try (Journal journal = Journal.create(journalFile, secrets)) {
+            var _ = session.runner(journal, _ -> {}, settings).run(plan, playbooks);
+        }
+        return Optional.of(past.followedBy(recorder.entries()));
+    }
+
+    private static Ledger ledger(Trace trace, KnownSecrets secrets) throws Failure {
+        List<Event> events = trace.lastRun().events(Event.class).toList();
+        return events.isEmpty()
+                ? Ledger.EMPTY
+                : new RecordedRun((Event.RunStarted) events.getFirst(), events).ledger(secrets);
+    }
+
+    /** Merges the operations of a run with its journal, by the length that the journal had at each operation. */
+    private final class Recorder implements Consumer<Operation> {
+        private record Timed(long journalLength, Operation operation) {}
+
+        private final Queue<Timed> operations = new ConcurrentLinkedQueue<>();
+
+        @Override
+        public void accept(Operation operation) {
+            operations.add(new Timed(journalFile.toFile().length(), operation));
+        }
+
+        List<Trace.Entry> entries() throws Failure, IOException {
+            byte[] journal = Files.readAllBytes(journalFile);
+            List<Trace.Entry> entries = new ArrayList<>();
+            int offset = 0;
+            for (Event event : JournalReader.read(journalFile)) {
+                while (!operations.isEmpty() && operations.peek().journalLength() <= offset) {
+                    entries.add(operations.remove().operation());
+                }
+                entries.add(new Trace.Logged(event));
+                while (journal[offset] != '\n') {
+                    offset++;
+                }
+                offset++;
+            }
+            return entries;
+        }
+    }
+
+    private static final class VirtualClock implements TimeSource {
+        private final AtomicLong nanos = new AtomicLong();
+
+        @Override
+        public Instant now() {
+            return Instant.EPOCH.plus(monotonic());
+        }
+
+        @Override
+        public Duration monotonic() {
+            return Duration.ofNanos(nanos.get());
+        }
+
+        @Override
+        public void pause(Duration time) {
+            nanos.addAndGet(time.toNanos());
+        }
+    }
+}

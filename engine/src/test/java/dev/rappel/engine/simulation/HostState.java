@@ -1,0 +1,114 @@
+package dev.rappel.engine.simulation;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/**
+ * The state of one host. Its member loads {@link #SERVICE_FILES} when it starts.
+ *
+ * @param files the content of each file that exists
+ * @param backups the IDs of the changes whose backup exists
+ * @param saved the contents that undo steps have saved because they had been modified
+ * @param loaded the service files as the running member has loaded them; empty if it is down
+ * @param invocation the number of the member's latest start
+ */
+record HostState(
+        Map<String, String> files,
+        List<String> backups,
+        List<String> saved,
+        Map<String, String> loaded,
+        int invocation) {
+    static final String BINARY = "bin";
+    static final List<String> SERVICE_FILES = List.of("a", "b", BINARY);
+
+    /** A file that does not exist at first, and that the member does not read. */
+    static final String NEW_FILE = "new";
+
+    /** The content by which a missing file is represented. */
+    static final String ABSENT = "absent";
+
+    static final String OLD_BINARY = "v1";
+    static final String NEW_BINARY = "v2";
+
+    /** The content of a file with which the member's start fails. */
+    static final String FAILS_TO_START = "bad";
+
+    /** The content of a file with which the member runs, but does not serve. */
+    static final String NEVER_SERVES = "sick";
+
+    /** The content of a file after a manual edit. */
+    static final String EDITED = "by-hand";
+
+    static HostState initial() {
+        Map<String, String> files = Map.of("a", "old", "b", "old", BINARY, OLD_BINARY);
+        return new HostState(files, List.of(), List.of(), files, 1);
+    }
+
+    String file(String path) {
+        return files.getOrDefault(path, ABSENT);
+    }
+
+    boolean isRunning() {
+        return !loaded.isEmpty();
+    }
+
+    boolean isServing() {
+        return isRunning() && !loaded.containsValue(NEVER_SERVES);
+    }
+
+    /** Whether the member runs with other files than it would load now. */
+    boolean isOutdated() {
+        return isRunning() && !loaded.equals(serviceFiles());
+    }
+
+    /** Whether the member reads this file, and has not read its current content. */
+    boolean isUnloaded(String path) {
+        return SERVICE_FILES.contains(path) && !file(path).equals(loaded.get(path));
+    }
+
+    boolean holdsManualEdit() {
+        return files.containsValue(EDITED) || saved.contains(EDITED);
+    }
+
+    Map<String, String> serviceFiles() {
+        return SERVICE_FILES.stream().collect(Collectors.toMap(Function.identity(), this::file));
+    }
+
+    HostState withFile(String path, String content) {
+        Map<String, String> changed = new HashMap<>(files);
+        changed.put(path, content);
+        changed.remove(path, ABSENT);
+        return new HostState(Map.copyOf(changed), backups, saved, loaded, invocation);
+    }
+
+    HostState withBackup(String change) {
+        return new HostState(files, Lists.append(backups, change), saved, loaded, invocation);
+    }
+
+    HostState withoutBackup(String change) {
+        return new HostState(
+                files, backups.stream().filter(other -> !other.equals(change)).toList(), saved, loaded, invocation);
+    }
+
+    HostState withSavedCopyOf(String path) {
+        return new HostState(files, backups, Lists.append(saved, file(path)), loaded, invocation);
+    }
+
+    HostState stopped() {
+        return new HostState(files, backups, saved, Map.of(), invocation);
+    }
+
+    HostState started() {
+        return new HostState(files, backups, saved, serviceFiles(), invocation + 1);
+    }
+
+    /** Describes what a command can see and an operator cares about: the files, and what the member runs with. */
+    String summary() {
+        return new TreeMap<>(files)
+                + (!isRunning() ? " down" : isOutdated() ? " runs " + new TreeMap<>(loaded) : " up");
+    }
+}

@@ -1,0 +1,55 @@
+package dev.rappel.engine.simulation;
+
+/** What must hold in every simulation. */
+enum Invariant {
+    /** The engine throws nothing, and planning does not fail. */
+    NO_INTERNAL_ERROR,
+    /** A run changes only what its plan allows. */
+    PLAN_IS_WHAT_RUNS,
+    /** Every change is in the journal before it starts. */
+    JOURNAL_COMES_FIRST,
+    /** No member is interrupted unless a majority keeps serving. */
+    QUORUM_IS_KEPT,
+    /** A task interrupts the leader only after it has transferred leadership. */
+    LEADER_TRANSFERS_FIRST,
+    /** A host finishes a play only once the member that it has started or restarted serves, even after a rescue. */
+    DONE_IS_VERIFIED,
+    /** A killed and resumed run has the exit code of the same run without the kill. */
+    RESUME_HAS_SAME_EXIT_CODE,
+    /** A killed and resumed run leaves the hosts as the same run without the kill does. */
+    RESUME_HAS_SAME_STATE,
+    /** A killed and resumed run runs the same commands and restarts, and they find the same state. */
+    RESUME_HAS_SAME_WORK,
+    /** A kill never repeats a command whose end is in the journal. */
+    FINISHED_COMMAND_RUNS_ONCE,
+    /** A command runs again only if the plan says so. */
+    REPEAT_IS_ANNOUNCED,
+    /** No rollback or cleanup removes the last copy of a manual edit, or a backup that a rollback needs. */
+    NOTHING_IS_DESTROYED,
+    /** Changes behind a point of no return stay, and the failure asks for manual action. */
+    POINT_OF_NO_RETURN_HOLDS,
+    /** A failed host is rolled back unless something prevents it. */
+    FAILED_HOST_IS_ROLLED_BACK,
+    /** A failed play leaves no edit on an unfinished host that the next restart would load. */
+    NO_EDIT_AWAITS_RESTART,
+    /** No rollback installs a binary that cannot read the data. */
+    DATA_STAYS_READABLE,
+    /** A host that is reported as rolled back is as it was before the play, and serves. */
+    ROLLED_BACK_IS_VERIFIED,
+    /** A rescued failure is not rolled back, nor is one under {@code --no-rollback}. */
+    NO_NEEDLESS_ROLLBACK,
+    /** A host that has entered a block runs its {@code always}, after the rollback if there is one. */
+    ALWAYS_RUNS_LAST,
+    /** An {@code undo} does not start on a host with a modified file or a missing backup. */
+    UNDO_IS_BLOCKED_IN_TIME,
+    /** After a successful {@code undo}, the hosts are as they were before the playbook, and serve. */
+    UNDO_IS_VERIFIED;
+
+    /** A breach of an invariant, and the trace that shows it. */
+    record Violation(Invariant invariant, String details, Trace trace) {}
+
+    /** Receives the breaches that a check finds. */
+    interface Reporter {
+        void report(Invariant invariant, String details);
+    }
+}

@@ -1,0 +1,80 @@
+package dev.rappel.engine.simulation;
+
+import java.util.List;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The input of a simulation.
+ *
+ * @param seed the source of the choices that are made during the simulation
+ * @param hosts the members of the cluster, in inventory order
+ * @param retainsBackups whether the hosts keep backups after a run, which {@code undo} needs
+ * @param rollsBack false for {@code --no-rollback}
+ */
+record Scenario(
+        long seed,
+        List<String> hosts,
+        String leader,
+        boolean retainsBackups,
+        boolean rollsBack,
+        List<PlaySpec> plays,
+        List<Fault> faults) {
+    /** @param serial the batch size; 0 for a play without {@code serial} */
+    record PlaySpec(int serial, List<TaskSpec> tasks, List<TaskSpec> handlers) {
+        String yaml() {
+            return "- hosts: all\n"
+                    + (serial == 0 ? "" : "  serial: " + serial + "\n")
+                    + section("tasks", tasks)
+                    + section("handlers", handlers);
+        }
+
+        private static String section(String key, List<TaskSpec> entries) {
+            return entries.isEmpty()
+                    ? ""
+                    : entries.stream()
+                            .map(entry -> "    - " + entry.yaml() + "\n")
+                            .collect(Collectors.joining("", "  " + key + ":\n", ""));
+        }
+
+        Stream<TaskSpec.Call> calls() {
+            return Stream.concat(tasks.stream(), handlers.stream()).flatMap(TaskSpec::calls);
+        }
+
+        Stream<List<PlaySpec>> simplifications() {
+            return Stream.of(
+                            TaskSpec.simplify(tasks).map(fewer -> new PlaySpec(serial, fewer, handlers)),
+                            TaskSpec.simplify(handlers).map(fewer -> new PlaySpec(serial, tasks, fewer)),
+                            Stream.of(new PlaySpec(1, tasks, handlers)).filter(_ -> serial != 1))
+                    .flatMap(Function.identity())
+                    .map(List::of);
+        }
+    }
+
+    String playbook() {
+        return plays.stream().map(PlaySpec::yaml).collect(Collectors.joining());
+    }
+
+    /** Returns the scenarios that are one step simpler. Their playbooks may be invalid. */
+    Stream<Scenario> simplifications() {
+        return Stream.concat(
+                Lists.withoutOne(faults).map(fewer -> with(plays, fewer)),
+                Stream.concat(Lists.withoutOne(plays), Lists.replacingOne(plays, PlaySpec::simplifications))
+                        .map(simpler -> with(simpler, faults)));
+    }
+
+    private Scenario with(List<PlaySpec> otherPlays, List<Fault> otherFaults) {
+        return new Scenario(seed, hosts, leader, retainsBackups, rollsBack, otherPlays, otherFaults);
+    }
+
+    Stream<TaskSpec.Block> blocks() {
+        return plays.stream().flatMap(play -> play.tasks().stream()).flatMap(TaskSpec::blocks);
+    }
+
+    @Override
+    public String toString() {
+        return "hosts " + hosts + ", leader " + leader + ", faults " + faults + (retainsBackups ? "" : ", no retention")
+                + (rollsBack ? "" : ", --no-rollback") + "\n" + playbook();
+    }
+}

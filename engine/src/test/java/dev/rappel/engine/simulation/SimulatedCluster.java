@@ -1,0 +1,325 @@
+package dev.rappel.engine.simulation;
+
+import dev.rappel.engine.module.ChangeId;
+import dev.rappel.engine.module.ConnectionCache;
+import dev.rappel.engine.module.HostAccess;
+import dev.rappel.engine.module.Hosts;
+import dev.rappel.engine.module.RunAs;
+import dev.rappel.engine.module.Script;
+import dev.rappel.engine.module.ScriptResult;
+import dev.rappel.engine.module.Step;
+import dev.rappel.engine.module.UndoInspection;
+import dev.rappel.engine.module.Upload;
+import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.value.Value;
+import java.nio.channels.ByteChannel;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/** The hosts during one run. They interpret the scripts of the simulated modules and inject the faults. */
+final class SimulatedCluster implements Hosts {
+    private static final String SCRIPT = "simulate $" + ChangeId.VARIABLE;
+    private static final ScriptResult OK = output("");
+    private static final ScriptResult FAILED = new ScriptResult(1, "", "simulated failure");
+
+    /** The scripts. Each takes the task's name as its first argument. */
+    enum Verb {
+        /** Prints the content of a path. */
+        READ,
+        /** Like {@link #READ}, as a task that can fail. */
+        QUERY,
+        /** Prints the member's invocation, or 0 if it is down, and whether it is outdated. */
+        STATUS,
+        PROBE,
+        BACK_UP,
+        /** Takes a path and its content. */
+        WRITE,
+        /** Takes the command's name and the path that it overwrites, if any; prints the content of {@code b}. */
+        COMMAND,
+        START,
+        RESTART,
+        STOP,
+        /** Takes a path and its contents before and after the change, as do the next two. */
+        INSPECT_FILE,
+        RESTORE_FILE,
+        TIDY,
+        /** Takes the invocation before the change. */
+        RESTORE_SERVICE;
+
+        Script script(String... arguments) {
+            Value[] parameters = Stream.concat(Stream.of(name()), Stream.of(arguments))
+                    .map(Value.Text::new)
+                    .toArray(Value[]::new);
+            return Script.of(SCRIPT, Duration.ofMinutes(1), parameters);
+        }
+
+        Step step(String... arguments) {
+            return new Step.Run(script(arguments));
+        }
+    }
+
+    private final boolean retainsBackups;
+    private final List<Fault> faults;
+    private final Consumer<Operation> recorder;
+    private final Set<String> lostHosts = new HashSet<>();
+    private ClusterState state;
+
+    /** @param faults the faults that are still to strike */
+    SimulatedCluster(ClusterState state, boolean retainsBackups, List<Fault> faults, Consumer<Operation> recorder) {
+        this.retainsBackups = retainsBackups;
+        this.state = state;
+        this.faults = new ArrayList<>(faults);
+        this.recorder = recorder;
+    }
+
+    synchronized ClusterState state() {
+        return state;
+    }
+
+    /** Records an operation that leaves the host's own state as it is. */
+    synchronized void record(Operation.Kind kind, String host, String subject) {
+        apply(kind, host, "", subject, true, state.host(host));
+    }
+
+    private void apply(
+            Operation.Kind kind, String host, String task, String subject, boolean succeeded, HostState after) {
+        Operation operation = new Operation(kind, host, task, subject, succeeded, state.host(host), after);
+        state = state.after(operation);
+        recorder.accept(operation);
+    }
+
+    synchronized void requireReachable(String host) throws Failure {
+        if (lostHosts.contains(host)) {
+            throw unreachable(host);
+        }
+    }
+
+    private static Failure unreachable(String host) {
+        return Failure.of(Failure.Kind.UNREACHABLE, host + " does not answer");
+    }
+
+    private synchronized ScriptResult run(String host, Script script) throws Failure {
+        requireReachable(host);
+        if (!script.text().endsWith(SCRIPT)) {
+            // Of the engine's own scripts, only the one that reads the uptime needs an answer.
+            return output(script.parameters().isEmpty() ? "1000\n" : "");
+        }
+        List<String> words = script.parameters().stream()
+                .map(parameter -> ((Value.Scalar) parameter).written())
+                .toList();
+        String change = script.environment().get(ChangeId.VARIABLE) instanceof Value.Text(String id) ? id : "";
+        return new Invocation(host, words.get(1), change, words.subList(2, words.size()))
+                .run(Verb.valueOf(words.getFirst()));
+    }
+
+    private static ScriptResult output(String text) {
+        return new ScriptResult(0, text, "");
+    }
+
+    /** One execution of a script. */
+    private final class Invocation {
+        private final String host;
+        private final String task;
+        private final String change;
+        private final List<String> arguments;
+        private final HostState before;
+
+        Invocation(String host, String task, String change, List<String> arguments) {
+            this.change = change;
+            this.host = host;
+            this.task = task;
+            this.arguments = arguments;
+            this.before = state.host(host);
+        }
+
+        ScriptResult run(Verb verb) throws Failure {
+            return switch (verb) {
+                case READ -> output(before.file(subject()));
+                case QUERY -> taskFails() ? FAILED : output(before.file(subject()));
+                case STATUS -> output((before.isRunning() ? before.invocation() : 0) + " " + before.isOutdated());
+                case PROBE ->
+                    taskFails() || !before.isServing() ? FAILED : finish(Operation.Kind.SEEN_SERVING, true, before);
+                case BACK_UP -> finish(Operation.Kind.BACK_UP, true, before.withBackup(change));
+                case WRITE ->
+                    change(Operation.Kind.WRITE, taskFails() ? before : before.withFile(subject(), arguments.get(1)));
+                case COMMAND -> command();
+                case START -> change(Operation.Kind.START, taskFails() ? before : start());
+                case RESTART -> change(Operation.Kind.RESTART, taskFails() ? before.stopped() : start());
+                case STOP -> change(Operation.Kind.STOP, taskFails() ? before : before.stopped());
+                case INSPECT_FILE -> output(finding(inspectFile()));
+                case RESTORE_FILE -> restoreFile();
+                case TIDY -> finish(Operation.Kind.TIDY, true, retainsBackups ? before : before.withoutBackup(change));
+                case RESTORE_SERVICE -> restoreService();
+            };
+        }
+
+        private String subject() {
+            return arguments.isEmpty() ? "" : arguments.getFirst();
+        }
+
+        private ScriptResult command() throws Failure {
+            String path = arguments.get(1);
+            ScriptResult result =
+                    change(Operation.Kind.COMMAND, path.isEmpty() ? before : before.withFile(path, "by-" + task));
+            return result.ok() ? output(path.equals("b") ? "" : before.file("b")) : result;
+        }
+
+        private HostState start() {
+            boolean fails = before.serviceFiles().containsValue(HostState.FAILS_TO_START)
+                    || !state.canReadData(before.file(HostState.BINARY));
+            return fails ? before.stopped() : before.started();
+        }
+
+        private UndoInspection.Status inspectFile() {
+            String content = before.file(subject());
+            String original = arguments.get(1);
+            if (content.equals(original)) {
+                return UndoInspection.Status.REVERTED;
+            }
+            if (!original.equals(HostState.ABSENT) && !before.backups().contains(change)) {
+                return UndoInspection.Status.NO_BACKUP;
+            }
+            return content.equals(arguments.get(2)) ? UndoInspection.Status.APPLIED : UndoInspection.Status.MODIFIED;
+        }
+
+        private ScriptResult restoreFile() {
+            UndoInspection.Status status = inspectFile();
+            String original = arguments.get(1);
+            HostState restored = before.withFile(subject(), original).withoutBackup(change);
+            if (status == UndoInspection.Status.REVERTED) {
+                return OK;
+            }
+            if (status == UndoInspection.Status.NO_BACKUP) {
+                return finish(Operation.Kind.MISSING_BACKUP, false, before);
+            }
+            if (has(Fault.Kind.UNDO_FAILS)) {
+                return finish(Operation.Kind.RESTORE_FILE, false, before);
+            }
+            if (status == UndoInspection.Status.APPLIED) {
+                return finish(Operation.Kind.RESTORE_FILE, true, restored);
+            }
+            if (original.equals(HostState.ABSENT)) {
+                return output(finding(UndoInspection.Status.KEPT));
+            }
+            HostState withCopy = before.withSavedCopyOf(subject())
+                    .withFile(subject(), original)
+                    .withoutBackup(change);
+            apply(Operation.Kind.RESTORE_FILE, host, task, subject(), true, withCopy);
+            return output(finding(UndoInspection.Status.SAVED));
+        }
+
+        private String finding(UndoInspection.Status status) {
+            return "rappel-undo " + status.name().toLowerCase(Locale.ROOT) + " " + subject() + "\n";
+        }
+
+        /** Like the undo of a systemd unit, restarts the member unless its original process is still running. */
+        private ScriptResult restoreService() {
+            int original = Integer.parseInt(subject());
+            if (original == (before.isRunning() ? before.invocation() : 0)) {
+                return OK;
+            }
+            if (has(Fault.Kind.UNDO_FAILS)) {
+                return finish(Operation.Kind.RESTORE_SERVICE, false, before);
+            }
+            HostState after = original == 0 ? before.stopped() : start();
+            return finish(Operation.Kind.RESTORE_SERVICE, original == 0 || after.isRunning(), after);
+        }
+
+        private ScriptResult change(Operation.Kind kind, HostState after) throws Failure {
+            ScriptResult result = finish(kind, !taskFails() && (!kind.isStart() || after.isRunning()), after);
+            for (Fault fault : List.copyOf(faults)) {
+                if (isDue(fault)) {
+                    strike(fault);
+                }
+            }
+            return result;
+        }
+
+        private void strike(Fault fault) throws Failure {
+            HostState now = state.host(host);
+            switch (fault.kind()) {
+                case TASK_FAILS, TASK_FAILS_ONCE, UNDO_FAILS -> {}
+                case HAND_EDIT ->
+                    external(fault, Operation.Kind.HAND_EDIT, now.withFile(fault.file(), HostState.EDITED));
+                case CRASH -> external(fault, Operation.Kind.CRASH, now.stopped());
+                case CONNECTION_DROPS, HOST_LOST -> {
+                    external(fault, Operation.Kind.DISCONNECT, now);
+                    if (fault.kind() == Fault.Kind.HOST_LOST) {
+                        lostHosts.add(host);
+                    }
+                    throw unreachable(host);
+                }
+            }
+        }
+
+        private void external(Fault fault, Operation.Kind kind, HostState after) {
+            faults.remove(fault);
+            apply(kind, host, task, fault.file(), true, after);
+        }
+
+        private ScriptResult finish(Operation.Kind kind, boolean succeeded, HostState after) {
+            apply(kind, host, task, subject(), succeeded, after);
+            return succeeded ? OK : FAILED;
+        }
+
+        private boolean taskFails() {
+            return has(Fault.Kind.TASK_FAILS) || has(Fault.Kind.TASK_FAILS_ONCE);
+        }
+
+        private boolean has(Fault.Kind kind) {
+            return faults.stream().anyMatch(fault -> fault.kind() == kind && isDue(fault));
+        }
+
+        private boolean isDue(Fault fault) {
+            return fault.task().equals(task) && fault.host().equals(host);
+        }
+    }
+
+    @Override
+    public void lock(String host, String holder) throws Failure {
+        requireReachable(host);
+    }
+
+    @Override
+    public HostAccess to(String host, RunAs runAs) throws Failure {
+        requireReachable(host);
+        return new HostAccess() {
+            @Override
+            public String name() {
+                return host;
+            }
+
+            @Override
+            public ScriptResult run(Script script) throws Failure {
+                return SimulatedCluster.this.run(host, script);
+            }
+
+            @Override
+            public void upload(Upload upload) {
+                throw new UnsupportedOperationException();
+            }
+
+            @Override
+            public Optional<byte[]> read(String path, long limit) {
+                throw new UnsupportedOperationException();
+            }
+
+            @Override
+            public ByteChannel connect(String address, int port, Duration deadline) {
+                throw new UnsupportedOperationException();
+            }
+
+            @Override
+            public ConnectionCache connectionCache() {
+                throw new UnsupportedOperationException();
+            }
+        };
+    }
+}

@@ -1,0 +1,126 @@
+package dev.rappel.engine.simulation;
+
+import dev.rappel.engine.module.Act;
+import dev.rappel.engine.module.Disruption;
+import dev.rappel.engine.module.GuardSettings;
+import dev.rappel.engine.module.GuardVerdict;
+import dev.rappel.engine.module.HostAccess;
+import dev.rappel.engine.module.ModuleCall;
+import dev.rappel.engine.module.Script;
+import dev.rappel.engine.module.ScriptResult;
+import dev.rappel.engine.module.ServiceGuard;
+import dev.rappel.engine.module.ServiceMember;
+import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.value.Value;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/** Guards the members of a {@link SimulatedCluster} as etcd's guard does its own. */
+record SimulatedGuard(SimulatedCluster cluster) implements ServiceGuard {
+    static final Disruption.Unit UNIT = new Disruption.Unit("db");
+
+    @Override
+    public String service() {
+        return UNIT.name();
+    }
+
+    @Override
+    public Script detection(String host, List<Disruption.Target> targets, GuardSettings settings) {
+        return Script.of(":", Duration.ofMinutes(1));
+    }
+
+    @Override
+    public List<ServiceMember> affectedMembers(
+            HostAccess host, List<Disruption.Target> targets, GuardSettings settings, ScriptResult detected)
+            throws Failure {
+        return observe(host).isRunning() ? List.of(new Member()) : List.of();
+    }
+
+    @Override
+    public Optional<ServiceMember> findMember(
+            HostAccess host, String unit, Optional<String> clusterId, GuardSettings settings) {
+        return Optional.of(new Member());
+    }
+
+    @Override
+    public Optional<Value.MapValue> checkpoint(HostAccess host, GuardSettings settings) throws Failure {
+        return Optional.of(SimulatedModule.content(observe(host).file(HostState.BINARY)));
+    }
+
+    @Override
+    public GuardVerdict canRevertTo(HostAccess host, Value.MapValue checkpoint, GuardSettings settings) throws Failure {
+        cluster.requireReachable(host.name());
+        return cluster.state().canReadData(SimulatedModule.content(checkpoint))
+                ? GuardVerdict.UNCONDITIONAL
+                : new GuardVerdict.Denied("the old binary cannot read the data", "", ModuleCall.nothing());
+    }
+
+    private HostState observe(HostAccess host) throws Failure {
+        cluster.requireReachable(host.name());
+        return cluster.state().host(host.name());
+    }
+
+    private final class Member implements ServiceMember {
+        @Override
+        public Optional<String> clusterId() {
+            return Optional.of("cluster");
+        }
+
+        @Override
+        public String unit() {
+            return UNIT.name();
+        }
+
+        @Override
+        public boolean isLeader(HostAccess host) {
+            return cluster.state().leader().equals(host.name());
+        }
+
+        @Override
+        public boolean isStartedBy(Disruption.Target target) {
+            return target.equals(UNIT);
+        }
+
+        @Override
+        public GuardVerdict canSpare(HostAccess host, Situation situation) throws Failure {
+            cluster.requireReachable(host.name());
+            ClusterState state = cluster.state();
+            long remaining = state.servingPeers(host.name()).count()
+                    + situation.started().size()
+                    - situation.stopped().size();
+            if (remaining <= state.hosts().size() / 2) {
+                return new GuardVerdict.Denied(
+                        GuardVerdict.Reason.PEERS_UNHEALTHY, "no quorum would remain", "", ModuleCall.nothing());
+            }
+            Optional<Act> transfer = Optional.of(Act.quiet(Act.Kind.CHANGE, "leadership", "transfer"));
+            return isLeader(host)
+                    ? new GuardVerdict.Denied(
+                            GuardVerdict.Reason.LEADER, "it leads", "", ModuleCall.nothing(), transfer)
+                    : new GuardVerdict.Allowed(ModuleCall.nothing());
+        }
+
+        @Override
+        public void prepare(HostAccess host, Act remedy) {
+            String successor = cluster.state()
+                    .servingPeers(host.name())
+                    .min(Comparator.comparing(host::isPending))
+                    .orElseThrow();
+            cluster.record(Operation.Kind.TRANSFER_LEADERSHIP, host.name(), successor);
+        }
+
+        @Override
+        public boolean awaitBack(HostAccess host) throws Failure {
+            HostState state = observe(host);
+            if (!state.isRunning()) {
+                return false;
+            }
+            if (!state.isServing()) {
+                throw Failure.of(Failure.Kind.FAILED, "the member on " + host.name() + " does not serve");
+            }
+            cluster.record(Operation.Kind.SEEN_SERVING, host.name(), "");
+            return true;
+        }
+    }
+}

@@ -1,0 +1,116 @@
+package dev.rappel.engine.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.fail;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.AnnotatedElementContext;
+import org.junit.jupiter.api.extension.ExtensionContext;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.io.TempDirFactory;
+
+/**
+ * Runs a sample, or all kill points of {@code -Dsimulation.seeds=FROM-TO}. {@code -Dsimulation.trials=N} limits the
+ * resumed runs for each seed.
+ */
+final class SimulationTest {
+    private static final String SAMPLE_SEEDS = "1-60";
+
+    /** Neighbouring kill points behave alike, so a sample finds more with a few of them in each of many scenarios. */
+    private static final int SAMPLE_TRIALS = 6;
+
+    @TempDir(factory = InMemory.class)
+    Path directory;
+
+    /** Prefers a file system on which syncing a journal costs nothing. */
+    static final class InMemory implements TempDirFactory {
+        @Override
+        public Path createTempDirectory(AnnotatedElementContext element, ExtensionContext extension)
+                throws IOException {
+            Path memory = Path.of("/dev/shm");
+            return Files.isWritable(memory)
+                    ? Files.createTempDirectory(memory, "rappel-simulation")
+                    : Files.createTempDirectory("rappel-simulation");
+        }
+    }
+
+    @Test
+    void no_invariant_is_violated() throws Exception {
+        Optional<String> seeds = Optional.ofNullable(System.getProperty("simulation.seeds"));
+
+        int maxTrials = Integer.getInteger("simulation.trials", seeds.isPresent() ? Integer.MAX_VALUE : SAMPLE_TRIALS);
+        long killPoints = 0;
+        long trials = 0;
+        Map<String, Integer> endings = new TreeMap<>();
+        List<Finding> findings = new ArrayList<>();
+        for (long seed : seedsIn(seeds.orElse(SAMPLE_SEEDS))) {
+            Scenario scenario = ScenarioGenerator.generate(seed);
+            Simulation.Result result = new Simulation(scenario, directory)
+                    .runUntil(soFar ->
+                            soFar.trials() >= maxTrials || !soFar.violations().isEmpty());
+            killPoints += result.killPoints();
+            trials += result.trials();
+            endings.merge(result.failure().map(Enum::name).orElse("DONE"), 1, Integer::sum);
+            result.violations().stream().findFirst().ifPresent(first -> findings.add(new Finding(scenario, first)));
+        }
+        System.out.printf("%d kill points in %d resumed runs; without a kill: %s%n", killPoints, trials, endings);
+        if (!findings.isEmpty()) {
+            fail(report(findings));
+        }
+    }
+
+    /** Parses a list such as {@code 1-100,250}. */
+    private static long[] seedsIn(String ranges) {
+        return Stream.of(ranges.split(","))
+                .map(range -> range.split("-", 2))
+                .flatMapToLong(
+                        ends -> LongStream.rangeClosed(Long.parseLong(ends[0]), Long.parseLong(ends[ends.length - 1])))
+                .toArray();
+    }
+
+    /** The first violation in a scenario. */
+    private record Finding(Scenario scenario, Invariant.Violation violation) {}
+
+    /** Lists the seeds that violate each invariant, and shrinks the finding with the shortest trace. */
+    private String report(List<Finding> findings) throws InterruptedException, IOException {
+        Map<Invariant, List<Long>> seeds = new EnumMap<>(Invariant.class);
+        findings.forEach(finding -> seeds.computeIfAbsent(finding.violation().invariant(), _ -> new ArrayList<>())
+                .add(finding.scenario().seed()));
+        Finding shortest = Collections.min(
+                findings,
+                Comparator.comparingInt(finding -> finding.violation().trace().size()));
+        Shrinker shrinker = new Shrinker(shortest.violation().invariant(), directory);
+        return "violating seeds: " + seeds + "\n" + shrinker.shrink(shortest.scenario(), shortest.violation());
+    }
+
+    @Test
+    void a_seed_always_gives_the_same_trace() throws Exception {
+        for (long seed = 1; seed <= 5; seed++) {
+            assertThat(uninterruptedTrace(seed)).isEqualTo(uninterruptedTrace(seed));
+        }
+    }
+
+    private String uninterruptedTrace(long seed) throws Exception {
+        Scenario scenario = ScenarioGenerator.generate(seed);
+        return EngineAdapter.load(scenario, directory)
+                .execute(
+                        EngineAdapter.Command.RUN,
+                        new Trace(ClusterState.initial(scenario), List.of()),
+                        scenario.faults())
+                .orElseThrow()
+                .toString();
+    }
+}

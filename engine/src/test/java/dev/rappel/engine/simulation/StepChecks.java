@@ -1,0 +1,165 @@
+package dev.rappel.engine.simulation;
+
+import dev.rappel.engine.event.Event;
+import dev.rappel.engine.module.Act;
+import dev.rappel.engine.plan.Plan;
+import dev.rappel.engine.plan.PlannedOutcome;
+import dev.rappel.engine.value.Value;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Checks each operation of a trace's latest run against the state and the journal at that moment. */
+final class StepChecks {
+    private final Invariant.Reporter reporter;
+    private final Trace trace;
+
+    StepChecks(Trace trace, Invariant.Reporter reporter) {
+        this.trace = trace;
+        this.reporter = reporter;
+    }
+
+    void check() {
+        Trace run = trace.lastRun();
+        Plan plan = run.events(Event.RunStarted.class).findFirst().orElseThrow().plan();
+        ClusterState state = run.initial();
+        Map<String, Event.ActStarted> runningActs = new HashMap<>();
+        for (int i = trace.size() - run.size(); i < trace.size(); i++) {
+            switch (trace.entries().get(i)) {
+                case Trace.Logged(Event.ActStarted started) ->
+                    runningActs.put(started.place().host(), started);
+                case Trace.Logged(Event.ActEnded ended) ->
+                    runningActs.remove(ended.place().host());
+                case Trace.Logged(Event.HostDone done) -> checkDone(done, trace.prefix(i));
+                case Trace.Logged _ -> {}
+                case Operation operation -> {
+                    checkAvailability(operation, state);
+                    checkUndo(operation, state);
+                    if (operation.kind().isChange()) {
+                        checkChange(operation, runningActs.get(operation.host()), plan, trace.prefix(i));
+                    }
+                    state = state.after(operation);
+                }
+            }
+        }
+    }
+
+    private void checkAvailability(Operation operation, ClusterState state) {
+        if (!operation.interruptsMember() || operation.kind().isExternal()) {
+            return;
+        }
+        if (!state.hasQuorumWithout(operation.host())) {
+            reporter.report(Invariant.QUORUM_IS_KEPT, operation.toString());
+        } else if (state.leader().equals(operation.host())) {
+            reporter.report(Invariant.LEADER_TRANSFERS_FIRST, operation.toString());
+        }
+    }
+
+    private void checkDone(Event.HostDone done, Trace before) {
+        // A resumed run passes through the plays that had finished, whatever has happened since.
+        if (before.events(Event.PlayStarted.class).anyMatch(started -> started.play() > done.play())) {
+            return;
+        }
+        String host = done.host();
+        List<Operation> controls = before.operations(host)
+                .filter(operation -> operation.kind().isStart()
+                        || operation.kind() == Operation.Kind.STOP
+                        || operation.kind() == Operation.Kind.RESTORE_SERVICE
+                        || operation.kind() == Operation.Kind.CRASH)
+                .toList();
+        // No guard watches the start of a member that the run has not taken down.
+        boolean hasCrashed = controls.stream().anyMatch(operation -> operation.kind() == Operation.Kind.CRASH);
+        if (!controls.isEmpty()
+                && !hasCrashed
+                && controls.getLast().kind().isStart()
+                && !controls.getLast().after().isServing()) {
+            reporter.report(Invariant.DONE_IS_VERIFIED, host + " does not serve");
+        }
+    }
+
+    private void checkUndo(Operation operation, ClusterState state) {
+        boolean losesEdit =
+                operation.before().holdsManualEdit() && !operation.after().holdsManualEdit();
+        if ((operation.kind().isUndo() && losesEdit)
+                || (operation.kind() == Operation.Kind.MISSING_BACKUP && !trace.isUndo())) {
+            reporter.report(Invariant.NOTHING_IS_DESTROYED, operation.toString());
+        }
+        if (operation.kind().isUndo() && !state.canReadData(operation.after().file(HostState.BINARY))) {
+            reporter.report(Invariant.DATA_STAYS_READABLE, operation.toString());
+        }
+    }
+
+    private void checkChange(Operation operation, Event.ActStarted started, Plan plan, Trace before) {
+        if (started == null || !started.place().title().equals(operation.task())) {
+            reporter.report(Invariant.JOURNAL_COMES_FIRST, operation.toString());
+            return;
+        }
+        Event.TaskPlace place = started.place();
+        List<PlannedOutcome> outcomes =
+                plan.plays().get(place.play()).tasks().get(place.task()).iterations(place.host());
+        if (!isPlanned(operation, outcomes) && !followsUnpredictableChange(operation, before.lastRun())) {
+            reporter.report(Invariant.PLAN_IS_WHAT_RUNS, operation + "; planned: " + outcomes);
+        }
+        if (operation.kind() == Operation.Kind.COMMAND) {
+            checkRepeat(operation, outcomes, before);
+        }
+    }
+
+    private static boolean isPlanned(Operation operation, List<PlannedOutcome> outcomes) {
+        Optional<Act.Difference> difference = operation.kind() == Operation.Kind.WRITE && operation.succeeded()
+                ? Optional.of(new Act.Difference(
+                        new Value.Text(operation.before().file(operation.subject())),
+                        new Value.Text(operation.after().file(operation.subject()))))
+                : Optional.empty();
+        return outcomes.stream().anyMatch(PlannedOutcome.Later.class::isInstance)
+                || acts(outcomes)
+                        .anyMatch(
+                                act -> difference.isEmpty() || act.difference().equals(difference));
+    }
+
+    /** After a command, a start, a stop or a failure, the plan does not promise what later tasks find on the host. */
+    private static boolean followsUnpredictableChange(Operation operation, Trace run) {
+        return run.events(Event.TaskFailed.class).findAny().isPresent()
+                || run.events(Event.UndoStarted.class).findAny().isPresent()
+                || run.operations(operation.host())
+                        .anyMatch(earlier -> earlier.kind().isChange() && earlier.kind() != Operation.Kind.WRITE);
+    }
+
+    private void checkRepeat(Operation command, List<PlannedOutcome> outcomes, Trace before) {
+        // A handler runs at each flush before which it was notified, so a command is identified by its position too.
+        Event.TaskPlace place = before.events(Event.ActStarted.class)
+                .filter(started -> started.place().host().equals(command.host()))
+                .toList()
+                .getLast()
+                .place();
+        // After a failure, a resumed run repeats what followed a reverted change.
+        Trace sinceFailure = before.from(
+                before.indexesOf(Event.RunEnded.class, _ -> true).max().orElse(0));
+        if (sinceFailure
+                .events(Event.ActEnded.class)
+                .anyMatch(ended -> ended.place().equals(place))) {
+            reporter.report(Invariant.FINISHED_COMMAND_RUNS_ONCE, command.toString());
+            return;
+        }
+        boolean isRepeat = before.events(Event.ActStarted.class)
+                        .filter(started -> started.place().equals(place))
+                        .count()
+                > 1;
+        boolean isAnnounced = acts(outcomes)
+                        .filter(act -> act.subject().equals(command.subject()))
+                        .flatMap(act -> act.description().lines())
+                        .anyMatch(line -> line.startsWith("runs again"))
+                || outcomes.stream()
+                        .anyMatch(outcome -> outcome instanceof PlannedOutcome.Later(String because)
+                                && because.contains("runs again:"));
+        if (isRepeat && !isAnnounced) {
+            reporter.report(Invariant.REPEAT_IS_ANNOUNCED, command + "; planned: " + outcomes);
+        }
+    }
+
+    private static Stream<Act> acts(List<PlannedOutcome> outcomes) {
+        return outcomes.stream().flatMap(outcome -> outcome.changingActs().stream());
+    }
+}

@@ -1,0 +1,57 @@
+package dev.rappel.engine.simulation;
+
+import dev.rappel.engine.event.Event;
+
+/** Checks the state in which an {@code undo} has left the hosts against its verdict. */
+record UndoChecks(Trace trace, Invariant.Reporter reporter) {
+    void check() {
+        Trace undo = trace.lastRun();
+        undo.operations()
+                .filter(operation -> operation.kind().isChange())
+                .forEach(operation -> reporter.report(Invariant.PLAN_IS_WHAT_RUNS, "undo ran a task: " + operation));
+        undo.operations()
+                .filter(operation -> operation.kind() == Operation.Kind.RESTORE_FILE)
+                .filter(operation ->
+                        operation.before().file(operation.subject()).equals(HostState.EDITED))
+                .forEach(operation -> reporter.report(Invariant.UNDO_IS_BLOCKED_IN_TIME, operation.toString()));
+        undo.operations()
+                .filter(operation -> operation.kind() == Operation.Kind.MISSING_BACKUP && !lookedReverted(operation))
+                .forEach(operation -> reporter.report(Invariant.UNDO_IS_BLOCKED_IN_TIME, operation.toString()));
+        if (trace.failure().isEmpty()) {
+            trace.initial().hosts().keySet().forEach(this::checkRestored);
+        }
+    }
+
+    /** If a later task has written the original content again, an inspection cannot tell that a backup is needed. */
+    private boolean lookedReverted(Operation restore) {
+        String content = trace.lastRun().initial().host(restore.host()).file(restore.subject());
+        return trace.operations(restore.host())
+                .filter(write ->
+                        write.kind() == Operation.Kind.WRITE && write.task().equals(restore.task()))
+                .anyMatch(write -> write.before().file(restore.subject()).equals(content));
+    }
+
+    /** An undo restarts a member only to revert a restart, and one that a rollback has reverted no longer counts. */
+    private boolean wasRestartedByRollback(String host) {
+        int start = trace.indexesOf(Event.RunStarted.class, EngineAdapter::isUndo)
+                .min()
+                .orElseThrow();
+        return trace.prefix(start)
+                .operations(host)
+                .anyMatch(operation -> operation.kind() == Operation.Kind.RESTORE_SERVICE);
+    }
+
+    private void checkRestored(String host) {
+        HostState original = trace.initial().host(host);
+        HostState now = trace.state().host(host);
+        boolean isRestored =
+                trace.revertibleFiles(host).allMatch(path -> now.file(path).equals(original.file(path)));
+        boolean hasCrashed = trace.operations(host).anyMatch(operation -> operation.kind() == Operation.Kind.CRASH);
+        boolean runsUndoneFiles = now.isRunning()
+                && !wasRestartedByRollback(host)
+                && trace.revertibleFiles(host).anyMatch(now::isUnloaded);
+        if (!isRestored || (!hasCrashed && (!now.isServing() || runsUndoneFiles))) {
+            reporter.report(Invariant.UNDO_IS_VERIFIED, host + " is " + now.summary());
+        }
+    }
+}

@@ -1,0 +1,109 @@
+package dev.rappel.engine.simulation;
+
+import dev.rappel.engine.module.Act;
+import dev.rappel.engine.module.Change;
+import dev.rappel.engine.module.Disruption;
+import dev.rappel.engine.module.Effect;
+import dev.rappel.engine.module.ModuleCall;
+import dev.rappel.engine.module.ObservationMethod;
+import dev.rappel.engine.module.ServiceStart;
+import dev.rappel.engine.module.Undo;
+import dev.rappel.engine.simulation.SimulatedCluster.Verb;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** Models {@code systemd}. The state {@code current} is {@code started} with {@code reads}. */
+final class UnitModule extends SimulatedModule<UnitModule.Arguments, UnitModule.Status> {
+    record Arguments(String task, String state) {}
+
+    /** @param invocation 0 if the member is down */
+    record Status(int invocation, boolean outdated) {
+        static final Status DOWN = new Status(0, false);
+        static final Status STARTED = new Status(Integer.MAX_VALUE, false);
+
+        boolean isRunning() {
+            return invocation != 0;
+        }
+    }
+
+    UnitModule() {
+        super("unit", Arguments.class);
+    }
+
+    @Override
+    public ObservationMethod<Status> observe(ModuleCall<Arguments> call) {
+        return observation(Verb.STATUS.script(call.args().task()), reply -> {
+            String[] words = reply.out().split(" ", 2);
+            return new Status(Integer.parseInt(words[0]), Boolean.parseBoolean(words[1]));
+        });
+    }
+
+    @Override
+    public Status predict(Status observed, ModuleCall<Arguments> call, List<Act> earlier) {
+        Status status = observed;
+        for (Effect effect :
+                earlier.stream().flatMap(act -> act.effects().stream()).toList()) {
+            if (effect instanceof Running(boolean running)) {
+                status = running ? Status.STARTED : Status.DOWN;
+            } else if (effect instanceof Written written && HostState.SERVICE_FILES.contains(written.path())) {
+                status = new Status(status.invocation(), true);
+            }
+        }
+        return status;
+    }
+
+    @Override
+    public Change<Status> diff(Status status, ModuleCall<Arguments> call) {
+        String wanted = call.args().state();
+        if (wanted.equals("stopped")) {
+            return status.isRunning() ? job(call, Verb.STOP) : new Change.None<>();
+        }
+        if (!status.isRunning()) {
+            return call.done().isPresent()
+                    ? new Change.Blocked<>("the member has exited since it was started", "", Change.Lifted.BY_ACTS)
+                    : job(call, Verb.START);
+        }
+        boolean restarts =
+                wanted.equals("restarted") ? call.done().isEmpty() : wanted.equals("current") && status.outdated();
+        return restarts ? job(call, Verb.RESTART) : new Change.None<>();
+    }
+
+    private static Change<Status> job(ModuleCall<Arguments> call, Verb verb) {
+        Effect declared = switch (verb) {
+            case STOP -> new Disruption(SimulatedGuard.UNIT, Disruption.Extent.LASTING);
+            case RESTART -> new Disruption(SimulatedGuard.UNIT, Disruption.Extent.TEMPORARY);
+            default -> new ServiceStart(SimulatedGuard.UNIT);
+        };
+        Act act = Act.quiet(
+                        verb == Verb.START ? Act.Kind.CHANGE : Act.Kind.INTERRUPT,
+                        SimulatedGuard.UNIT.name(),
+                        verb.name(),
+                        verb.step(call.args().task()))
+                .withAddedEffects(List.of(declared, new Running(verb != Verb.STOP)));
+        return change(act, verb == Verb.STOP ? Status.DOWN : Status.STARTED);
+    }
+
+    @Override
+    public boolean changesAnything(ModuleCall<Arguments> call, List<Act> acts) {
+        return !acts.isEmpty();
+    }
+
+    @Override
+    public boolean mayDisrupt(Set<String> argumentNames) {
+        return true;
+    }
+
+    @Override
+    public Optional<String> process(Status status, ModuleCall<Arguments> call) {
+        return status.isRunning() && !call.args().state().equals("stopped")
+                ? Optional.of("process " + status.invocation())
+                : Optional.empty();
+    }
+
+    @Override
+    public Undo undo(Status before, ModuleCall<Arguments> call, Change.Some<Status> change) {
+        return new Undo.Steps(
+                List.of(), List.of(Verb.RESTORE_SERVICE.step(call.args().task(), String.valueOf(before.invocation()))));
+    }
+}
