@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rappel.lab.cluster.ClusterSpec;
 import dev.rappel.lab.cluster.ConfigStyle;
+import dev.rappel.lab.cluster.KeyFormat;
+import dev.rappel.lab.cluster.TlsMode;
 import dev.rappel.lab.process.LocalCommand;
 import dev.rappel.lab.release.EtcdVersion;
 import dev.rappel.testkit.LabTest;
@@ -27,7 +29,7 @@ final class RollbackRulesIT {
 
     @Test
     void a_setting_that_prevents_the_start_is_removed_from_every_member(TestSite site) throws Exception {
-        TestRoll roll = cluster(site, 3);
+        TestRoll roll = cluster(site);
         Path playbook = roll.written("setting.yml", """
             - hosts: etcd
               become: true
@@ -47,7 +49,7 @@ final class RollbackRulesIT {
 
     @Test
     void a_finished_upgrade_is_not_rolled_back(TestSite site) throws Exception {
-        TestRoll roll = cluster(site, 3);
+        TestRoll roll = cluster(site);
         Path playbook = roll.written(
                 "upgrade.yml", """
             - hosts: etcd
@@ -65,8 +67,8 @@ final class RollbackRulesIT {
 
     @Test
     void a_data_directory_is_rolled_back_only_until_the_member_has_served_from_it(TestSite site) throws Exception {
-        TestRoll roll = cluster(site, 3);
-        exec(roll, "etcd1", "rm -rf /srv/moved; install -d -o etcd -m 700 /srv/moved");
+        TestRoll roll = cluster(site);
+        exec(roll, "etcd1", "rm -rf /srv/moved");
         Path playbook = roll.written("data.yml", """
             - hosts: etcd1
               become: true
@@ -95,7 +97,7 @@ final class RollbackRulesIT {
     })
     void a_member_stays_with_its_moved_data_also_when_it_is_stopped(String command, String setting, TestSite site)
             throws Exception {
-        TestRoll roll = cluster(site, 3);
+        TestRoll roll = cluster(site);
         exec(roll, "etcd1", "rm -rf /srv/moved");
         run(roll, ROLLBACK_INCOMPLETE, move(roll, command, setting));
         assertServing(roll, TestSite.NEW);
@@ -112,7 +114,7 @@ final class RollbackRulesIT {
     @Tag("slow")
     @Test
     void a_member_that_was_stopped_before_a_kill_is_started_by_the_rollback(TestSite site) throws Exception {
-        TestRoll roll = cluster(site, 3);
+        TestRoll roll = cluster(site);
         Path playbook = roll.written("stop.yml", """
             - hosts: etcd1
               become: true
@@ -135,16 +137,15 @@ final class RollbackRulesIT {
     @Tag("slow")
     @Test
     void a_member_that_runs_without_serving_is_not_rolled_back(TestSite site) throws Exception {
-        TestRoll roll = cluster(site, 1);
-        exec(roll, "etcd1", """
-            mkdir -p /etc/systemd/system/etcd.service.d
-            printf '[Service]\\nExecStartPost=/bin/sh -c "kill -STOP $MAINPID"\\n' > /etc/systemd/system/etcd.service.d/zz-test.conf
-            systemctl daemon-reload
-            """);
+        TestRoll roll = site.cluster(
+                ClusterSpec.of(1, TestSite.NEW).style(ConfigStyle.ENV).tls(TlsMode.mutual(KeyFormat.PKCS8)));
+        // From its next start on, the member rejects every client.
+        exec(roll, "etcd1", "echo ETCD_CLIENT_CERT_ALLOWED_HOSTNAME=nobody >> /etc/etcd.env");
         Path playbook = roll.written(
                 "restart.yml", "- {hosts: etcd, become: true, tasks: [systemd: {name: etcd, state: restarted}]}");
 
-        run(roll, ROLLBACK_INCOMPLETE, playbook, "-e", "etcd_start_deadline=5s");
+        assertThat(run(roll, ROLLBACK_INCOMPLETE, playbook, "-e", "etcd_start_deadline=5s"))
+                .contains("has not recovered after 5s, and it could not be rolled back");
     }
 
     /** Returns a play that gives etcd1 a new directory, starts it there, and then fails. */
@@ -161,8 +162,8 @@ final class RollbackRulesIT {
             """.formatted(command, setting));
     }
 
-    private static TestRoll cluster(TestSite site, int members) throws Exception {
-        TestRoll roll = site.cluster(ClusterSpec.of(members, TestSite.NEW).style(ConfigStyle.ENV));
+    private static TestRoll cluster(TestSite site) throws Exception {
+        TestRoll roll = site.cluster(ClusterSpec.of(3, TestSite.NEW).style(ConfigStyle.ENV));
         assertThat(roll.cluster().etcdctl("put", "kept", "yes").ok()).isTrue();
         return roll;
     }
