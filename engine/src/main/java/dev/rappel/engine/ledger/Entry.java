@@ -253,6 +253,16 @@ public record Entry(long id, Place place, Invocation invocation, int batch, Inte
                 .toList();
     }
 
+    /** Whether it reloads a service, and neither starts nor interrupts one in any other way. */
+    public boolean onlyReloads() {
+        List<Act> controlling = acts().stream()
+                .filter(act -> act.disrupts()
+                        || act.effects(ServiceStart.class).findAny().isPresent())
+                .toList();
+        return !controlling.isEmpty()
+                && controlling.stream().allMatch(act -> act.effects().contains(new Disruption.Reload()));
+    }
+
     /** Summarizes the started acts in one line. */
     public String line() {
         return line(place.title(), acts()) + (has(Mark.LOST) ? " (may be partially applied or still running)" : "");

@@ -27,6 +27,11 @@ public record Disruption(Target target, Extent extent) implements Effect {
      */
     public record Detached() implements Effect {}
 
+    /**
+     * Marks an act that only reloads its targets. It interrupts no service that {@link ServiceGuard#survivesReload}.
+     */
+    public record Reload() implements Effect {}
+
     /** How long the target is down. */
     public enum Extent {
         /** The target is running again when the act finishes, as after a restart or a reboot. */

@@ -30,6 +30,11 @@ public interface ServiceGuard {
             HostAccess host, List<Disruption.Target> targets, GuardSettings settings, ScriptResult detected)
             throws Failure, InterruptedException;
 
+    /** Whether members keep serving through a reload of their unit, so that the guard need not be checked for one. */
+    default boolean survivesReload() {
+        return false;
+    }
+
     /**
      * Refuses a disruption that would destroy a member's data. Unlike the quorum check, this also applies in a play that
      * allows an outage.

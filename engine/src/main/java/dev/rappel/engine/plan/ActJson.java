@@ -76,6 +76,9 @@ public final class ActJson {
                                 .put("extent", disruption.extent().name())));
         act.effects(ServiceStart.class)
                 .forEach(start -> node.withArrayProperty("starts").add(target(start.target())));
+        if (act.effects().contains(new Disruption.Reload())) {
+            node.put("reloads", true);
+        }
         return node;
     }
 
@@ -132,6 +135,9 @@ public final class ActJson {
                 .forEach(one ->
                         effects.add(new Disruption(target(one), Disruption.Extent.valueOf(text(one, "extent")))));
         act.path("starts").forEach(one -> effects.add(new ServiceStart(target(one))));
+        if (act.path("reloads").booleanValue()) {
+            effects.add(new Disruption.Reload());
+        }
         return effects;
     }
 

@@ -246,8 +246,8 @@ final class DisruptionPlanner {
         private Finding find(Call call, Act act) throws Failure, InterruptedException {
             try {
                 HostAccess host = access.to(call.ready().on(), call.ready().privileges());
-                List<AffectedMember> members = finder.affectedBy(
-                        MemberFinder.guardedTargets(act), host, play.tasks().get(call.task()), call.ready());
+                List<AffectedMember> members =
+                        finder.affectedBy(act, host, play.tasks().get(call.task()), call.ready());
                 MemberFinder.requireAttached(act, members);
                 List<AffectedMember> leading = new ArrayList<>();
                 for (AffectedMember member : members) {

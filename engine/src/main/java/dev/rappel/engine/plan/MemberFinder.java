@@ -39,10 +39,25 @@ public record MemberFinder(CallResolver calls, Play play, LearnedValues values) 
      *
      * @throws Failure if the act would destroy a member's data
      */
-    public List<AffectedMember> affectedBy(
-            List<Disruption.Target> targets, HostAccess host, Task task, CallResolution.Ready<?, ?> ready)
+    public List<AffectedMember> affectedBy(Act act, HostAccess host, Task task, CallResolution.Ready<?, ?> ready)
             throws Failure, InterruptedException {
-        return affectedBy(targets, host, ready.privileges(), settings(task, ready));
+        return affectedBy(
+                guardedTargets(act),
+                act.effects().contains(new Disruption.Reload()),
+                host,
+                ready.privileges(),
+                settings(task, ready));
+    }
+
+    /** Returns the cluster members that reverting a change takes down. */
+    public List<AffectedMember> affectedByUndo(Entry entry, HostAccess host, GuardSettings settings)
+            throws Failure, InterruptedException {
+        return affectedBy(
+                entry.undoTargets(),
+                entry.onlyReloads(),
+                host,
+                entry.invocation().user(),
+                settings);
     }
 
     /** Returns the settings for a task's call. */
@@ -60,15 +75,18 @@ public record MemberFinder(CallResolver calls, Play play, LearnedValues values) 
                         name -> ready.map(known -> known.call().on(name)));
     }
 
-    public List<AffectedMember> affectedBy(
-            List<Disruption.Target> targets, HostAccess host, RunAs privileges, GuardSettings settings)
+    private List<AffectedMember> affectedBy(
+            List<Disruption.Target> targets, boolean reload, HostAccess host, RunAs privileges, GuardSettings settings)
             throws Failure, InterruptedException {
         if (!targets.isEmpty()) {
             for (ServiceGuard guard : calls.modules().guards()) {
                 guard.requireDataSurvives(host, targets, settings);
             }
         }
-        return find(calls.modules().guards(), targets, host, privileges, settings);
+        List<ServiceGuard> guards = calls.modules().guards().stream()
+                .filter(guard -> !(reload && guard.survivesReload()))
+                .toList();
+        return find(guards, targets, host, privileges, settings);
     }
 
     /** Finds a member that an earlier run has interrupted; empty if it is down and its guard cannot wait for it. */

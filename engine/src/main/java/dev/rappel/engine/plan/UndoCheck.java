@@ -126,9 +126,8 @@ record UndoCheck(List<String> hosts, Map<Entry, PlannedOutcome.Blocked> blockers
         List<Affected> affected = new ArrayList<>();
         for (Entry entry : pending) {
             HostAccess access = environment.access(entry);
-            for (AffectedMember member : environment
-                    .finder(entry)
-                    .affectedBy(entry.undoTargets(), access, entry.invocation().user(), environment.settings(entry))) {
+            for (AffectedMember member :
+                    environment.finder(entry).affectedByUndo(entry, access, environment.settings(entry))) {
                 affected.add(new Affected(entry, member, member.member().isLeader(access)));
                 if (entry.interruptions().stream()
                         .anyMatch(recorded -> isReplaced(recorded.member(), member.identity()))) {

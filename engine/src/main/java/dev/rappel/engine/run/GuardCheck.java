@@ -59,8 +59,7 @@ final class GuardCheck implements AutoCloseable {
     boolean requestTurn(List<Act> acts) throws Failure, InterruptedException {
         List<AffectedMember> all = new ArrayList<>();
         for (Act act : acts) {
-            List<AffectedMember> members =
-                    context.stop().interruptibly(() -> services.affectedBy(MemberFinder.guardedTargets(act), ready));
+            List<AffectedMember> members = context.stop().interruptibly(() -> services.affectedBy(act, ready));
             MemberFinder.requireAttached(act, members);
             membersByAct.put(act, members);
             all.addAll(members);

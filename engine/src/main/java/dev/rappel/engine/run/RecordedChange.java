@@ -4,7 +4,6 @@ import dev.rappel.engine.event.Event;
 import dev.rappel.engine.ledger.Entry;
 import dev.rappel.engine.ledger.Interruption;
 import dev.rappel.engine.module.Act;
-import dev.rappel.engine.module.Disruption;
 import dev.rappel.engine.module.GuardSettings;
 import dev.rappel.engine.module.GuardVerdict;
 import dev.rappel.engine.module.HostAccess;
@@ -51,11 +50,7 @@ record RecordedChange(RunContext context, Entry entry) {
 
     /** Returns the cluster members that reverting the change would take down now. */
     List<AffectedMember> membersAffectedByUndo() throws Failure, InterruptedException {
-        List<Disruption.Target> targets = entry.undoTargets();
-        return targets.isEmpty()
-                ? List.of()
-                : guards().finder()
-                        .affectedBy(targets, host(), entry.invocation().user(), settings());
+        return entry.undoTargets().isEmpty() ? List.of() : guards().finder().affectedByUndo(entry, host(), settings());
     }
 
     /** Waits for a member that the change has interrupted. Returns false if it is stopped. */

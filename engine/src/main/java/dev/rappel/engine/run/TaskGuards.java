@@ -27,12 +27,11 @@ record TaskGuards(PlayGuards play, BatchInterruptions batch, Task task, Event.Ta
                 && play.plan().tasks().get(place.task()).hostPlans().size() > 1;
     }
 
-    /** Returns the members that interrupting these targets would take down now. */
-    List<AffectedMember> affectedBy(List<Disruption.Target> targets, CallResolution.Ready<?, ?> ready)
-            throws Failure, InterruptedException {
-        return targets.isEmpty()
+    /** Returns the members that an act would take down now. */
+    List<AffectedMember> affectedBy(Act act, CallResolution.Ready<?, ?> ready) throws Failure, InterruptedException {
+        return MemberFinder.guardedTargets(act).isEmpty()
                 ? List.of()
-                : play.finder().affectedBy(targets, play.host(place, ready.on(), ready.privileges()), task, ready);
+                : play.finder().affectedBy(act, play.host(place, ready.on(), ready.privileges()), task, ready);
     }
 
     /** Describes how an act takes these members down, for the ledger. */

@@ -99,6 +99,9 @@ final class KeepModule implements Module<KeepModule.Arguments, KeepModule.State>
         act = switch (verbAndUnit[0]) {
             case "restarts", "fails_restart" ->
                 act.withAddedEffects(List.of(new Disruption(unit, Disruption.Extent.TEMPORARY)));
+            case "reloads" ->
+                act.withAddedEffects(
+                        List.of(new Disruption(unit, Disruption.Extent.TEMPORARY), new Disruption.Reload()));
             case "stops" -> act.withAddedEffects(List.of(new Disruption(unit, Disruption.Extent.LASTING)));
             case "starts" -> act.withAddedEffects(List.of(new ServiceStart(unit)));
             default -> act;

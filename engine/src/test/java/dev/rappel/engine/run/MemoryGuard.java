@@ -37,8 +37,15 @@ final class MemoryGuard implements ServiceGuard {
     final AtomicInteger searches = new AtomicInteger();
     private final MemoryHosts hosts;
 
+    boolean survivesReload;
+
     MemoryGuard(MemoryHosts hosts) {
         this.hosts = hosts;
+    }
+
+    @Override
+    public boolean survivesReload() {
+        return survivesReload;
     }
 
     @Override

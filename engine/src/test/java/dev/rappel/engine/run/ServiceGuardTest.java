@@ -68,6 +68,18 @@ final class ServiceGuardTest {
                         List.of()));
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void a_reload_and_its_rollback_are_guarded_unless_the_service_survives_them(boolean survives) throws Exception {
+        guard.survivesReload = survives;
+
+        trial.run(play("  serial: 1\n", "  - keep: {key: pid, value: new, mode: reloads}\n" + FAIL));
+
+        assertThat(guard.calls)
+                .filteredOn(call -> call.matches(".* (ACT|ROLLBACK)"))
+                .isEqualTo(survives ? List.of() : List.of("h2 ACT", "h2 ROLLBACK", "h2 ROLLBACK"));
+    }
+
     @Test
     void an_outcome_is_journalled_with_its_own_act_only() throws Exception {
         assertThat(trial.run(play("", RESTART)).failure()).isEmpty();

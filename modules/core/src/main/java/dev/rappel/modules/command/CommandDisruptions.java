@@ -90,6 +90,9 @@ record CommandDisruptions(List<DisruptingCommand> found, Optional<String> declar
                         new PlannedUnitState(UnitName.withType(command.unit().get()), true));
             }
         }
+        if (onlyReloads()) {
+            effects.add(new Disruption.Reload());
+        }
         if (mayReboot()) {
             effects.add(new MayReboot());
         }
@@ -97,6 +100,12 @@ record CommandDisruptions(List<DisruptingCommand> found, Optional<String> declar
             effects.add(new Disruption.Detached());
         }
         return effects;
+    }
+
+    private boolean onlyReloads() {
+        return declared.isEmpty()
+                && !found.isEmpty()
+                && found.stream().allMatch(command -> command.action() == DisruptingCommand.Action.RELOAD);
     }
 
     private boolean mayReboot() {

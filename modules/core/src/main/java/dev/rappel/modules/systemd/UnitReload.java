@@ -35,6 +35,7 @@ final class UnitReload {
         return Act.quiet(Act.Kind.INTERRUPT, state.unit(), UnitAction.RELOAD.word(), step(state, deadline, "reload"))
                 .withAddedEffects(List.of(
                         UnitAction.RELOAD,
+                        new Disruption.Reload(),
                         new Disruption(new Disruption.Unit(state.unit()), Disruption.Extent.TEMPORARY)));
     }
 

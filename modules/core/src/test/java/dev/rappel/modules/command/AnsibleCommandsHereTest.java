@@ -149,6 +149,15 @@ class AnsibleCommandsHereTest {
     }
 
     @Test
+    void a_command_that_does_nothing_but_reload_is_marked() throws Exception {
+        assertThat(plan(AnsibleCommandModule.COMMAND, "cmd: systemctl reload a").effects())
+                .contains(new Disruption.Reload());
+        assertThat(plan(AnsibleCommandModule.SHELL, "cmd: systemctl reload a || systemctl restart a")
+                        .effects())
+                .doesNotContain(new Disruption.Reload());
+    }
+
+    @Test
     void a_restart_in_the_background_is_marked_as_detached() throws Exception {
         assertThat(plan(AnsibleCommandModule.SHELL, "cmd: (sleep 1; service a restart) &")
                         .effects())

@@ -26,6 +26,12 @@ public final class PatroniGuard implements ServiceGuard {
         return "patroni";
     }
 
+    /** Patroni handles SIGHUP, and keeps its configuration if the new one is invalid. */
+    @Override
+    public boolean survivesReload() {
+        return true;
+    }
+
     @Override
     public Script detection(String host, List<Disruption.Target> targets, GuardSettings settings) {
         return HostInstances.script(targets);
