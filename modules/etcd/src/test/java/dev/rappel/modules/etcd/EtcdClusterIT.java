@@ -23,7 +23,6 @@ import dev.rappel.modules.etcd.cluster.ClusterState;
 import dev.rappel.modules.etcd.cluster.MemberAccess;
 import dev.rappel.modules.etcd.cluster.MemberConnector;
 import dev.rappel.modules.etcd.cluster.MemberReport;
-import dev.rappel.modules.etcd.cluster.QuorumGuard;
 import dev.rappel.modules.etcd.health.DataComparison;
 import dev.rappel.modules.etcd.health.HealthArguments;
 import dev.rappel.modules.etcd.health.HealthModule;
@@ -146,11 +145,12 @@ final class EtcdClusterIT {
                 .filter(h -> !h.name().equals(leader) && !h.name().equals(follower.name()))
                 .findFirst()
                 .orElseThrow();
-        assertThat(QuorumGuard.verdict(follower, MemberAccess.DEFAULTS)).isInstanceOf(GuardVerdict.Allowed.class);
-        assertThat(QuorumGuard.evaluate(state, leader)).isInstanceOf(GuardVerdict.Denied.class);
+        assertThat(ClusterStates.verdict(ClusterQuery.at(follower, MemberAccess.DEFAULTS), follower.name()))
+                .isInstanceOf(GuardVerdict.Allowed.class);
+        assertThat(ClusterStates.verdict(state, leader)).isInstanceOf(GuardVerdict.Denied.class);
         cluster.machine(third.name()).exec("systemctl stop etcd");
         try {
-            assertThat(QuorumGuard.verdict(follower, MemberAccess.DEFAULTS))
+            assertThat(ClusterStates.verdict(ClusterQuery.at(follower, MemberAccess.DEFAULTS), follower.name()))
                     .isInstanceOfSatisfying(
                             GuardVerdict.Denied.class,
                             denied -> assertThat(denied.why()).contains(third.name()));

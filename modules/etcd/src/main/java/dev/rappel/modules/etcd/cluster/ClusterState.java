@@ -89,17 +89,25 @@ public record ClusterState(List<MemberReport> reports, Map<String, String> units
 
     /** Whether a majority of the voters is healthy. */
     public boolean hasQuorum() {
-        return hasQuorumWithout("");
+        return healthyVoters().size() >= quorum();
     }
 
-    /** Whether a majority of the voters is healthy without the given host. */
-    boolean hasQuorumWithout(String host) {
-        List<ListedMember> voters = voters();
-        long healthy = voters.stream()
-                .flatMap(v -> byId(v.id()).stream())
-                .filter(a -> a.isHealthy() && !a.host().equals(host))
-                .count();
-        return healthy > voters.size() / 2;
+    /** Returns the number of voters that form a majority. */
+    public int quorum() {
+        return voters().size() / 2 + 1;
+    }
+
+    /** Returns the voters that have a leader and serve reads. */
+    public List<MemberReport.Answered> healthyVoters() {
+        return voters().stream()
+                .flatMap(voter -> byId(voter.id()).stream())
+                .filter(MemberReport.Answered::isHealthy)
+                .toList();
+    }
+
+    /** Whether a CORRUPT alarm names this member, or names none because etcd cannot tell which one is corrupt. */
+    boolean mayBeCorrupt(long id) {
+        return alarms().stream().anyMatch(alarm -> alarm.isCorrupt() && (alarm.member() == id || alarm.member() == 0));
     }
 
     /** Returns the distinct alarms of all members. */
@@ -124,5 +132,16 @@ public record ClusterState(List<MemberReport> reports, Map<String, String> units
                         .map(l -> l.name() + " (" + MemberStatus.hex(id) + ")")
                         .findFirst())
                 .orElseGet(() -> "member " + MemberStatus.hex(id));
+    }
+
+    /** Like {@link #name}, but also names an unresponsive voter by its host if that is unambiguous. */
+    String voterName(ListedMember voter) {
+        boolean onlyOne = unresponsive().size() == 1
+                && voters().stream().filter(other -> byId(other.id()).isEmpty()).count() == 1;
+        return unresponsive().stream()
+                .map(MemberReport::host)
+                .filter(host -> byId(voter.id()).isEmpty() && (onlyOne || host.equals(voter.name())))
+                .findFirst()
+                .orElseGet(() -> name(voter.id()));
     }
 }

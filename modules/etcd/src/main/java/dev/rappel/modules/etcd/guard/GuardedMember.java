@@ -18,6 +18,7 @@ import dev.rappel.modules.etcd.cluster.MemberAccessByHost;
 import dev.rappel.modules.etcd.cluster.MemberConnector;
 import dev.rappel.modules.etcd.cluster.MemberReason;
 import dev.rappel.modules.etcd.cluster.MemberReport;
+import dev.rappel.modules.etcd.cluster.QuorumRules;
 import dev.rappel.modules.etcd.host.restart.CrashLoopWatch;
 import dev.rappel.modules.etcd.host.restart.PeerConnections;
 import dev.rappel.modules.etcd.leadership.LeadershipTransfer;
@@ -243,11 +244,11 @@ record GuardedMember(
                     new ResultBuilder().put("learner", true).fields());
         }
         if (refusal.isPresent()) {
-            return QuorumRules.judgeBlind(
+            return UnqueriedClusterRules.evaluate(
                     PeerCensus.take(host, connections, state),
                     situation,
                     refusal.get(),
-                    QuorumRules.remedy(MemberReason.LOGIN_NEEDED));
+                    UnqueriedClusterRules.remedy(MemberReason.LOGIN_NEEDED));
         }
         if (state.listed().isEmpty()) {
             Problem problem = Problem.of(state, host);
@@ -255,14 +256,14 @@ record GuardedMember(
                 return new GuardVerdict.Denied(
                         GuardVerdict.Reason.PEERS_UNHEALTHY,
                         "etcd on " + host.name() + " has no quorum now: " + problem.text(),
-                        QuorumRules.remedy(problem.reason()),
+                        UnqueriedClusterRules.remedy(problem.reason()),
                         ModuleCall.nothing());
             }
-            return QuorumRules.judgeBlind(
+            return UnqueriedClusterRules.evaluate(
                     PeerCensus.take(host, connections, state),
                     situation,
                     problem.text(),
-                    QuorumRules.remedy(problem.reason()));
+                    UnqueriedClusterRules.remedy(problem.reason()));
         }
         Set<Long> stopped = situation.stopped().stream()
                 .flatMap(other -> other instanceof GuardedMember member ? member.status().stream() : Stream.empty())
@@ -274,17 +275,24 @@ record GuardedMember(
                 self.or(() -> status).map(MemberStatus::id),
                 stopped,
                 situation.started().size());
-        if (verdict instanceof GuardVerdict.Denied denied && denied.reason() == GuardVerdict.Reason.PEERS_UNHEALTHY) {
+        if (!(verdict instanceof GuardVerdict.Denied denied)) {
+            return verdict;
+        }
+        if (denied.reason() == GuardVerdict.Reason.LEADER) {
+            return LeadershipTransfer.asRemedy(denied, Optional.empty());
+        }
+        if (denied.reason() == GuardVerdict.Reason.PEERS_UNHEALTHY) {
             Optional<PeerCensus> hidden = runningOutOfReach(host, state);
             if (hidden.isPresent()) {
-                return QuorumRules.judgeBlind(
+                return UnqueriedClusterRules.evaluate(
                         hidden.get(),
                         situation,
                         "some members accept clients only on their own hosts",
                         "include their hosts in the play");
             }
         }
-        return verdict;
+        return new GuardVerdict.Denied(
+                denied.reason(), denied.why(), denied.help() + "; " + UnqueriedClusterRules.OVERRIDE, denied.seen());
     }
 
     /**

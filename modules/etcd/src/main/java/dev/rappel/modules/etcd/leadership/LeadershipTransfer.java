@@ -3,6 +3,7 @@ package dev.rappel.modules.etcd.leadership;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Approval;
 import dev.rappel.engine.module.Effect;
+import dev.rappel.engine.module.GuardVerdict;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.VersionNumber;
@@ -152,6 +153,12 @@ public record LeadershipTransfer(MemberAccessByHost connections, Optional<Versio
             return now.raftTerm() > term ? Progress.BACK : Progress.GOING;
         }
         return now.leader() == 0 ? Progress.GOING : Progress.GONE;
+    }
+
+    /** Returns the denial with a transfer to a member of the wanted version as its remedy. */
+    public static GuardVerdict asRemedy(GuardVerdict.Denied denied, Optional<VersionNumber> wanted) {
+        return new GuardVerdict.Denied(
+                denied.reason(), denied.why(), denied.help(), denied.seen(), Optional.of(act(wanted)));
     }
 
     /**

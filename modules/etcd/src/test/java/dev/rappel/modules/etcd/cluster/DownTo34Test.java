@@ -3,6 +3,7 @@ package dev.rappel.modules.etcd.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rappel.engine.module.GuardVerdict;
+import dev.rappel.modules.etcd.ClusterStates;
 import dev.rappel.modules.etcd.Trace34;
 import dev.rappel.modules.etcd.Trace34.Moment;
 import dev.rappel.modules.etcd.rpc.MemberStatus;
@@ -37,7 +38,7 @@ final class DownTo34Test {
 
     @ParameterizedTest
     @EnumSource(value = Moment.class, names = "STARTED_WITHOUT_SWITCH", mode = EnumSource.Mode.EXCLUDE)
-    void followers_may_stop_and_the_leader_transfers_leadership_first(Moment moment) {
+    void followers_may_stop_and_the_leader_transfers_leadership_first(Moment moment) throws Exception {
         ClusterState state = Trace34.at(moment).cluster();
         String leader = state.leader().orElseThrow().host();
         if (H3_LEADS.contains(moment)) {
@@ -46,7 +47,7 @@ final class DownTo34Test {
             assertThat(leader).isEqualTo("h1");
         }
         for (String host : Trace34.HOSTS) {
-            GuardVerdict verdict = QuorumGuard.evaluate(state, host);
+            GuardVerdict verdict = ClusterStates.verdict(state, host);
             if (host.equals(leader)) {
                 assertThat(verdict)
                         .isInstanceOfSatisfying(
@@ -59,11 +60,11 @@ final class DownTo34Test {
     }
 
     @Test
-    void while_one_is_down_only_that_one_may_be_touched() {
+    void while_one_is_down_only_that_one_may_be_touched() throws Exception {
         ClusterState state = Trace34.at(Moment.STARTED_WITHOUT_SWITCH).cluster();
-        assertThat(QuorumGuard.evaluate(state, "h1")).isInstanceOf(GuardVerdict.Allowed.class);
+        assertThat(ClusterStates.verdict(state, "h1")).isInstanceOf(GuardVerdict.Allowed.class);
         for (String host : List.of("h2", "h3")) {
-            assertThat(QuorumGuard.evaluate(state, host))
+            assertThat(ClusterStates.verdict(state, host))
                     .isInstanceOfSatisfying(
                             GuardVerdict.Denied.class, d -> assertThat(d.why()).endsWith("needed; unhealthy: h1"));
         }

@@ -106,7 +106,7 @@ final class PeerCensusTest {
     }
 
     private GuardVerdict verdict(boolean serial) throws Exception {
-        return QuorumRules.judgeBlind(
+        return UnqueriedClusterRules.evaluate(
                 PeerCensus.take(host, MemberAccess.DEFAULTS, new ClusterState(List.of(), Map.of())),
                 new ServiceMember.Situation(ServiceMember.Purpose.ACT, serial, List.of(), List.of()),
                 "",

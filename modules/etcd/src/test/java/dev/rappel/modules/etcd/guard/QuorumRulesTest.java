@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rappel.engine.module.GuardVerdict;
 import dev.rappel.engine.module.ServiceMember;
+import dev.rappel.modules.etcd.Otherwise;
 import dev.rappel.modules.etcd.cluster.ClusterState;
 import dev.rappel.modules.etcd.cluster.MemberReport;
-import dev.rappel.modules.etcd.leadership.LeadershipTransfer;
+import dev.rappel.modules.etcd.cluster.QuorumRules;
 import dev.rappel.modules.etcd.rpc.ListedMember;
+import dev.rappel.modules.etcd.rpc.MemberAlarm;
 import dev.rappel.modules.etcd.rpc.MemberStatus;
 import java.util.List;
 import java.util.Map;
@@ -93,7 +95,22 @@ final class QuorumRulesTest {
                 (GuardVerdict.Denied) QuorumRules.evaluate(cluster(3, 3), "h2", Optional.of(2L), Set.of(), 0);
 
         assertThat(verdict.reason()).isEqualTo(GuardVerdict.Reason.LEADER);
-        assertThat(verdict.remedy()).get().matches(LeadershipTransfer::is);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "3, 3, 0, TOO_FEW_MEMBERS",
+        "3, 3, 1, TOO_FEW_MEMBERS",
+        "3, 0, 0, TOO_FEW_MEMBERS",
+        "3, 1, 0, allowed",
+        "3, 77, 0, allowed",
+        "5, 3, 0, allowed"
+    })
+    void a_corrupt_voter_is_not_healthy(int voters, long corrupt, int started, String expected) {
+        ClusterState state = new ClusterState(
+                Otherwise.alarmed(cluster(voters, voters), new MemberAlarm(corrupt, MemberAlarm.CORRUPT)), Map.of());
+        assertThat(outcome(QuorumRules.evaluate(state, "h1", Optional.of(1L), Set.of(), started)))
+                .isEqualTo(expected);
     }
 
     @Test
@@ -106,12 +123,15 @@ final class QuorumRulesTest {
     void without_a_query_only_a_serial_play_beside_running_peers_goes_ahead() {
         PeerCensus running = new PeerCensus(List.of("h2", "h3"), List.of(), List.of());
 
-        assertThat(outcome(QuorumRules.judgeBlind(running, SERIAL, "", ""))).isEqualTo("warned");
-        assertThat(outcome(QuorumRules.judgeBlind(running, PARALLEL, "", ""))).isEqualTo("UNKNOWN_STATE");
-        assertThat(outcome(QuorumRules.judgeBlind(
+        assertThat(outcome(UnqueriedClusterRules.evaluate(running, SERIAL, "", "")))
+                .isEqualTo("warned");
+        assertThat(outcome(UnqueriedClusterRules.evaluate(running, PARALLEL, "", "")))
+                .isEqualTo("UNKNOWN_STATE");
+        assertThat(outcome(UnqueriedClusterRules.evaluate(
                         new PeerCensus(List.of("h2"), List.of(), List.of("h3")), SERIAL, "", "")))
                 .isEqualTo("PEERS_UNHEALTHY");
-        assertThat(outcome(QuorumRules.judgeBlind(new PeerCensus(List.of("h2"), List.of(), List.of()), SERIAL, "", "")))
+        assertThat(outcome(UnqueriedClusterRules.evaluate(
+                        new PeerCensus(List.of("h2"), List.of(), List.of()), SERIAL, "", "")))
                 .isEqualTo("TOO_FEW_MEMBERS");
     }
 

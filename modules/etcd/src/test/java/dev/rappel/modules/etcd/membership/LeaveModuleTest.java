@@ -6,8 +6,8 @@ import dev.rappel.engine.module.Change;
 import dev.rappel.engine.module.GuardVerdict;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.ModuleCall;
+import dev.rappel.modules.etcd.ClusterStates;
 import dev.rappel.modules.etcd.cluster.ClusterState;
-import dev.rappel.modules.etcd.cluster.QuorumGuard;
 import dev.rappel.modules.etcd.host.TestMember;
 import dev.rappel.modules.etcd.rpc.ListedMember;
 import dev.rappel.testkit.LocalHost;
@@ -37,7 +37,7 @@ final class LeaveModuleTest {
     }
 
     @Test
-    void one_of_two_may_leave_while_both_are_healthy_and_the_other_one_leads() {
+    void one_of_two_may_leave_while_both_are_healthy_and_the_other_one_leads() throws Exception {
         ClusterState pair = LostMemberSearchTest.cluster(2, Set.of());
         assertThat(verdict(pair, "h2")).isInstanceOf(GuardVerdict.Allowed.class);
         assertThat(verdict(pair, "h1"))
@@ -68,8 +68,8 @@ final class LeaveModuleTest {
         };
     }
 
-    private static GuardVerdict verdict(ClusterState cluster, String host) {
-        return LeaveModule.ofTwo((GuardVerdict.Denied) QuorumGuard.evaluate(cluster, host), cluster, host);
+    private static GuardVerdict verdict(ClusterState cluster, String host) throws Exception {
+        return LeaveModule.ofTwo((GuardVerdict.Denied) ClusterStates.verdict(cluster, host), cluster, host);
     }
 
     private Change<LeaveModule.State> change(int voters) {

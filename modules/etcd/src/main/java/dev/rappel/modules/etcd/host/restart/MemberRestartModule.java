@@ -28,7 +28,6 @@ import dev.rappel.modules.etcd.cluster.JournalExplainer;
 import dev.rappel.modules.etcd.cluster.MemberAccessByHost;
 import dev.rappel.modules.etcd.cluster.MemberConnector;
 import dev.rappel.modules.etcd.cluster.OtherEtcdInstances;
-import dev.rappel.modules.etcd.cluster.QuorumGuard;
 import dev.rappel.modules.etcd.host.member.BinaryVersionCache;
 import dev.rappel.modules.etcd.host.member.DiscoveredMember;
 import dev.rappel.modules.etcd.host.member.HostProblem;
@@ -500,7 +499,7 @@ public final class MemberRestartModule implements Module<MemberRestartArguments,
     @Override
     public GuardVerdict guardUndo(HostAccess host, ModuleCall<MemberRestartArguments> call, Act act)
             throws Failure, InterruptedException {
-        return QuorumGuard.rollbackVerdict(host, connections(call));
+        return RestartPreconditions.evaluateRollback(ClusterSurvey.beyondPlay(host, connections(call)), host.name());
     }
 
     @Override

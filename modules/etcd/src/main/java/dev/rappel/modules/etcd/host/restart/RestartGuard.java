@@ -9,7 +9,6 @@ import dev.rappel.modules.Countdown;
 import dev.rappel.modules.etcd.cluster.ClusterHealthCheck;
 import dev.rappel.modules.etcd.cluster.ClusterProblem;
 import dev.rappel.modules.etcd.cluster.ClusterState;
-import dev.rappel.modules.etcd.cluster.QuorumGuard;
 import dev.rappel.modules.etcd.leadership.LeadershipTransfer;
 import dev.rappel.modules.etcd.rpc.MemberAlarm;
 import dev.rappel.modules.etcd.version.MinorVersion;
@@ -58,26 +57,18 @@ public record RestartGuard(
         Countdown countdown = new Countdown(quorumTimeout);
         while (true) {
             ClusterState state = probe.now();
-            GuardVerdict verdict = QuorumGuard.evaluate(state, host.name());
+            GuardVerdict verdict = RestartPreconditions.evaluate(state, host.name());
             if (!(verdict instanceof GuardVerdict.Denied denied)) {
                 return blocker(state, host.name()).orElse(verdict);
-            } else if (QuorumGuard.needsLeadershipTransfer(state, host.name())) {
-                return blocker(state, host.name()).orElseGet(() -> withLeadershipTransfer(denied));
+            } else if (denied.reason() == GuardVerdict.Reason.LEADER) {
+                // No earlier task has transferred leadership, or the member has become the leader again.
+                return blocker(state, host.name()).orElseGet(() -> LeadershipTransfer.asRemedy(denied, next));
             } else if (denied.reason() != GuardVerdict.Reason.PEERS_UNHEALTHY || countdown.isOver()) {
                 return verdict;
             }
             host.reportProgress("waiting " + countdown + ": " + denied.why());
             host.pause(RETRY_INTERVAL);
         }
-    }
-
-    /**
-     * Adds a leadership transfer to the verdict as its remedy. This is needed if no earlier task transferred
-     * leadership, or if the member has become the leader again.
-     */
-    private GuardVerdict withLeadershipTransfer(GuardVerdict.Denied denied) {
-        return new GuardVerdict.Denied(
-                denied.reason(), denied.why(), denied.help(), denied.seen(), Optional.of(LeadershipTransfer.act(next)));
     }
 
     /** Returns a reason other than the quorum to deny the restart. */

@@ -1,0 +1,97 @@
+package dev.rappel.modules.etcd.guard;
+
+import dev.rappel.engine.module.GuardVerdict;
+import dev.rappel.engine.module.ServiceMember;
+import dev.rappel.engine.value.Value;
+import dev.rappel.modules.ResultBuilder;
+import dev.rappel.modules.etcd.cluster.MemberReason;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Decides whether a member may be interrupted if its cluster cannot be queried. Performs no I/O. */
+final class UnqueriedClusterRules {
+    static final String OVERRIDE = "to accept an outage, set `allow_outage: true` on the play";
+
+    private UnqueriedClusterRules() {}
+
+    /**
+     * Returns the verdict for a cluster that cannot be queried. Allows one host at a time, and only while all peers
+     * are running.
+     *
+     * @param cause why the query failed
+     * @param remedy how to let the guard query the cluster
+     */
+    static GuardVerdict evaluate(PeerCensus peers, ServiceMember.Situation situation, String cause, String remedy) {
+        Value.MapValue seen = new ResultBuilder()
+                .put("queried", false)
+                .put("active_peers", peers.active())
+                .fields();
+        String cannotQuery = "the guard cannot query etcd (" + cause + ")";
+        List<String> missing = Stream.concat(peers.stopped().stream(), peers.unknown().stream())
+                .toList();
+        String help = remedy + "; " + OVERRIDE;
+        if (!peers.identified()) {
+            return new GuardVerdict.Denied(
+                    GuardVerdict.Reason.UNKNOWN_STATE,
+                    cannotQuery + ", and cannot identify the other members",
+                    remedy + ", or include the hosts of all members in the play; " + OVERRIDE,
+                    seen);
+        }
+        if (peers.size() == 1) {
+            return new GuardVerdict.Allowed(
+                    seen,
+                    true,
+                    List.of(cannotQuery + ": the member has no peers, so the cluster is unavailable while it is down; "
+                            + remedy));
+        }
+        if (missing.size() > situation.started().size()) {
+            return new GuardVerdict.Denied(
+                    GuardVerdict.Reason.PEERS_UNHEALTHY,
+                    cannotQuery + ", and the quorum may depend on this member" + list("; not running: ", missing),
+                    help,
+                    seen);
+        }
+        if (!situation.stopped().isEmpty() || peers.size() == 2) {
+            return new GuardVerdict.Denied(
+                    GuardVerdict.Reason.TOO_FEW_MEMBERS,
+                    cannotQuery
+                            + ", and the quorum may depend on this member: "
+                            + (peers.size() == 2
+                                    ? "the cluster has two members"
+                                    : "this playbook leaves another member stopped"),
+                    help,
+                    seen);
+        }
+        if (!situation.serial() && situation.purpose() != ServiceMember.Purpose.ROLLBACK) {
+            return new GuardVerdict.Denied(
+                    GuardVerdict.Reason.UNKNOWN_STATE,
+                    cannotQuery + ", so it cannot protect the quorum",
+                    remedy + ", or set `serial: 1` on the play; " + OVERRIDE,
+                    seen);
+        }
+        return new GuardVerdict.Allowed(
+                seen,
+                true,
+                List.of(cannotQuery
+                        + ": it only checks that the other members are running, and does not transfer leadership; "
+                        + remedy));
+    }
+
+    /** Returns a help line that names the missing variable or keyword. */
+    static String remedy(MemberReason reason) {
+        return switch (reason) {
+            case LOGIN_NEEDED -> "set etcd_auth_user and etcd_auth_password";
+            case TLS, CONNECTION_CLOSED -> "set etcd_client_cacert, etcd_client_cert and etcd_client_key";
+            case NO_PERMISSION -> "set `become: true`, or etcd_endpoint";
+            case UNIT_NOT_FOUND, PROCESS_NOT_FOUND -> "set etcd_unit or etcd_endpoint";
+            case TIMEOUT, NO_LEADER, NOT_RUNNING, HOST_UNREACHABLE, LEARNER ->
+                "check the cluster with the etcd-health playbook";
+            case CONNECTION_REFUSED, UNKNOWN ->
+                "set etcd_endpoint; with TLS, also set etcd_client_cacert, etcd_client_cert and etcd_client_key";
+        };
+    }
+
+    private static String list(String label, List<String> names) {
+        return names.isEmpty() ? "" : label + String.join(", ", names);
+    }
+}

@@ -1,0 +1,120 @@
+package dev.rappel.modules.etcd.cluster;
+
+import static dev.rappel.modules.etcd.ClusterStates.cluster;
+import static dev.rappel.modules.etcd.ClusterStates.unread;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.rappel.modules.etcd.Otherwise;
+import dev.rappel.modules.etcd.rpc.ListedMember;
+import dev.rappel.modules.etcd.rpc.MemberAlarm;
+import dev.rappel.modules.etcd.rpc.MemberStatus;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+final class ClusterHealthCheckTest {
+    @Test
+    void distinguishes_a_rebootstrapped_member_from_a_foreign_one() {
+        List<MemberReport> seen = new ArrayList<>(cluster(3, 1).reports());
+        MemberReport.Answered third = (MemberReport.Answered) seen.removeLast();
+        seen.add(new MemberReport.Answered(
+                third.host(),
+                Otherwise.alone(third.status()),
+                third.clusterVersion(),
+                List.of(new ListedMember(3, "h3", List.of(), List.of(), false)),
+                List.of(),
+                Optional.empty()));
+        List<ClusterProblem> found = ClusterHealthCheck.findings(new ClusterState(seen, Map.of()));
+        assertThat(ClusterProblem.seen(found)).startsWith("h3: lost its data");
+        assertThat(ClusterProblem.help(found))
+                .contains("etcdctl member remove 3")
+                .doesNotContain("-l");
+    }
+
+    @Test
+    void a_healthy_cluster_has_no_findings() {
+        assertThat(ClusterHealthCheck.findings(cluster(3, 2))).isEmpty();
+    }
+
+    @Test
+    void an_auth_rejection_is_not_reported_as_a_lost_quorum() {
+        assertThat(ClusterHealthCheck.serving(refused(MemberReason.TIMEOUT))).isPresent();
+        assertThat(ClusterHealthCheck.serving(refused(MemberReason.LOGIN_NEEDED)))
+                .isEmpty();
+    }
+
+    private static ClusterState refused(MemberReason reason) {
+        return new ClusterState(
+                cluster(3, 1).reports().stream()
+                        .map(s -> unread((MemberReport.Answered) s, reason, "the read failed"))
+                        .toList(),
+                Map.of());
+    }
+
+    @Test
+    void a_learner_alone_is_no_cluster() {
+        MemberReport.Answered first =
+                (MemberReport.Answered) cluster(3, 1).reports().getFirst();
+        MemberStatus s = first.status();
+        MemberStatus learner = Otherwise.status(s, s.leader() + 1, true);
+        ClusterState state = new ClusterState(
+                List.of(new MemberReport.Answered("h1", learner, "3.7.0", List.of(), List.of(), Optional.empty())),
+                Map.of());
+        assertThat(ClusterProblem.seen(ClusterHealthCheck.findings(state)))
+                .isEqualTo("the cluster: no voting member is on a host of this play");
+    }
+
+    @Test
+    void everything_that_is_wrong_is_found_at_once() {
+        List<MemberReport> seen = Otherwise.alarmed(cluster(3, 1), new MemberAlarm(2, "NOSPACE"));
+        seen.remove(2);
+        assertThat(ClusterProblem.seen(ClusterHealthCheck.findings(new ClusterState(seen, Map.of()))))
+                .contains("member h3", "not on any host of this play", "h2: alarm NOSPACE");
+    }
+
+    @Test
+    void a_host_whose_member_was_removed_gets_a_new_one_only_when_no_downgrade_is_on() {
+        assertThat(helpForStranger(cluster(3, 1)))
+                .isEqualTo("exclude it with -l 'all:!h4', or add it as a member: etcd-replace-member.yml");
+        assertThat(helpForStranger(lowering()))
+                .isEqualTo("exclude it with -l 'all:!h4', or once the downgrade is finished, or cancelled"
+                        + " with etcd-downgrade-cancel.yml, add it as a member: etcd-replace-member.yml");
+    }
+
+    @Test
+    void a_member_with_damaged_data_is_replaced_only_when_no_downgrade_is_on() {
+        MemberAlarm damage = new MemberAlarm(1, MemberAlarm.CORRUPT);
+        String replace = "replace that member, because its data cannot be repaired: etcdctl member remove";
+        assertThat(helpForAlarm(cluster(3, 2), damage)).startsWith(replace);
+        assertThat(helpForAlarm(lowering(), damage))
+                .startsWith("cancel the downgrade first: etcdctl downgrade cancel; then " + replace)
+                .endsWith("only then run etcdctl alarm disarm");
+    }
+
+    private static String helpForAlarm(ClusterState state, MemberAlarm alarm) {
+        List<MemberReport> seen = Otherwise.alarmed(state, alarm);
+        return ClusterProblem.help(ClusterHealthCheck.findings(new ClusterState(seen, Map.of())));
+    }
+
+    private static ClusterState lowering() {
+        MemberStatus.Downgrade downgrade = new MemberStatus.Downgrade(true, "3.6.0");
+        return new ClusterState(
+                cluster(3, 1).reports().stream()
+                        .map(s -> enabled((MemberReport.Answered) s, downgrade))
+                        .toList(),
+                Map.of());
+    }
+
+    private static String helpForStranger(ClusterState state) {
+        List<MemberReport> seen = new ArrayList<>(state.reports());
+        seen.add(new MemberReport.Unresponsive("h4", MemberReason.CONNECTION_REFUSED, "no answer", ""));
+        return ClusterProblem.help(ClusterHealthCheck.findings(new ClusterState(seen, Map.of())));
+    }
+
+    private static MemberReport enabled(MemberReport.Answered a, MemberStatus.Downgrade downgrade) {
+        return new MemberReport.Answered(
+                a.host(), a.status().with(downgrade), a.clusterVersion(), a.members(), a.alarms(), a.readFailure());
+    }
+}
