@@ -1,5 +1,6 @@
 package dev.rappel.engine.module;
 
+import dev.rappel.engine.value.RecordSchema;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -60,6 +61,14 @@ public final class Modules {
 
     public List<ServiceGuard> guards() {
         return guards.get();
+    }
+
+    /** Whether a service guard reads this variable. */
+    public boolean isGuardVariable(String name) {
+        return guards().stream()
+                .flatMap(guard -> guard.settingsTypes().stream())
+                .flatMap(type -> RecordSchema.of(type).components().stream())
+                .anyMatch(component -> component.variable().equals(Optional.of(name)));
     }
 
     /**

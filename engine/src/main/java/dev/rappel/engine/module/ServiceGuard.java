@@ -13,6 +13,11 @@ public interface ServiceGuard {
     /** The service's name, as plans and journals show it. */
     String service();
 
+    /** Returns the records that the guard passes to {@link GuardSettings#fromVariables}, which name its variables. */
+    default List<Class<? extends Record>> settingsTypes() {
+        return List.of();
+    }
+
     /**
      * Returns a read-only script that detects this service on a host. The scripts of all guards are sent in one round
      * trip, for every disruption on every host.

@@ -116,6 +116,7 @@ public final class PlaybookReader {
                     || RetentionPolicy.VARIABLES.contains(variable.name());
             if (typed && !builtIn && !known.contains(variable.name())) {
                 DidYouMean.question(variable.name(), known)
+                        .filter(_ -> !request.modules().isGuardVariable(variable.name()))
                         .ifPresent(guess -> found.add(Diagnostic.warning(
                                         PlaybookErrorCode.UNUSED_EXTRA,
                                         "unused variable `" + variable.name() + "`",

@@ -19,6 +19,11 @@ public final class KubernetesGuard implements ServiceGuard {
     }
 
     @Override
+    public List<Class<? extends Record>> settingsTypes() {
+        return List.of(KubernetesSettings.class);
+    }
+
+    @Override
     public Script detection(String host, List<Disruption.Target> targets, GuardSettings settings) {
         return ApiServerHost.script(targets);
     }

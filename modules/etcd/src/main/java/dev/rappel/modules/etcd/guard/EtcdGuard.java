@@ -10,6 +10,7 @@ import dev.rappel.engine.module.ServiceGuard;
 import dev.rappel.engine.module.ServiceMember;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
+import dev.rappel.modules.etcd.cluster.MemberAccess;
 import dev.rappel.modules.etcd.host.member.HostProblem;
 import dev.rappel.modules.etcd.host.restart.DataMountCheck;
 import java.util.ArrayList;
@@ -21,6 +22,11 @@ public final class EtcdGuard implements ServiceGuard {
     @Override
     public String service() {
         return "etcd";
+    }
+
+    @Override
+    public List<Class<? extends Record>> settingsTypes() {
+        return List.of(MemberAccess.class, EtcdGuardSettings.class, EtcdGuardSettings.Mounts.class);
     }
 
     @Override

@@ -33,6 +33,11 @@ public final class PatroniGuard implements ServiceGuard {
     }
 
     @Override
+    public List<Class<? extends Record>> settingsTypes() {
+        return List.of(PatroniSettings.class, PatroniGuardSettings.class);
+    }
+
+    @Override
     public Script detection(String host, List<Disruption.Target> targets, GuardSettings settings) {
         return HostInstances.script(targets);
     }
