@@ -66,6 +66,21 @@ public interface Hosts {
     }
 
     /**
+     * Writes a claim for a cluster on the host, which need not be locked, and renews it until it is released.
+     *
+     * @throws Failure if the host cannot hold a claim
+     */
+    default HostClaim claim(String host, HostClaim.Cluster cluster, HostClaim.Owner owner)
+            throws Failure, InterruptedException {
+        throw Failure.of(Failure.Kind.FAILED, host + " cannot hold a reservation");
+    }
+
+    /** Returns the unexpired claims for a cluster on the host. Read-only. */
+    default List<HostClaim.Rival> claims(String host, HostClaim.Cluster cluster) throws Failure, InterruptedException {
+        return List.of();
+    }
+
+    /**
      * Tests that the host accepts a new login, independently of any open connection.
      *
      * @throws Failure of kind UNREACHABLE if it does not

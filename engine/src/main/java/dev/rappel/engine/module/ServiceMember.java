@@ -15,6 +15,15 @@ public interface ServiceMember {
     /** The unit that runs the member, which distinguishes it from other members on its host. */
     String unit();
 
+    /**
+     * Describes the member's cluster, so that a run can reserve it before {@link #canSpare}. Read-only.
+     *
+     * @return empty if the members are unknown; the plan then warns that other runs are not excluded
+     */
+    default Optional<ServiceCluster> cluster(HostAccess host) throws Failure, InterruptedException {
+        return Optional.empty();
+    }
+
     /** Whether the member is currently the leader of its cluster. Returns false if that cannot be determined. */
     boolean isLeader(HostAccess host) throws InterruptedException;
 
