@@ -128,6 +128,9 @@ public final class PlanJson {
             ArrayNode clusters = node.putArray("clusters");
             play.clusters().forEach(c -> clusters.add(cluster(c)));
         }
+        if (!play.warnings().isEmpty()) {
+            list(node, "warnings", play.warnings());
+        }
         return node;
     }
 
@@ -297,7 +300,8 @@ public final class PlanJson {
                 strings(node.path("hosts")),
                 each(node.path("tasks"), PlanJson::readTask),
                 node.path("allow_outage").asBoolean(),
-                each(node.path("clusters"), PlanJson::readCluster));
+                each(node.path("clusters"), PlanJson::readCluster),
+                strings(node.path("warnings")));
     }
 
     private static GuardedCluster readCluster(JsonNode node) {

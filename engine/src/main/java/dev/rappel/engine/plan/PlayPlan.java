@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * One play of a plan.
@@ -19,6 +20,7 @@ import java.util.stream.Collectors;
  * @param tasks the tasks, in order
  * @param allowsOutage whether the play has {@code allow_outage}, which turns service guards off
  * @param clusters the clusters whose members the play interrupts
+ * @param warnings what the operator must know before approving, apart from the warnings of the clusters
  */
 public record PlayPlan(
         int number,
@@ -28,11 +30,26 @@ public record PlayPlan(
         List<String> hosts,
         List<TaskPlan> tasks,
         boolean allowsOutage,
-        List<GuardedCluster> clusters) {
+        List<GuardedCluster> clusters,
+        List<String> warnings) {
     public PlayPlan {
         hosts = List.copyOf(hosts);
         tasks = List.copyOf(tasks);
         clusters = List.copyOf(clusters);
+        warnings = List.copyOf(warnings);
+    }
+
+    /** Creates a plan without warnings of its own. */
+    public PlayPlan(
+            int number,
+            String title,
+            String policy,
+            boolean rolls,
+            List<String> hosts,
+            List<TaskPlan> tasks,
+            boolean allowsOutage,
+            List<GuardedCluster> clusters) {
+        this(number, title, policy, rolls, hosts, tasks, allowsOutage, clusters, List.of());
     }
 
     /** Creates a plan for a play that does not interrupt any cluster member. */
@@ -41,7 +58,20 @@ public record PlayPlan(
     }
 
     PlayPlan withTasks(List<TaskPlan> others) {
-        return new PlayPlan(number, title, policy, rolls, hosts, others, allowsOutage, clusters);
+        return new PlayPlan(number, title, policy, rolls, hosts, others, allowsOutage, clusters, warnings);
+    }
+
+    PlayPlan withAddedWarnings(List<String> additional) {
+        return new PlayPlan(
+                number,
+                title,
+                policy,
+                rolls,
+                hosts,
+                tasks,
+                allowsOutage,
+                clusters,
+                Stream.concat(warnings.stream(), additional.stream()).toList());
     }
 
     /** Returns the hosts that the play may change if nothing fails. */

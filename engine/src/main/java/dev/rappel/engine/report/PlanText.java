@@ -180,6 +180,7 @@ public final class PlanText {
                                     ": allow_outage turns the service guards off; clusters may lose their quorum")));
         }
         play.clusters().forEach(cluster -> cluster(cluster, lines));
+        lines.addAll(warnings(play.warnings()));
         return lines;
     }
 
@@ -203,9 +204,14 @@ public final class PlanText {
                 .orElse("");
         lines.addAll(style.wrap(
                 0, "  ", style.line("guard for " + name + ": " + order + String.join(", ", cluster.hosts()) + leader)));
-        cluster.warnings()
-                .forEach(warning -> lines.addAll(
-                        style.wrap(0, "  " + style.paint(TextStyle.WARNING, "warning") + ": ", style.line(warning))));
+        lines.addAll(warnings(cluster.warnings()));
+    }
+
+    private List<String> warnings(List<String> warnings) {
+        String label = "  " + style.paint(TextStyle.WARNING, "warning") + ": ";
+        return warnings.stream()
+                .flatMap(warning -> style.wrap(0, label, style.line(warning)).stream())
+                .toList();
     }
 
     /** Groups the output by host, for rolling plays. */
