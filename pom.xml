@@ -9,7 +9,7 @@
   <version>0.1.0</version>
   <packaging>pom</packaging>
   <name>Rappel</name>
-  <description>A playbook engine that changes clusters of hosts over SSH, one host at a time, and never loses a quorum.</description>
+  <description>A playbook engine for rolling changes to clusters over SSH.</description>
 
   <modules>
     <module>engine</module>

@@ -47,7 +47,10 @@ import picocli.CommandLine.UnmatchedArgumentException;
         mixinStandardHelpOptions = true,
         addMethodSubcommands = false,
         versionProvider = Main.Version.class,
-        description = "Changes clusters of hosts over SSH, one host at a time, and never loses a quorum.",
+        description = {
+            "Plans and applies playbooks over SSH.",
+            "Guards check recognized interruptions of etcd, Kubernetes API servers and Patroni, and interrupt one member at a time. Other services have no guard: use `serial`."
+        },
         synopsisSubcommandLabel = "COMMAND",
         footer = {
             "",

@@ -3,10 +3,10 @@ package dev.rappel.dist;
 /** The description that packages carry. */
 final class PackageDescription {
     static final String MAINTAINER = "Rappel developers <rappel@localhost>";
-    static final String SUMMARY = "changes clusters of hosts over SSH, never losing a quorum";
+    static final String SUMMARY = "playbook engine for rolling changes to clusters over SSH";
     static final String DESCRIPTION = """
-        A playbook engine that changes one host at a time and takes etcd clusters
-        down a version while clients keep working. It brings its own Java runtime.\
+        Plans and applies playbooks, guards etcd, Kubernetes API servers and Patroni,
+        and downgrades etcd while clients keep working. Includes a Java runtime.\
         """;
 
     private PackageDescription() {}
