@@ -78,8 +78,17 @@ record PlaySettings(YamlNode.Mapping node, StaticValues statics, VariableStack v
                                 : new Strategy.Batch.Percent(Math.min(number, 100)));
             }
         }
+        boolean keepsOrder = Nodes.get(node, "order").isPresent();
         return new Strategy(
-                batches, Optional.empty(), Optional.empty(), Optional.empty(), 1, Duration.ZERO, false, List.of());
+                batches,
+                Optional.empty(),
+                Optional.empty(),
+                keepsOrder,
+                Optional.empty(),
+                1,
+                Duration.ZERO,
+                false,
+                List.of());
     }
 
     boolean flag(String keyword, boolean byDefault) throws Refusal {

@@ -176,7 +176,8 @@ final class DisruptionPlanner {
 
         PlayPlan run(Order order) throws Failure, InterruptedException {
             var _ = parallel.map(List.copyOf(calls.keySet()), this::findMembers);
-            Leaders leaders = new Leaders(handovers);
+            boolean keepsOrder = play.strategy().keepsOrder();
+            Leaders leaders = new Leaders(keepsOrder ? Map.of() : handovers);
             Comparator<String> byRole = Comparator.comparingInt(host -> startsFirst(host) ? -1 : leaders.rank(host));
             List<String> hosts = new ArrayList<>();
             List<String> pinned = plan.rolls() ? finder.calls().pinnedHosts(plan.number()) : List.of();
@@ -184,7 +185,7 @@ final class DisruptionPlanner {
                 Set<String> members = Set.copyOf(partitions.hosts(name));
                 List<String> partition =
                         plan.hosts().stream().filter(members::contains).toList();
-                if (plan.rolls() && !firstInterruption.isEmpty()) {
+                if (plan.rolls() && !keepsOrder && !firstInterruption.isEmpty()) {
                     partition = leaders.tiers(order.tiers(partition)).stream()
                             .flatMap(tier -> tier.stream().sorted(byRole))
                             .toList();

@@ -19,6 +19,9 @@ final class StrategySummary {
         }
         List<String> parts = new ArrayList<>();
         parts.add(size(strategy));
+        if (strategy.keepsOrder()) {
+            parts.add("in the play's `order`");
+        }
         strategy.order().ifPresent(o -> parts.add("ordered by " + o.text()));
         strategy.last().ifPresent(l -> parts.add("hosts with " + l.text() + " last"));
         strategy.partition()

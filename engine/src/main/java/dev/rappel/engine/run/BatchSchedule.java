@@ -150,7 +150,8 @@ final class BatchSchedule {
 
     private List<String> nextWave() throws InterruptedException {
         List<String> waiting = hosts.stream().filter(deferred::containsKey).toList();
-        Leaders leaders = guards.leaders(waiting.size() == 1 ? List.of() : waiting, interruptions::requestedBy);
+        boolean keepsOrder = waiting.size() == 1 || play.strategy().keepsOrder();
+        Leaders leaders = guards.leaders(keepsOrder ? List.of() : waiting, interruptions::requestedBy);
         List<String> followersFirst =
                 waiting.stream().sorted(Comparator.comparingInt(leaders::rank)).toList();
         List<String> wave = new ArrayList<>();

@@ -16,6 +16,7 @@ import java.util.concurrent.ConcurrentHashMap;
  * Keeps the leader of a guarded cluster out of the next batch of a rolling play while any of its
  * followers is pending, and moves hosts that start a stopped member to the front. Unless a switchover
  * is planned, only candidates for the next batch are queried, and only in plays that may interrupt a member.
+ * A play that has fixed its order is left as it is.
  */
 final class LeaderLastOrder {
     private final PlayGuards guards;
@@ -31,7 +32,13 @@ final class LeaderLastOrder {
 
     /** Returns the initial order, with the hosts that were leaders at plan time at the end. */
     List<String> initial(List<String> hosts) {
-        return hosts.stream().sorted(Comparator.comparing(planned::isLeader)).toList();
+        return keepsOrder()
+                ? hosts
+                : hosts.stream().sorted(Comparator.comparing(planned::isLeader)).toList();
+    }
+
+    private boolean keepsOrder() {
+        return guards.play().strategy().keepsOrder();
     }
 
     /**
@@ -39,7 +46,7 @@ final class LeaderLastOrder {
      * end, except as {@link Leaders#tiers} describes.
      */
     List<String> apply(StrategyHostSorter.Decided decided, int batchSize) throws InterruptedException {
-        if (planned.isEmpty()) {
+        if (keepsOrder() || planned.isEmpty()) {
             return decided.hosts();
         }
         List<String> order = new ArrayList<>();

@@ -12,6 +12,7 @@ import java.util.Optional;
  * @param serial the sizes of successive batches, where the last size repeats; if empty, all hosts run at once
  * @param order the key by which hosts are sorted in ascending order, re-evaluated after every batch
  * @param last a condition that moves matching hosts to the end, re-evaluated after every batch
+ * @param keepsOrder whether the play has fixed the order of its hosts, so that a leader does not go last
  * @param partition the variable that splits hosts into partitions, each of which is rolled out independently
  * @param parallel the number of partitions that are rolled out concurrently
  * @param soak how long a batch must stay healthy before the next one starts
@@ -22,6 +23,7 @@ public record Strategy(
         List<Batch> serial,
         Optional<Expression> order,
         Optional<Expression> last,
+        boolean keepsOrder,
         Optional<String> partition,
         int parallel,
         Duration soak,
@@ -29,7 +31,7 @@ public record Strategy(
         List<Task> guard) {
     /** The strategy that runs all hosts in a single batch. */
     public static final Strategy ALL_AT_ONCE = new Strategy(
-            List.of(), Optional.empty(), Optional.empty(), Optional.empty(), 1, Duration.ZERO, false, List.of());
+            List.of(), Optional.empty(), Optional.empty(), false, Optional.empty(), 1, Duration.ZERO, false, List.of());
 
     public Strategy {
         serial = List.copyOf(serial);
@@ -37,7 +39,7 @@ public record Strategy(
     }
 
     public Strategy guardedBy(List<Task> tasks) {
-        return new Strategy(serial, order, last, partition, parallel, soak, confirm, tasks);
+        return new Strategy(serial, order, last, keepsOrder, partition, parallel, soak, confirm, tasks);
     }
 
     /** Whether hosts are processed in batches. */

@@ -112,7 +112,7 @@ final class StrategyReader {
         for (String word : List.of("order", "last", "soak", "confirm")) {
             needs(mapping, word, "serial", "without `serial`, the play runs on all hosts at once");
         }
-        return new Strategy(serial, order, last, partition, parallel, soak, confirm, List.of());
+        return new Strategy(serial, order, last, false, partition, parallel, soak, confirm, List.of());
     }
 
     private void needs(YamlNode.Mapping mapping, String word, String other, String why) {
