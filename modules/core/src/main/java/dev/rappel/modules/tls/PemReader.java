@@ -13,11 +13,18 @@ import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.security.spec.PKCS8EncodedKeySpec;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.bouncycastle.asn1.pkcs.PrivateKeyInfo;
+import org.bouncycastle.jce.provider.BouncyCastleProvider;
+import org.bouncycastle.openssl.PEMEncryptedKeyPair;
 import org.bouncycastle.openssl.PEMKeyPair;
 import org.bouncycastle.openssl.PEMParser;
+import org.bouncycastle.openssl.bc.BcPEMDecryptorProvider;
+import org.bouncycastle.pkcs.PKCS8EncryptedPrivateKeyInfo;
+import org.bouncycastle.pkcs.PKCSException;
+import org.bouncycastle.pkcs.jcajce.JcePKCSPBEInputDecryptorProviderBuilder;
 
 /**
  * Parses PEM certificates and private keys, in the formats that servers accept: PKCS#8, PKCS#1 and
@@ -29,6 +36,7 @@ import org.bouncycastle.openssl.PEMParser;
 public record PemReader(String name, String text) {
     private static final Pattern CERTIFICATE =
             Pattern.compile("(?ms)^-----BEGIN CERTIFICATE-----.*?-----END CERTIFICATE-----");
+    private static final String WRONG_PASSWORD = "the password does not decrypt its private key";
 
     /** Creates a reader for a file's bytes. */
     public PemReader(String name, byte[] bytes) {
@@ -71,9 +79,14 @@ public record PemReader(String name, String text) {
         return blocks.isEmpty() ? text : blocks;
     }
 
-    /** Returns the first private key. */
+    /** Returns the first private key, which must not be encrypted. */
     public PrivateKey privateKey() throws Failure {
-        if (text.contains("ENCRYPTED")) {
+        return privateKey(Optional.empty());
+    }
+
+    /** Returns the first private key, and decrypts it with the password if it is encrypted. */
+    public PrivateKey privateKey(Optional<String> password) throws Failure {
+        if (text.contains("ENCRYPTED") && password.isEmpty()) {
             throw unusable("its private key is encrypted")
                     .help("remove the passphrase: openssl pkey -in FILE -out plain.key");
         }
@@ -86,6 +99,12 @@ public record PemReader(String name, String text) {
                     case PEMKeyPair pair -> {
                         return decode(pair.getPrivateKeyInfo());
                     }
+                    case PKCS8EncryptedPrivateKeyInfo key -> {
+                        return decode(decrypt(key, password.orElseThrow()));
+                    }
+                    case PEMEncryptedKeyPair pair -> {
+                        return decode(decrypt(pair, password.orElseThrow()));
+                    }
                     default -> {} // old openssl versions write an EC PARAMETERS block before the
                     // key
                 }
@@ -95,6 +114,25 @@ public record PemReader(String name, String text) {
             throw unusable("its private key is corrupt");
         }
         throw unusable("it contains no private key");
+    }
+
+    private PrivateKeyInfo decrypt(PKCS8EncryptedPrivateKeyInfo key, String password) throws Failure {
+        try {
+            return key.decryptPrivateKeyInfo(new JcePKCSPBEInputDecryptorProviderBuilder()
+                    .setProvider(new BouncyCastleProvider())
+                    .build(password.toCharArray()));
+        } catch (PKCSException e) {
+            throw unusable(WRONG_PASSWORD);
+        }
+    }
+
+    private PrivateKeyInfo decrypt(PEMEncryptedKeyPair pair, String password) throws Failure {
+        try {
+            return pair.decryptKeyPair(new BcPEMDecryptorProvider(password.toCharArray()))
+                    .getPrivateKeyInfo();
+        } catch (IOException e) {
+            throw unusable(WRONG_PASSWORD);
+        }
     }
 
     private PrivateKey decode(PrivateKeyInfo key) throws Failure, IOException {

@@ -16,6 +16,7 @@ import dev.rappel.modules.patroni.host.PatroniProcess;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** Blocks a change of etcd's version that would cut off a Patroni on the host. */
 public final class EtcdCompatibilityModule
@@ -26,7 +27,10 @@ public final class EtcdCompatibilityModule
     private static final List<VersionNumber> STRICTER_PATCHES =
             List.of(version("3.4.42"), version("3.5.28"), version("3.6.9"));
 
-    private static final VersionNumber PATRONI_WITH_TOKENS = version("4.1.1");
+    /** The first patch of each minor version of Patroni that sends that token. */
+    private static final List<VersionNumber> PATRONI_WITH_TOKENS =
+            List.of(version("3.3.9"), version("4.0.8"), version("4.1.1"));
+
     private static final String OVERRIDE = "; if it uses another etcd cluster, set patroni_assume_compatible=true";
 
     /**
@@ -39,7 +43,8 @@ public final class EtcdCompatibilityModule
     public static final ModuleSpec<EtcdCompatibilityArguments> SPEC =
             ModuleSpec.of("patroni.supports_etcd", EtcdCompatibilityArguments.class, """
         Checks that a Patroni on the host can use another version of etcd. etcd 3.6 has no v2 API, and with \
-        authentication, etcd 3.4.42, 3.5.28, 3.6.9 and later need Patroni 4.1.1. A host without Patroni passes.\
+        authentication, etcd 3.4.42, 3.5.28, 3.6.9 and later need Patroni 3.3.9, 4.0.8, 4.1.1 or their successors. \
+        A host without Patroni passes.\
         """, """
         - name: Check that Patroni can use etcd 3.6
           patroni.supports_etcd:
@@ -100,7 +105,7 @@ public final class EtcdCompatibilityModule
             if (client.hasUser()
                     && tightensAuthentication(args)
                     && client.version()
-                            .filter(version -> version.compareTo(PATRONI_WITH_TOKENS) >= 0)
+                            .filter(version -> includes(version, PATRONI_WITH_TOKENS))
                             .isEmpty()) {
                 return new Change.Blocked<>(
                         client.version()
@@ -108,7 +113,11 @@ public final class EtcdCompatibilityModule
                                         .orElse("Patroni does not answer, and may be unable to")
                                 + " authenticate with etcd " + args.to() + ", so the cluster " + client.cluster()
                                 + " would lose its primary",
-                        "upgrade Patroni to " + PATRONI_WITH_TOKENS + " or newer first" + OVERRIDE);
+                        "first upgrade Patroni to a release with the fix: "
+                                + PATRONI_WITH_TOKENS.stream()
+                                        .map(VersionNumber::written)
+                                        .collect(Collectors.joining(", "))
+                                + " or their successors" + OVERRIDE);
             }
         }
         return new Change.None<>();
@@ -120,14 +129,17 @@ public final class EtcdCompatibilityModule
 
     private static boolean tightensAuthentication(EtcdCompatibilityArguments args) {
         return args.authentication()
-                && !isStricter(args.from())
-                && (args.to().parts().size() < 3 || isStricter(args.to()));
+                && !includes(args.from(), STRICTER_PATCHES)
+                && (args.to().parts().size() < 3 || includes(args.to(), STRICTER_PATCHES));
     }
 
-    private static boolean isStricter(VersionNumber etcd) {
-        return etcd.compareTo(STRICTER_PATCHES.getLast()) >= 0
-                || STRICTER_PATCHES.stream()
-                        .anyMatch(first -> first.minor() == etcd.minor() && etcd.compareTo(first) >= 0);
+    /** Whether a release includes a change that first appeared in these patches, the last of which is the newest. */
+    private static boolean includes(VersionNumber release, List<VersionNumber> patches) {
+        return release.compareTo(patches.getLast()) >= 0
+                || patches.stream()
+                        .anyMatch(first -> first.major() == release.major()
+                                && first.minor() == release.minor()
+                                && release.compareTo(first) >= 0);
     }
 
     @Override

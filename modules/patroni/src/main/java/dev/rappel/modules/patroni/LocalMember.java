@@ -81,7 +81,7 @@ public record LocalMember(
 
     /** Whether the member is a primary that must restart in place, because no other server can lower a limit first. */
     boolean restartsInPlace() {
-        return view.leads() && hasLoweredLimit() && !view.config().isStandbyCluster();
+        return view.leads() && hasLoweredLimit() && !view.isStandbyCluster();
     }
 
     /**

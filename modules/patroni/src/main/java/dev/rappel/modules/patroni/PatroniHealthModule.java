@@ -19,7 +19,7 @@ public final class PatroniHealthModule implements ReadOnlyModule<PatroniHealthAr
     public static final ModuleSpec<PatroniHealthArguments> SPEC = ModuleSpec.of(
                     "patroni.health", PatroniHealthArguments.class, """
         Checks that each Patroni cluster with a member on the host is healthy. It must have a primary and \
-        must not be paused, every replica must stream, and synchronous mode must have its standbys.\
+        must not be paused, every replica must stream unless it is delayed, a standby leader must have a source, and synchronous mode must have its standbys.\
         """, """
         - name: Check the cluster health
           patroni.health:
@@ -84,13 +84,13 @@ public final class PatroniHealthModule implements ReadOnlyModule<PatroniHealthAr
         if (view.leads()) {
             return "%s of %s, with %s"
                     .formatted(
-                            view.config().isStandbyCluster() ? "standby leader" : "primary",
+                            view.isStandbyCluster() ? "standby leader" : "primary",
                             member.cluster(),
                             QuantityText.count(view.others().size(), "replica"));
         }
         return (view.isSynchronous(view.own()) ? "synchronous standby of " : "replica of ")
                 + member.cluster()
-                + (view.isCaughtUp(view.own()) ? ", caught up" : ", lagging")
+                + (view.own().isDelayed() ? ", delayed" : view.isCaughtUp(view.own()) ? ", caught up" : ", lagging")
                 + (view.own().mayBePromoted() ? "" : ", may not be promoted");
     }
 }

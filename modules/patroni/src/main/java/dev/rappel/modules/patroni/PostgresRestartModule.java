@@ -98,7 +98,7 @@ public final class PostgresRestartModule implements Module<PostgresRestartArgume
         }
         ClusterView view = query(host, call, act).now();
         return view.leader()
-                .filter(leader -> leader.isRestartPending() && !view.config().isStandbyCluster())
+                .filter(leader -> leader.isRestartPending() && !view.isStandbyCluster())
                 .<GuardVerdict>map(leader -> new GuardVerdict.Denied(
                         "the primary " + leader.name() + " has not restarted with the lowered limit",
                         "include the primary in the play",

@@ -1,6 +1,7 @@
 package dev.rappel.modules.patroni.cluster;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.rappel.modules.patroni.host.Postmaster;
 import java.util.Optional;
 import java.util.Set;
 
@@ -8,8 +9,13 @@ import java.util.Set;
  * A member as {@code GET /cluster} lists it.
  *
  * @param status its own view; empty if it did not answer
+ * @param server its PostgreSQL; inspected only if its status leaves a question open and its host is in the play
  */
-public record ClusterMember(JsonNode listing, Optional<PatroniStatus> status) {
+public record ClusterMember(JsonNode listing, Optional<PatroniStatus> status, Optional<Postmaster> server) {
+    ClusterMember(JsonNode listing, Optional<PatroniStatus> status) {
+        this(listing, status, Optional.empty());
+    }
+
     public String name() {
         return listing.path("name").asText();
     }
@@ -17,6 +23,28 @@ public record ClusterMember(JsonNode listing, Optional<PatroniStatus> status) {
     /** Whether it holds the leader key. */
     public boolean isLeader() {
         return Set.of("leader", "standby_leader").contains(listing.path("role").asText());
+    }
+
+    boolean isStandbyLeader() {
+        return listing.path("role").asText().equals("standby_leader");
+    }
+
+    /** Whether it is known to be a standby leader that neither streams nor restores from an archive. */
+    boolean isCutOff() {
+        return isStandbyLeader()
+                && !status.flatMap(PatroniStatus::hasWalSource)
+                        .or(() -> server.map(Postmaster::hasWalSource))
+                        .orElse(true);
+    }
+
+    /**
+     * Whether it is a running replica that is known to delay its replay. After a restart it does not stream until it has
+     * replayed the WAL that it already has.
+     */
+    public boolean isDelayed() {
+        return !isLeader()
+                && isRunning()
+                && server.filter(Postmaster::delaysReplay).isPresent();
     }
 
     /** Whether Patroni has recorded it as a synchronous standby. */
@@ -37,9 +65,10 @@ public record ClusterMember(JsonNode listing, Optional<PatroniStatus> status) {
         return status.filter(PatroniStatus::pendingRestart).isPresent();
     }
 
-    /** Whether its tags and its watchdog allow a promotion. */
+    /** Whether its tags and its watchdog allow a promotion, which must not cut a delay short. */
     public boolean mayBePromoted() {
         return !hasTag("nofailover")
+                && !isDelayed()
                 && failoverPriority() > 0
                 && status.filter(PatroniStatus::watchdogFailed).isEmpty();
     }

@@ -46,6 +46,16 @@ public record ClusterView(
         return leader().filter(leader -> leader.name().equals(self)).isPresent();
     }
 
+    /** Whether the leader itself replicates from another cluster. */
+    public boolean isStandbyCluster() {
+        return members.stream().anyMatch(ClusterMember::isStandbyLeader);
+    }
+
+    /** The number of synchronous standbys that Patroni maintains; 0 unless synchronous mode applies. */
+    public int synchronousCount() {
+        return isStandbyCluster() ? 0 : config.synchronousCount();
+    }
+
     /** Whether the holder of the leader key, if any, has answered, and no member may be accepting writes. */
     public boolean isDown() {
         return members.stream()
@@ -82,7 +92,7 @@ public record ClusterView(
                         .isPresent();
     }
 
-    /** Returns why a replica does not follow the leader; empty if it does. */
+    /** Returns why a replica does not follow the leader; empty if it does, or if it is meant to trail it. */
     public Optional<String> replicationProblem(ClusterMember replica) {
         if (replica.status().isEmpty()) {
             return Optional.of(replica.name() + " does not answer");
@@ -90,6 +100,9 @@ public record ClusterView(
         if (!replica.isRunning()) {
             return Optional.of("PostgreSQL on " + replica.name() + " is "
                     + replica.status().get().state());
+        }
+        if (replica.isDelayed()) {
+            return Optional.empty();
         }
         if (!streams(replica)) {
             return Optional.of(replica.name() + " is not streaming");
@@ -103,19 +116,44 @@ public record ClusterView(
                 && syncState(replica).filter(Set.of("sync", "quorum")::contains).isPresent();
     }
 
+    /** Whether judging a member takes facts about its server that Patroni does not report. */
+    boolean needsInspection(ClusterMember member) {
+        Optional<PatroniStatus> leader = leader().flatMap(ClusterMember::status);
+        if (leader.isEmpty() || !member.isRunning()) {
+            return false;
+        }
+        PatroniStatus status = member.status().orElseThrow();
+        boolean manualQuorum =
+                synchronousCount() == 0 && leader.get().standbys().containsValue("quorum");
+        if (member.isLeader()) {
+            return manualQuorum
+                    || (member.isStandbyLeader() && status.hasWalSource().isEmpty());
+        }
+        return (manualQuorum && member.name().equals(self))
+                || !streams(member)
+                || status.replayed() < leader.get().replayed();
+    }
+
+    ClusterView withMembers(List<ClusterMember> others) {
+        return new ClusterView(self, others, config, paused, switchoverScheduled);
+    }
+
     /** Returns what keeps the cluster from being healthy, apart from a pause and from lag. */
     public List<String> problems() {
         if (leader().isEmpty()) {
             return List.of("there is no running primary");
         }
         List<String> problems = new ArrayList<>();
+        leader().filter(ClusterMember::isCutOff)
+                .ifPresent(leader -> problems.add("the standby leader " + leader.name()
+                        + " is not streaming from its source, and has no archive"));
         members.stream()
                 .filter(member -> member.shouldStream() && !(member.isRunning() && streams(member)))
                 .forEach(member -> replicationProblem(member).ifPresent(problems::add));
         long eligible = members.stream()
                 .filter(member -> syncState(member).isPresent() && member.mayBeSynchronous())
                 .count();
-        if (members.stream().filter(this::isSynchronous).count() < Math.min(eligible, config.synchronousCount())) {
+        if (members.stream().filter(this::isSynchronous).count() < Math.min(eligible, synchronousCount())) {
             problems.add("a synchronous standby is missing");
         }
         return problems;

@@ -1,27 +1,21 @@
 package dev.rappel.modules.patroni.cluster;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import java.util.stream.Stream;
 
 /** The cluster's configuration, from {@code GET /config}, with Patroni's defaults. */
 public record DynamicConfig(JsonNode json) {
     private static final long DEFAULT_MAXIMUM_LAG = 1 << 20;
 
-    /** The number of synchronous standbys that the primary wants; 0 for asynchronous replication. */
-    public int synchronousCount() {
-        return isOn("synchronous_mode") && !isStandbyCluster()
+    /** The number of standbys that {@code synchronous_mode} asks for; 0 if it is off. */
+    int synchronousCount() {
+        return isOn("synchronous_mode")
                 ? Math.max(1, json.path("synchronous_node_count").asInt(1))
                 : 0;
     }
 
-    /** Whether writes block while there is no synchronous standby. */
+    /** Whether synchronous mode, where it applies, blocks writes while there is no synchronous standby. */
     public boolean isStrict() {
-        return synchronousCount() > 0 && isOn("synchronous_mode_strict");
-    }
-
-    /** Whether the leader itself replicates from another cluster. */
-    public boolean isStandbyCluster() {
-        return Stream.of("host", "port", "restore_command").anyMatch(json.path("standby_cluster")::hasNonNull);
+        return isOn("synchronous_mode_strict");
     }
 
     /** The lag in bytes beyond which a replica is not promoted. */

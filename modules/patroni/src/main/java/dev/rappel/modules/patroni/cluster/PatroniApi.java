@@ -33,6 +33,15 @@ public final class PatroniApi {
     private final PatroniSettings settings;
     private Optional<TlsSettings> tls = Optional.empty();
 
+    /** Whether the REST API accepts changes from a client. */
+    public enum WriteAccess {
+        GRANTED,
+        /** The user name or the password is wrong. */
+        UNAUTHORIZED,
+        /** The client's address is not allowed, or it has no certificate. */
+        FORBIDDEN
+    }
+
     public PatroniApi(HostAccess host, PatroniProcess process, PatroniSettings settings) {
         this.host = host;
         this.process = process;
@@ -72,6 +81,23 @@ public final class PatroniApi {
 
     /** Posts a request to the member itself, and returns the reply whatever its status. */
     public HttpReply post(String path, Map<String, String> body) throws Failure, InterruptedException {
+        return post(path, body, settings.startDeadline());
+    }
+
+    /**
+     * Checks whether the member would accept a change from this host. Patroni checks access before it validates a
+     * request, and a switchover without arguments is invalid, so this changes nothing.
+     */
+    public WriteAccess writeAccess() throws Failure, InterruptedException {
+        return switch (post("/switchover", Map.of(), settings.apiTimeout()).status()) {
+            case 401 -> WriteAccess.UNAUTHORIZED;
+            case 403 -> WriteAccess.FORBIDDEN;
+            default -> WriteAccess.GRANTED;
+        };
+    }
+
+    private HttpReply post(String path, Map<String, String> body, Duration timeout)
+            throws Failure, InterruptedException {
         Map<String, String> headers = new HashMap<>(Map.of("Content-Type", "application/json"));
         credentials("ctl")
                 .or(() -> credentials("restapi"))
@@ -81,7 +107,7 @@ public final class PatroniApi {
                 ownUrl(path),
                 new HostHttpClient.Request(
                         "POST", headers, MAPPER.valueToTree(body).toString()),
-                settings.startDeadline());
+                timeout);
     }
 
     /** Rethrows a failure of the SSH connection, which says nothing about Patroni. */
@@ -136,7 +162,8 @@ public final class PatroniApi {
             Optional<PrivateKey> key = certificate.isEmpty()
                     ? Optional.empty()
                     : Optional.of(pem(config.get(section + ".keyfile").orElse(certificate.get()))
-                            .privateKey());
+                            .privateKey(config.get(section + ".keyfile_password")
+                                    .or(() -> config.get("restapi.keyfile_password"))));
             tls = Optional.of(TlsSettings.of(certificates(ca), certificates(certificate), key, ca.isPresent()));
         }
         return tls.get();

@@ -44,12 +44,37 @@ public record PatroniQuery(HostAccess host, PatroniProcess process, PatroniSetti
         members.addAll(Parallel.all(
                 listed.stream().filter(member -> !member.isLeader()).toList(),
                 replica -> queryReplica(api, replica, leader)));
-        return new ClusterView(
+        return withServers(new ClusterView(
                 process.name(),
                 members,
                 config,
                 cluster.path("pause").asBoolean(),
-                cluster.has("scheduled_switchover"));
+                cluster.has("scheduled_switchover")));
+    }
+
+    private ClusterView withServers(ClusterView view) throws Failure, InterruptedException {
+        List<PatroniQuery> reachable = new ArrayList<>(List.of(this));
+        if (view.others().stream().anyMatch(view::needsInspection)) {
+            reachable.addAll(reachablePeers());
+        }
+        return view.withMembers(Parallel.all(view.members(), member -> {
+            Optional<PatroniQuery> local = reachable.stream()
+                    .filter(query -> query.process.name().equals(member.name()))
+                    .findFirst();
+            return local.isPresent() && view.needsInspection(member)
+                    ? new ClusterMember(
+                            member.listing(), member.status(), local.get().server())
+                    : member;
+        }));
+    }
+
+    /** Inspects this host's server; empty if it is not running or cannot be inspected. */
+    public Optional<Postmaster> server() throws InterruptedException {
+        try {
+            return Postmaster.of(host, process);
+        } catch (Failure unknown) {
+            return Optional.empty();
+        }
     }
 
     /** Like {@link #now}, but first lets a switchover or a restart that is in progress finish. */
@@ -100,11 +125,28 @@ public record PatroniQuery(HostAccess host, PatroniProcess process, PatroniSetti
 
     /** Returns a query for each member of this cluster that runs on another host of the play. */
     public List<PatroniQuery> peersInPlay() throws Failure, InterruptedException {
-        List<HostAccess> others = host.partitionHosts().stream()
-                .filter(other -> !other.name().equals(host.name()))
-                .toList();
-        return Parallel.all(others, this::membersOn).stream()
+        return Parallel.all(otherHosts(), this::membersOn).stream()
                 .flatMap(List::stream)
+                .toList();
+    }
+
+    /** Like {@link #peersInPlay}, but omits the hosts that cannot be queried. */
+    private List<PatroniQuery> reachablePeers() throws Failure, InterruptedException {
+        return Parallel.all(otherHosts(), other -> {
+                    try {
+                        return membersOn(other);
+                    } catch (Failure unreachable) {
+                        return List.<PatroniQuery>of();
+                    }
+                })
+                .stream()
+                .flatMap(List::stream)
+                .toList();
+    }
+
+    private List<HostAccess> otherHosts() {
+        return host.partitionHosts().stream()
+                .filter(other -> !other.name().equals(host.name()))
                 .toList();
     }
 

@@ -1,8 +1,10 @@
 package dev.rappel.modules.patroni.cluster;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.rappel.engine.value.VersionNumber;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -13,6 +15,7 @@ import java.util.Set;
  * @param received the WAL position that it has written or received
  * @param replayed the WAL position that it has written or replayed
  * @param standbys the {@code sync_state} of each member that streams from it, by name
+ * @param hasWalSource whether it streams or restores from an archive; empty if its Patroni is too old to report that
  * @param isolated whether it knows of no leader, and has no sign that a primary runs without the leader key
  * @param systemId PostgreSQL's system identifier; empty before the first initialization
  */
@@ -22,12 +25,15 @@ public record PatroniStatus(
         long received,
         long replayed,
         Map<String, String> standbys,
+        Optional<Boolean> hasWalSource,
         boolean pendingRestart,
         boolean watchdogFailed,
         boolean isolated,
         String systemId,
         String patroniVersion) {
     private static final Set<String> LEADING_ROLES = Set.of("master", "primary", "standby_leader", "standby-leader");
+    private static final VersionNumber FIRST_WITH_REPLICATION_STATE =
+            VersionNumber.parse("3.0.4").orElseThrow();
 
     public static PatroniStatus parse(JsonNode json) {
         Map<String, String> standbys = new HashMap<>();
@@ -38,6 +44,7 @@ public record PatroniStatus(
                         sender.path("sync_state").asText());
             }
         }
+        String version = json.at("/patroni/version").asText();
         JsonNode wal = json.path("xlog");
         long replayed = Math.max(
                 wal.path("location").asLong(), wal.path("replayed_location").asLong());
@@ -47,13 +54,16 @@ public record PatroniStatus(
                 Math.max(replayed, wal.path("received_location").asLong()),
                 replayed,
                 standbys,
+                VersionNumber.parse(version)
+                        .filter(known -> known.compareTo(FIRST_WITH_REPLICATION_STATE) >= 0)
+                        .map(_ -> json.has("replication_state")),
                 json.path("pending_restart").asBoolean(),
                 json.path("watchdog_failed").asBoolean(),
                 json.path("cluster_unlocked").asBoolean()
                         && !json.path("failsafe_mode_is_active").asBoolean()
                         && !json.path("pause").asBoolean(),
                 json.path("database_system_identifier").asText(),
-                json.at("/patroni/version").asText());
+                version);
     }
 
     public boolean isRunning() {

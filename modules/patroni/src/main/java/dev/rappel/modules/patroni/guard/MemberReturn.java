@@ -17,22 +17,52 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /**
  * Waits until an interrupted member is as healthy as it was.
  *
- * @param process the member's process before the interruption
+ * @param unit the member's systemd unit; empty if it runs outside one
+ * @param isMember recognizes the member's process
+ * @param systemId the system identifier of its data; empty if that is unknown
  * @param before the cluster before the interruption; if empty, the member must lead or replicate
  */
-record MemberReturn(PatroniProcess process, PatroniSettings settings, Optional<ClusterView> before) {
+record MemberReturn(
+        Optional<String> unit,
+        Predicate<PatroniProcess> isMember,
+        String systemId,
+        PatroniSettings settings,
+        Optional<ClusterView> before) {
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
     private static final String UNIT_STATE = "systemctl show -p ActiveState,Job -- \"$1\"";
+
+    /** Waits for a member that was queried before its interruption. */
+    static MemberReturn of(PatroniProcess process, PatroniSettings settings, ClusterView before) {
+        return new MemberReturn(
+                process.unit(),
+                process::isSameMember,
+                before.own().status().map(PatroniStatus::systemId).orElse(""),
+                settings,
+                Optional.of(before));
+    }
+
+    /** Waits for a member of which only a journal's record is left. */
+    static MemberReturn recorded(String unit, Optional<String> clusterId, PatroniSettings settings) {
+        return new MemberReturn(
+                Optional.of(unit).filter(name -> name.endsWith(".service")),
+                process -> PatroniMember.unitOf(process).equals(unit),
+                clusterId.map(id -> ClusterIdentity.parse(id).systemId()).orElse(""),
+                settings,
+                Optional.empty());
+    }
 
     /** Returns false if the member's unit is stopped and nothing is about to start it. */
     boolean await(HostAccess host) throws Failure, InterruptedException {
         Countdown time = new Countdown(settings.startDeadline());
         while (true) {
-            Optional<PatroniProcess> now = HostInstances.query(host).find(process);
+            Optional<PatroniProcess> now = HostInstances.query(host).processes().stream()
+                    .filter(isMember)
+                    .findFirst();
             if (now.isEmpty() && isStopped(host)) {
                 return false;
             }
@@ -57,13 +87,13 @@ record MemberReturn(PatroniProcess process, PatroniSettings settings, Optional<C
     }
 
     private boolean isStopped(HostAccess host) throws Failure, InterruptedException {
-        if (process.unit().isEmpty()) {
-            return false;
+        if (unit.isEmpty()) {
+            // A resumed run cannot expect anything to start a member that has no unit.
+            return before.isEmpty();
         }
-        Map<String, String> unit = NameValueParser.pairs(
-                host.run(ScriptFactory.reading(UNIT_STATE, process.unit().get())));
-        return Set.of("inactive", "failed").contains(unit.getOrDefault("ActiveState", ""))
-                && Set.of("", "0").contains(unit.getOrDefault("Job", ""));
+        Map<String, String> state = NameValueParser.pairs(host.run(ScriptFactory.reading(UNIT_STATE, unit.get())));
+        return Set.of("inactive", "failed").contains(state.getOrDefault("ActiveState", ""))
+                && Set.of("", "0").contains(state.getOrDefault("Job", ""));
     }
 
     private Optional<String> problem(PatroniQuery query) throws Failure, InterruptedException {
@@ -76,6 +106,9 @@ record MemberReturn(PatroniProcess process, PatroniSettings settings, Optional<C
         }
         if (view.leads()) {
             requireSameData(view);
+            return Optional.empty();
+        }
+        if (view.own().isRunning() && !view.own().shouldStream() && !view.own().isLeader()) {
             return Optional.empty();
         }
         Optional<ClusterView> unhealthy = before.filter(
@@ -91,15 +124,12 @@ record MemberReturn(PatroniProcess process, PatroniSettings settings, Optional<C
 
     /** A replica that streams has its primary's data, but a leader may have initialized a new database. */
     private void requireSameData(ClusterView view) throws Failure {
-        String was = before.flatMap(cluster -> cluster.own().status())
-                .map(PatroniStatus::systemId)
-                .orElse("");
         String is = view.own().status().orElseThrow().systemId();
-        if (!was.isEmpty() && !was.equals(is)) {
+        if (!systemId.isEmpty() && !systemId.equals(is)) {
             throw Failure.of(
                             Failure.Kind.FAILED,
                             "PostgreSQL on " + view.self() + " restarted without its previous data")
-                    .why("its system identifier was " + was + ", and is now " + is)
+                    .why("its system identifier was " + systemId + ", and is now " + is)
                     .help("check its data directory and Patroni's configuration");
         }
     }

@@ -60,6 +60,13 @@ public final class PatroniGuard implements ServiceGuard {
         }
         // A task that restarts a stopped unit merely starts it.
         if (targets.contains(new Disruption.WholeHost())) {
+            for (HostInstances.Orphan orphan : instances.orphans()) {
+                members.add(UnqueriedMember.unknown(
+                        orphan.unit(),
+                        host.name(),
+                        "it is not running, but its PostgreSQL is, and may be the primary",
+                        "start Patroni first"));
+            }
             instances
                     .stoppedUnits()
                     .forEach(unit -> members.add(
@@ -73,11 +80,8 @@ public final class PatroniGuard implements ServiceGuard {
             HostAccess host, String unit, Optional<String> clusterId, GuardSettings settings)
             throws Failure, InterruptedException {
         PatroniSettings access = settings.fromVariables(PatroniSettings.class, host.name());
-        return HostInstances.query(host).processes().stream()
-                .filter(process -> PatroniMember.unitOf(process).equals(unit))
-                .findFirst()
-                .map(process -> UnqueriedMember.interrupted(
-                        unit, host.name(), new MemberReturn(process, access, Optional.empty())));
+        return Optional.of(UnqueriedMember.interrupted(
+                unit, clusterId, host.name(), MemberReturn.recorded(unit, clusterId, access)));
     }
 
     private static ServiceMember find(HostAccess host, PatroniProcess process, GuardSettings settings)

@@ -42,13 +42,12 @@ record PatroniMember(
 
     @Override
     public Optional<String> clusterId() {
-        // Unrelated clusters may have the same scope.
         return before.members().stream()
                 .flatMap(member -> member.status().stream())
                 .map(PatroniStatus::systemId)
                 .filter(id -> !id.isEmpty())
                 .findFirst()
-                .map(id -> process.config().cluster() + " (" + id + ")");
+                .map(id -> new ClusterIdentity(process.config().cluster(), id).toString());
     }
 
     @Override
@@ -92,7 +91,7 @@ record PatroniMember(
     @Override
     public GuardVerdict canSpare(HostAccess host, Situation situation) throws Failure, InterruptedException {
         if (situation.purpose() == Purpose.PLAN) {
-            return rules(query(host), before, situation).verdict();
+            return verdict(query(host), before, situation);
         }
         Countdown time = new Countdown(guardSettings.spareTimeout());
         while (true) {
@@ -110,12 +109,39 @@ record PatroniMember(
     private GuardVerdict verdictNow(HostAccess host, Situation situation) throws Failure, InterruptedException {
         try {
             PatroniQuery query = query(host);
-            return rules(query, query.now(), situation).verdict();
+            return verdict(query, query.now(), situation);
         } catch (Failure failure) {
             PatroniApi.rethrowIfDisconnected(failure);
             return UnqueriedMember.denial(
                     GuardVerdict.Reason.PEERS_UNHEALTHY, host.name(), failure.getMessage(), UnqueriedMember.API_HELP);
         }
+    }
+
+    /** Applies the rules, and checks that Patroni would accept the switchover or the restart that is to follow. */
+    private GuardVerdict verdict(PatroniQuery query, ClusterView view, Situation situation)
+            throws Failure, InterruptedException {
+        GuardVerdict verdict = rules(query, view, situation).verdict();
+        boolean posts =
+                verdict instanceof GuardVerdict.Denied denied ? denied.remedy().isPresent() : restartsInPlace;
+        if (!posts) {
+            return verdict;
+        }
+        String rejected = "Patroni on " + query.host().name() + " would reject the "
+                + (verdict instanceof GuardVerdict.Denied ? "switchover" : "restart");
+        return switch (query.api().writeAccess()) {
+            case GRANTED -> verdict;
+            case UNAUTHORIZED ->
+                new GuardVerdict.Denied(
+                        rejected + " with 401 Unauthorized",
+                        "correct ctl.authentication, or reload Patroni if restapi.authentication has changed",
+                        verdict.seen());
+            case FORBIDDEN ->
+                new GuardVerdict.Denied(
+                        rejected + " with 403 Forbidden",
+                        "add the host's own address to restapi.allowlist and reload Patroni; with restapi.verify_client,"
+                                + " check ctl.certfile",
+                        verdict.seen());
+        };
     }
 
     private SpareRules rules(PatroniQuery query, ClusterView view, Situation situation)
@@ -134,7 +160,7 @@ record PatroniMember(
                         situation.started().size(),
                         before.isDown(),
                         restartsInPlace
-                                && !view.config().isStandbyCluster()
+                                && !view.isStandbyCluster()
                                 && limits.stream().anyMatch(LimitChange::isLowered),
                         limits.stream().anyMatch(LimitChange::isRaised)
                                 ? lowLimits(query, view, situation.purpose())
@@ -186,7 +212,7 @@ record PatroniMember(
 
     @Override
     public boolean awaitBack(HostAccess host) throws Failure, InterruptedException {
-        return new MemberReturn(process, settings, Optional.of(before)).await(host);
+        return MemberReturn.of(process, settings, before).await(host);
     }
 
     /** Returns a query through the member's current process, which an earlier task may have replaced. */

@@ -6,7 +6,9 @@ import dev.rappel.engine.value.Value;
 import dev.rappel.modules.ResultBuilder;
 import dev.rappel.modules.patroni.cluster.ClusterMember;
 import dev.rappel.modules.patroni.cluster.ClusterView;
+import dev.rappel.modules.patroni.cluster.ManualSynchronousStandbys;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -24,6 +26,8 @@ record SpareRules(ClusterView view, Circumstances circumstances) {
     static final String OVERRIDE = "to accept an outage, set `allow_outage: true` on the play";
     static final Act SWITCHOVER = Act.quiet(Act.Kind.CHANGE, "primary", "switch over to a replica");
     private static final String REPAIR_HELP = "fix the replicas first; the patroni-health playbook shows their state";
+    private static final String MANUAL_STANDBYS_HELP =
+            "add another standby to synchronous_standby_names, or let Patroni manage it with synchronous_mode";
 
     /**
      * What the rules need to know besides the cluster's state.
@@ -85,6 +89,9 @@ record SpareRules(ClusterView view, Circumstances circumstances) {
         if (!view.own().isRunning() || !view.streams(view.own())) {
             return allow(view.self() + " is not streaming, so the cluster does not depend on it");
         }
+        if (ManualSynchronousStandbys.of(view).listed().contains(view.self()) && !commitsWithout(view.own())) {
+            return tooFew("commits would block: " + manualShortage(), MANUAL_STANDBYS_HELP);
+        }
         return shortage(0).orElseGet(this::allowWithoutShortage);
     }
 
@@ -104,12 +111,14 @@ record SpareRules(ClusterView view, Circumstances circumstances) {
         if (shortage.isPresent()) {
             return shortage.get();
         }
+        if (following().filter(ClusterMember::mayBePromoted).noneMatch(this::commitsWithout)
+                && ManualSynchronousStandbys.of(view).required() > 0) {
+            return tooFew("commits would block after a switchover: " + manualShortage(), MANUAL_STANDBYS_HELP);
+        }
         if (candidates().isEmpty() && circumstances.started() == 0) {
             return deny(
                     GuardVerdict.Reason.PEERS_UNHEALTHY,
-                    view.config().synchronousCount() > 0
-                            ? "no synchronous standby can take over"
-                            : "no replica can take over",
+                    view.synchronousCount() > 0 ? "no synchronous standby can take over" : "no replica can take over",
                     REPAIR_HELP);
         }
         return new GuardVerdict.Denied(
@@ -124,7 +133,8 @@ record SpareRules(ClusterView view, Circumstances circumstances) {
     List<ClusterMember> candidates() {
         return following()
                 .filter(ClusterMember::mayBePromoted)
-                .filter(replica -> view.config().synchronousCount() == 0 || view.isSynchronous(replica))
+                .filter(this::commitsWithout)
+                .filter(replica -> view.synchronousCount() == 0 || view.isSynchronous(replica))
                 .filter(replica -> circumstances.lowLimits().isEmpty()
                         || circumstances.lowLimits().contains(replica.name()))
                 .toList();
@@ -147,15 +157,32 @@ record SpareRules(ClusterView view, Circumstances circumstances) {
         }
         long synchronous = remaining(ClusterMember::mayBeSynchronous) - promoted;
         boolean waived = circumstances.minReplicas() == 0 && !(view.config().isStrict() && synchronous < 1);
-        if (synchronous < view.config().synchronousCount() && view.config().synchronousCount() > 0 && !waived) {
+        if (synchronous < view.synchronousCount() && view.synchronousCount() > 0 && !waived) {
             return Optional.of(tooFew(
                     "replicas that could be synchronous: " + Math.max(0, synchronous) + " of the "
-                            + view.config().synchronousCount() + " needed",
+                            + view.synchronousCount() + " needed",
                     view.config().isStrict()
                             ? "add a replica without nosync, or turn synchronous_mode_strict off"
                             : "to commit with fewer synchronous standbys meanwhile, set patroni_min_replicas=0"));
         }
         return Optional.empty();
+    }
+
+    /** Whether enough {@link ManualSynchronousStandbys} are left once this replica has stopped or has been promoted. */
+    private boolean commitsWithout(ClusterMember replica) {
+        Set<String> unavailable = new HashSet<>(circumstances.stopped());
+        unavailable.add(replica.name());
+        view.members().stream()
+                .filter(member -> !view.isCaughtUp(member))
+                .forEach(member -> unavailable.add(member.name()));
+        ManualSynchronousStandbys manual = ManualSynchronousStandbys.of(view);
+        return manual.remainingWithout(unavailable) + circumstances.started() >= manual.required();
+    }
+
+    private String manualShortage() {
+        ManualSynchronousStandbys manual = ManualSynchronousStandbys.of(view);
+        return "the primary's synchronous_standby_names waits for " + manual.required() + " of "
+                + String.join(", ", manual.listed().stream().sorted().toList());
     }
 
     private long remaining(Predicate<ClusterMember> eligible) {
@@ -213,7 +240,7 @@ record SpareRules(ClusterView view, Circumstances circumstances) {
         return new ResultBuilder()
                 .put("leader", view.leader().map(ClusterMember::name).orElse(""))
                 .put("caught_up_peers", following().map(ClusterMember::name).toList())
-                .put("synchronous_count", view.config().synchronousCount())
+                .put("synchronous_count", view.synchronousCount())
                 .fields();
     }
 }

@@ -6,13 +6,14 @@ import dev.rappel.modules.net.HttpReply;
 import dev.rappel.modules.patroni.cluster.ClusterMember;
 import dev.rappel.modules.patroni.cluster.PatroniQuery;
 import dev.rappel.modules.patroni.cluster.PatroniStatus;
+import dev.rappel.modules.patroni.host.Postmaster;
 import java.time.Duration;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 
 /** Moves the primary away from a member. */
 record Switchover(PatroniQuery query) {
@@ -23,12 +24,23 @@ record Switchover(PatroniQuery query) {
 
     /** Switches over to the best of the candidates, and returns once another member leads. */
     void to(List<ClusterMember> candidates) throws Failure, InterruptedException {
-        Set<String> pending = query.peersInPlay().stream()
-                .filter(peer -> query.host().isPending(peer.host().name()))
-                .map(peer -> peer.process().name())
-                .collect(Collectors.toSet());
+        Set<String> pending = new HashSet<>();
+        Set<String> delayed = new HashSet<>();
+        for (PatroniQuery peer : query.peersInPlay()) {
+            if (query.host().isPending(peer.host().name())) {
+                pending.add(peer.process().name());
+            }
+            // While nothing is written, a delayed replica reports the same state as any other.
+            if (peer.server().filter(Postmaster::delaysReplay).isPresent()) {
+                delayed.add(peer.process().name());
+            }
+        }
         String self = query.process().name();
-        String candidate = choose(candidates, pending)
+        String candidate = choose(
+                        candidates.stream()
+                                .filter(member -> !delayed.contains(member.name()))
+                                .toList(),
+                        pending)
                 .orElseThrow(() -> failure("no replica can take over"))
                 .name();
         HttpReply reply = query.api().post("/switchover", Map.of("leader", self, "candidate", candidate));

@@ -15,7 +15,8 @@ import java.util.Optional;
  *
  * @param memberReturn empty if nothing waits for its return
  */
-record UnqueriedMember(String unit, GuardVerdict verdict, Optional<MemberReturn> memberReturn)
+record UnqueriedMember(
+        String unit, Optional<String> clusterId, GuardVerdict verdict, Optional<MemberReturn> memberReturn)
         implements ServiceMember {
     static final String API_HELP =
             "check that Patroni's REST API answers on that host, and that Patroni can reach etcd";
@@ -24,6 +25,7 @@ record UnqueriedMember(String unit, GuardVerdict verdict, Optional<MemberReturn>
     static UnqueriedMember down(Optional<String> unit, String warning) {
         return new UnqueriedMember(
                 unit.orElse("patroni"),
+                Optional.empty(),
                 new GuardVerdict.Allowed(ModuleCall.nothing(), true, List.of(warning)),
                 Optional.empty());
     }
@@ -31,13 +33,18 @@ record UnqueriedMember(String unit, GuardVerdict verdict, Optional<MemberReturn>
     /** A member that may be the primary. */
     static UnqueriedMember unknown(Optional<String> unit, String host, String why, String help) {
         return new UnqueriedMember(
-                unit.orElse("patroni"), denial(GuardVerdict.Reason.UNKNOWN_STATE, host, why, help), Optional.empty());
+                unit.orElse("patroni"),
+                Optional.empty(),
+                denial(GuardVerdict.Reason.UNKNOWN_STATE, host, why, help),
+                Optional.empty());
     }
 
     /** A member that was interrupted earlier and has to serve again. */
-    static UnqueriedMember interrupted(String unit, String host, MemberReturn memberReturn) {
+    static UnqueriedMember interrupted(
+            String unit, Optional<String> clusterId, String host, MemberReturn memberReturn) {
         return new UnqueriedMember(
                 unit,
+                clusterId,
                 denial(GuardVerdict.Reason.UNKNOWN_STATE, host, "it may still be starting", API_HELP),
                 Optional.of(memberReturn));
     }
@@ -48,11 +55,6 @@ record UnqueriedMember(String unit, GuardVerdict verdict, Optional<MemberReturn>
                 "the guard cannot query Patroni on " + host + ": " + why,
                 help + "; " + SpareRules.OVERRIDE,
                 ModuleCall.nothing());
-    }
-
-    @Override
-    public Optional<String> clusterId() {
-        return Optional.empty();
     }
 
     @Override

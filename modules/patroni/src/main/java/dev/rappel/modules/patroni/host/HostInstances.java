@@ -23,18 +23,27 @@ import java.util.Set;
  *
  * @param unreadable the running instances whose configuration is unknown
  * @param stoppedUnits the units that start at boot, but are not running now
+ * @param orphans the PostgreSQL servers that keep running without their Patroni
  * @param affectedUnits the units that stop when the target units stop
  */
 public record HostInstances(
         List<PatroniProcess> processes,
         List<Unreadable> unreadable,
         List<String> stoppedUnits,
+        List<Orphan> orphans,
         Set<String> affectedUnits) {
     private static final String SCRIPT =
             ProcessSupervisors.SCRIPT + ScriptFactory.text(HostInstances.class, "discover.sh");
 
     /** A running instance whose configuration is unknown. */
     public record Unreadable(Optional<String> unit, String why, String help) {}
+
+    /**
+     * A member's PostgreSQL server whose Patroni is not running.
+     *
+     * @param unit the stopped Patroni unit that it belongs to, if that is known
+     */
+    public record Orphan(Optional<String> unit) {}
 
     /** Queries a host in one round trip. */
     public static HostInstances query(HostAccess host) throws Failure, InterruptedException {
@@ -94,7 +103,28 @@ public record HostInstances(
             unitsWithoutProcess.forEach(unit -> unreadable.add(new Unreadable(
                     Optional.of(unit), unit + " is active, but its process is not visible", "set `become: true`")));
         }
-        return new HostInstances(processes, unreadable, stopped, Set.copyOf(lines.all("affected")));
+        return new HostInstances(
+                processes, unreadable, stopped, orphans(lines, processes, stopped), Set.copyOf(lines.all("affected")));
+    }
+
+    private static List<Orphan> orphans(KeywordLines lines, List<PatroniProcess> processes, List<String> stopped) {
+        List<Orphan> orphans = new ArrayList<>();
+        for (String server : lines.all("server")) {
+            String[] fields = server.split(" ", 2);
+            String unit = fields[0];
+            Optional<String> scope = Optional.of(fields[1]).filter(name -> !name.isEmpty());
+            // A server that was started by hand may be a copy of a member's data, which no Patroni is meant to manage.
+            boolean unmanaged = scope.isPresent()
+                    ? processes.stream()
+                            .noneMatch(process -> process.config().get("scope").equals(scope))
+                    : processes.isEmpty() && !stopped.isEmpty();
+            if (stopped.contains(unit)) {
+                orphans.add(new Orphan(Optional.of(unit)));
+            } else if (unmanaged) {
+                orphans.add(new Orphan(stopped.stream().findFirst()));
+            }
+        }
+        return orphans.stream().distinct().toList();
     }
 
     private static PatroniConfig config(KeywordLines block) throws Failure {

@@ -3,8 +3,15 @@ package dev.rappel.modules.patroni.host;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.ScriptResult;
 import dev.rappel.engine.text.Failure;
+import dev.rappel.modules.KeywordLines;
 import dev.rappel.modules.ScriptFactory;
+import java.util.HashMap;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -12,8 +19,12 @@ import java.util.stream.Stream;
  *
  * @param oldBinary whether its binary has been replaced since it started
  * @param arguments the content of {@code postmaster.opts}
+ * @param hasWalReceiver whether it has a process that streams from another server
+ * @param settings the replication settings in its files that Patroni's API does not report
  */
-public record Postmaster(boolean oldBinary, String arguments) {
+public record Postmaster(boolean oldBinary, String arguments, boolean hasWalReceiver, Map<String, String> settings) {
+    private static final Pattern SETTING = Pattern.compile("\\s*(\\w+)\\s*=?\\s*(?:'(.*?)'(?!')|([^\\s#]*)).*");
+    private static final Pattern QUORUM = Pattern.compile("(?i)\\s*any\\s+(\\d{1,9})\\s*\\(.*");
     private static final String SCRIPT = ScriptFactory.text(Postmaster.class, "postmaster.sh");
 
     /**
@@ -29,10 +40,41 @@ public record Postmaster(boolean oldBinary, String arguments) {
             throw Failure.of(Failure.Kind.FAILED, "cannot inspect PostgreSQL's data directory on " + host.name())
                     .help("set `become: true`");
         }
-        return reply.out()
-                .lines()
-                .findFirst()
-                .map(binary -> new Postmaster(binary.endsWith(" (deleted)"), reply.out()));
+        return parse(reply.out());
+    }
+
+    private static Optional<Postmaster> parse(String output) {
+        KeywordLines lines = KeywordLines.parse(output);
+        Map<String, String> settings = new HashMap<>();
+        lines.all("setting").stream()
+                .map(SETTING::matcher)
+                .filter(Matcher::matches)
+                .forEach(setting -> settings.put(
+                        setting.group(1).toLowerCase(Locale.ROOT),
+                        Objects.requireNonNullElse(setting.group(2), setting.group(3))));
+        return lines.first("binary")
+                .map(binary -> new Postmaster(
+                        binary.endsWith(" (deleted)"),
+                        String.join(" ", lines.all("arguments")),
+                        lines.first("receiver").isPresent(),
+                        settings));
+    }
+
+    /** Whether it has a {@code recovery_min_apply_delay}. */
+    public boolean delaysReplay() {
+        return settings.getOrDefault("recovery_min_apply_delay", "").matches(".*[1-9].*");
+    }
+
+    /** Whether it streams WAL or restores it from an archive. */
+    public boolean hasWalSource() {
+        return hasWalReceiver || !settings.getOrDefault("restore_command", "").isEmpty();
+    }
+
+    /** Returns N if its {@code synchronous_standby_names} is {@code ANY N (…)}. */
+    public Optional<Integer> quorumSize() {
+        return Optional.of(QUORUM.matcher(settings.getOrDefault("synchronous_standby_names", "")))
+                .filter(Matcher::matches)
+                .map(quorum -> Integer.parseInt(quorum.group(1)));
     }
 
     /** Returns a numeric parameter that Patroni passed on the command line. */

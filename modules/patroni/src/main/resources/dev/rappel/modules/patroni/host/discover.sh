@@ -6,6 +6,7 @@
 #   environ BASE64     its PATRONI_ variables
 #   file BASE64        a configuration file; later files override earlier ones
 #   unreadable PATH
+#   server UNIT SCOPE  a running PostgreSQL of a member; SCOPE is empty unless Patroni started it
 #   enabled UNIT STATE a Patroni unit that starts at boot; STATE is the unit's ActiveState
 #   affected UNIT      a unit that goes down with the interrupted ones; printed only if Patroni was found
 found=
@@ -45,9 +46,20 @@ print_config() {
   fi
 }
 
+# Prints process $1 if it is the postmaster of a member. It outlives a Patroni that is killed, or stopped during a pause.
+print_server() {
+  read -r name <"/proc/$1/comm" || return
+  case $name in postgres | postmaster) ;; *) return ;; esac
+  scope=$(tr '\0' '\n' <"/proc/$1/cmdline" | sed -n '/^--config-file=/,$s/^--cluster_name=//p')
+  [ -n "$scope" ] || [ -e "/proc/$1/cwd/patroni.dynamic.json" ] || return
+  find_supervisor "$1"
+  echo "server ${cgroup_service:--} $scope"
+}
+
 # shellcheck disable=SC2013 # the names contain no spaces
-for cmdline in $(grep -l patroni /proc/[0-9]*/cmdline 2>/dev/null); do
+for cmdline in $(grep -l -e patroni -e bin/postgres -e --cluster_name= /proc/[0-9]*/cmdline 2>/dev/null); do
   pid=${cmdline#/proc/} pid=${pid%/*}
+  print_server "$pid"
   is_patroni "$pid" || continue
   found=yes
   find_supervisor "$pid"

@@ -1,15 +1,30 @@
 # shellcheck shell=sh
-# Prints the binary and the arguments of the PostgreSQL server that runs in a data directory, or nothing if none does.
+# Describes the PostgreSQL server that runs in a data directory; prints nothing if none does.
 # Fails if the directory cannot be read. $1 Patroni's PID, $2 the data directory
-case $2 in /*) data=/proc/$1/root$2 ;; *) data=/proc/$1/cwd/$2 ;; esac
-[ -d "/proc/$1/root/" ] || exit 1
+# Output:
+#   binary PATH
+#   arguments TEXT     the content of postmaster.opts
+#   receiver PID       its WAL receiver, if it has one
+#   setting LINE       a replication setting that Patroni's API does not report; later lines override earlier ones
+root=/proc/$1/root
+case $2 in /*) data=$root$2 ;; *) data=/proc/$1/cwd/$2 ;; esac
+[ -d "$root/" ] || exit 1
+binary=
 for process in /proc/[0-9]*; do
   read -r name <"$process/comm" || continue
   case $name in postgres | postmaster) ;; *) continue ;; esac
   # shellcheck disable=SC3013 # every sh has -ef
   [ "$process/cwd" -ef "$data" ] || continue
-  readlink "$process/exe" || continue
-  cat "$data/postmaster.opts"
-  break
+  [ -n "$binary" ] || binary=$(readlink "$process/exe")
+  title=
+  read -r title <"$process/cmdline"
+  case $title in *': walreceiver'* | *': wal receiver'*) echo "receiver ${process#/proc/}" ;; esac
 done 2>/dev/null
-exit 0
+[ -n "$binary" ] || exit 0
+
+echo "binary $binary"
+sed 's/^/arguments /' "$data/postmaster.opts"
+config=$(sed -n 's/.*"--config-file=\([^"]*\)".*/\1/p' "$data/postmaster.opts")
+case $config in /*) config=$root$config ;; *) config=$data/postgresql.conf ;; esac
+grep -shiE '^[[:space:]]*(recovery_min_apply_delay|restore_command|synchronous_standby_names)' \
+  "${config%.conf}.base.conf" "$config" "$data/postgresql.auto.conf" "$data/recovery.conf" | sed 's/^/setting /'

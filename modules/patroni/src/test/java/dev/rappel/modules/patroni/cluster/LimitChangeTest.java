@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.rappel.modules.patroni.host.Postmaster;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 final class LimitChangeTest {
@@ -11,7 +12,7 @@ final class LimitChangeTest {
     void a_missing_or_invalid_value_stands_for_the_default() throws Exception {
         Postmaster postmaster = new Postmaster(false, """
             /usr/bin/postgres "-D" "/data" "--max_connections=200" "--max_wal_senders=10" "--max_worker_processes=8"
-            """);
+            """, false, Map.of());
         DynamicConfig config = new DynamicConfig(new ObjectMapper().readTree("""
             {"postgresql": {"parameters": {"max_wal_senders": 1, "max_worker_processes": "16"}}}
             """));

@@ -67,7 +67,9 @@ final class SpareRulesTest {
         }
         List<ClusterMember> members = listings.keySet().stream()
                 .map(name -> new ClusterMember(
-                        listing(name), Optional.ofNullable(statuses.get(name)).map(PatroniStatus::parse)))
+                        listing(name),
+                        Optional.ofNullable(statuses.get(name)).map(PatroniStatus::parse),
+                        Optional.empty()))
                 .toList();
         return new SpareRules(
                 new ClusterView(self, members, new DynamicConfig(config), paused, scheduled),

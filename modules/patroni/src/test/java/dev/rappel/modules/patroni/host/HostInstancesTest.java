@@ -68,6 +68,25 @@ final class HostInstancesTest {
     }
 
     @Test
+    void a_server_is_an_orphan_unless_a_patroni_of_its_scope_runs() {
+        String running = process(7, "patroni@x.service", "", member("x"));
+        String stopped = "enabled patroni@y.service inactive\n";
+
+        assertThat(HostInstances.parse(running + "server - x\n").orphans()).isEmpty();
+        assertThat(HostInstances.parse(running + "server - y\n").orphans()).hasSize(1);
+        assertThat(HostInstances.parse(running + stopped + "server patroni@y.service x\n")
+                        .orphans())
+                .as("another Citus group")
+                .hasSize(1);
+        assertThat(HostInstances.parse(stopped + "server - \n").orphans())
+                .as("started by hand")
+                .hasSize(1);
+        assertThat(HostInstances.parse("server - \n").orphans())
+                .as("a restored copy")
+                .isEmpty();
+    }
+
+    @Test
     void an_instance_that_cannot_be_read_is_reported_without_its_content() {
         assertThat(HostInstances.parse(process(7, "-", "", "password: [opensesame"))
                         .unreadable())
