@@ -1,9 +1,11 @@
 package dev.rappel.modules.patroni.cluster;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.rappel.modules.net.RequestTarget;
 import dev.rappel.modules.patroni.host.Postmaster;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * A member as {@code GET /cluster} lists it.
@@ -18,6 +20,19 @@ public record ClusterMember(JsonNode listing, Optional<PatroniStatus> status, Op
 
     public String name() {
         return listing.path("name").asText();
+    }
+
+    /** Returns the names and addresses under which an inventory may list its host. */
+    public Stream<String> hostNames() {
+        return Stream.of(name(), listing.path("host").asText(), apiHost()).filter(name -> !name.isEmpty());
+    }
+
+    private String apiHost() {
+        try {
+            return RequestTarget.of(listing.path("api_url").asText()).host();
+        } catch (IllegalArgumentException invalid) {
+            return "";
+        }
     }
 
     /** Whether it holds the leader key. */

@@ -5,6 +5,7 @@ import dev.rappel.engine.module.Disruption;
 import dev.rappel.engine.module.GuardVerdict;
 import dev.rappel.engine.module.Handover;
 import dev.rappel.engine.module.HostAccess;
+import dev.rappel.engine.module.ServiceCluster;
 import dev.rappel.engine.module.ServiceMember;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.Countdown;
@@ -57,6 +58,15 @@ record PatroniMember(
 
     static String unitOf(PatroniProcess process) {
         return process.unit().orElse(process.config().cluster() + "/" + process.name());
+    }
+
+    /** Patroni has no lock that a client could take, so the engine claims the members' hosts. */
+    @Override
+    public Optional<ServiceCluster> cluster(HostAccess host) {
+        return Optional.of(new ServiceCluster(
+                before.members().size(),
+                before.members().stream().flatMap(ClusterMember::hostNames).collect(Collectors.toSet()),
+                Optional.empty()));
     }
 
     @Override

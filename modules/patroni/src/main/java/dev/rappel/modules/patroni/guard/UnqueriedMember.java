@@ -5,6 +5,7 @@ import dev.rappel.engine.module.Disruption;
 import dev.rappel.engine.module.GuardVerdict;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.ModuleCall;
+import dev.rappel.engine.module.ServiceCluster;
 import dev.rappel.engine.module.ServiceMember;
 import dev.rappel.engine.text.Failure;
 import java.util.List;
@@ -55,6 +56,11 @@ record UnqueriedMember(
                 "the guard cannot query Patroni on " + host + ": " + why,
                 help + "; " + SpareRules.OVERRIDE,
                 ModuleCall.nothing());
+    }
+
+    @Override
+    public Optional<ServiceCluster> cluster(HostAccess host) {
+        return Optional.of(ServiceCluster.UNSHARED).filter(_ -> verdict instanceof GuardVerdict.Allowed);
     }
 
     @Override

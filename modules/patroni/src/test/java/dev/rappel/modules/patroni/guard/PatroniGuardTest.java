@@ -8,6 +8,7 @@ import dev.rappel.engine.module.Disruption;
 import dev.rappel.engine.module.GuardSettings;
 import dev.rappel.engine.module.GuardVerdict;
 import dev.rappel.engine.module.HostAccess;
+import dev.rappel.engine.module.ServiceCluster;
 import dev.rappel.engine.module.ServiceMember;
 import dev.rappel.modules.patroni.PostgresRestartArguments;
 import dev.rappel.modules.patroni.cluster.PatroniQuery;
@@ -18,6 +19,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -98,6 +100,16 @@ final class PatroniGuardTest {
                 .readTree(cluster.posts.getLast())
                 .path("candidate")
                 .asText();
+    }
+
+    @Test
+    void the_hosts_of_all_listed_members_count_for_a_reservation() throws Exception {
+        cluster.c.listing.put("host", "db3.example").remove("api_url");
+        assertThat(member(cluster.b).cluster(cluster.b))
+                .contains(new ServiceCluster(3, Set.of("a", "b", "c", "127.0.0.1", "db3.example"), Optional.empty()));
+
+        cluster.b.stop("inactive", "");
+        assertThat(members(cluster.b, HOST).getFirst().cluster(cluster.b)).contains(ServiceCluster.UNSHARED);
     }
 
     @Test
