@@ -91,9 +91,60 @@ final class StaticPodIT {
         assertThat(report.verdict()).as(report.text()).isEqualTo(LoadReport.Verdict.KEPT);
     }
 
-    /** One static pod and two systemd units. */
+    /** The edit, its rollback and its undo each restart the pod. */
     @Test
     @Order(2)
+    @Tag("slow")
+    void an_edit_of_the_manifest_interrupts_one_member_at_a_time() throws Exception {
+        String edit = """
+            - hosts: etcd
+              become: true
+              tasks:
+                - lineinfile: {path: %s, insertafter: '^    - etcd$', line: '    - %s'}
+            """;
+        String before = roll.host("etcd1").exec("cat " + MANIFEST).out();
+        roll.lead("etcd2");
+        LoadReport report;
+        try (LoadClient clients = LoadClient.start(roll.load("edit/").perSecond(RATE))) {
+            var edited = roll.rappel("run", roll.written("edit.yml", edit.formatted(MANIFEST, "--max-wals=7")), "-y");
+            assertSucceeds(edited);
+            assertThat(edited.out()).contains("guard for etcd");
+            assertEveryMemberRuns("--max-wals=7", true);
+
+            var undone = new Command(roll.directory()).run(List.of("undo", "--yes"));
+            assertSucceeds(undone);
+            assertEveryMemberRuns("--max-wals=7", false);
+
+            var broken =
+                    roll.rappel("run", roll.written("broken.yml", edit.formatted(MANIFEST, "--no-such-flag")), "-y");
+            assertThat(broken.status()).isNotZero();
+            assertThat(broken.out() + broken.err()).contains("rolled back");
+            assertEveryMemberRuns("--no-such-flag", false);
+
+            var removal = roll.rappel(
+                    "plan",
+                    roll.written(
+                            "remove.yml",
+                            "- hosts: etcd\n  become: true\n  tasks:\n    - file: {path: " + MANIFEST
+                                    + ", state: absent}\n"));
+            assertThat(removal.out() + removal.err()).contains("etcd would lose its quorum");
+            report = clients.stop();
+        }
+        assertThat(roll.host("etcd1").exec("cat " + MANIFEST).out()).isEqualTo(before);
+        assertThat(report.verdict()).as(report.text()).isEqualTo(LoadReport.Verdict.KEPT);
+    }
+
+    private static void assertEveryMemberRuns(String flag, boolean expected) throws Exception {
+        for (String host : roll.hosts()) {
+            String command = roll.host(host).exec("pgrep -ax etcd").out();
+            assertThat(command).as(host).contains("--data-dir");
+            assertThat(command.contains(flag)).as(command).isEqualTo(expected);
+        }
+    }
+
+    /** One static pod and two systemd units. */
+    @Test
+    @Order(3)
     @Tag("slow")
     void a_mixed_cluster_is_downgraded_in_one_roll() throws Exception {
         roll = site.cluster(ClusterSpec.of(3, TestSite.OLD).tls(TlsMode.mutual(KeyFormat.PKCS8)));
@@ -109,7 +160,7 @@ final class StaticPodIT {
 
     /** The run completes although the host reboots during the member's restart. */
     @Test
-    @Order(3)
+    @Order(4)
     @Tag("slow")
     void a_member_whose_host_boots_meanwhile_comes_back() throws Exception {
         roll = site.cluster(ClusterSpec.of(3, TestSite.OLD).style(ConfigStyle.KUBEADM));

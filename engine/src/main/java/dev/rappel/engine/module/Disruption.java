@@ -28,6 +28,14 @@ public record Disruption(Target target, Extent extent) implements Effect {
     public record Detached() implements Effect {}
 
     /**
+     * Marks an act whose interruption is carried out by a supervisor that reacts to it. The engine runs the step after
+     * the act and after its rollback, so that the old process is not taken for the recovered one.
+     *
+     * @param await waits until the interruption has begun; idempotent
+     */
+    public record Delayed(Step await) implements Effect {}
+
+    /**
      * Marks an act that only reloads its targets. It interrupts no service that {@link ServiceGuard#survivesReload}.
      */
     public record Reload() implements Effect {}

@@ -19,6 +19,14 @@ public interface ServiceGuard {
     }
 
     /**
+     * Adds the disruptions that an act causes without its module knowing, such as by changing a file that a supervisor
+     * watches. Called for every modifying act, so it must query the host only if the act may be of that kind.
+     */
+    default ObservationMethod<Act> withImpliedEffects(Act act) {
+        return new ObservationMethod.Known<>(act);
+    }
+
+    /**
      * Returns a read-only script that detects this service on a host. The scripts of all guards are sent in one round
      * trip, for every disruption on every host.
      */

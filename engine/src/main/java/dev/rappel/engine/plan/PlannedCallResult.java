@@ -5,6 +5,7 @@ import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Change;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.Module;
+import dev.rappel.engine.module.Modules;
 import dev.rappel.engine.module.ObservationMethod;
 import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.playbook.model.Task;
@@ -94,6 +95,7 @@ record PlannedCallResult(
             CallResolution.Ready<A, S> ready,
             ResultJudge judge,
             HostObserver.Host host,
+            Modules modules,
             Before planned,
             boolean elsewhere)
             throws Failure, InterruptedException {
@@ -123,7 +125,7 @@ record PlannedCallResult(
             }
             ObservationMethod<S> observation = module.observe(ready.call());
             state = module.predict(HostObserver.at(host, observation), ready.call(), here);
-            change = module.diff(state, ready.call());
+            change = ImpliedDisruptions.addTo(module.diff(state, ready.call()), modules, host);
             if (observation instanceof ObservationMethod.Known
                     && change instanceof Change.Some<S> some
                     && changes(some.acts())) {

@@ -528,6 +528,7 @@ public final class Planner {
                 ready,
                 new ResultJudge(evaluation),
                 on,
+                calls.modules(),
                 before,
                 task.runOnce() || !ready.on().equals(host.name()));
         if (call.outcome() instanceof PlannedOutcome.Acts(var acts, var _, var _)) {

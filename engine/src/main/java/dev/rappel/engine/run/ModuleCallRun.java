@@ -11,11 +11,14 @@ import dev.rappel.engine.module.GuardVerdict;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.Module;
 import dev.rappel.engine.module.ModuleCall;
+import dev.rappel.engine.module.Step;
+import dev.rappel.engine.module.StepRunner;
 import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.plan.AffectedMember;
 import dev.rappel.engine.plan.CallResolution;
 import dev.rappel.engine.plan.HostObserver;
 import dev.rappel.engine.plan.HostPartitions;
+import dev.rappel.engine.plan.ImpliedDisruptions;
 import dev.rappel.engine.plan.PrecedingAct;
 import dev.rappel.engine.plan.RegisteredResultBuilder;
 import dev.rappel.engine.plan.Resumption;
@@ -85,17 +88,20 @@ final class ModuleCallRun<A extends Record, S> {
     AttemptResult attempt() throws InterruptedException {
         context.outcomes().discard(place);
         S state;
+        Change<S> needed;
         try {
             Optional<AttemptResult> recalled = recall();
             if (recalled.isPresent()) {
                 return recalled.get();
             }
             state = observeInterruptibly();
+            needed = ImpliedDisruptions.addTo(
+                    module.diff(state, call), context.calls().modules(), this::host);
         } catch (Failure failure) {
             return new AttemptResult.Failed(
                     failure, failure.kind() != Failure.Kind.UNREACHABLE, failure.kind() == Failure.Kind.FAILED);
         }
-        return switch (module.diff(state, call)) {
+        return switch (needed) {
             case Change.None<S>() -> {
                 adopt(ready.resumption().attempts().reversed().stream().findFirst(), state);
                 yield succeeded(state);
@@ -219,7 +225,7 @@ final class ModuleCallRun<A extends Record, S> {
         if (!unapproved.isEmpty()) {
             return new AttemptResult.Failed(approval.refusal(unapproved), false);
         }
-        Undo undo = changeId.bind(module.undo(before, call, some));
+        Undo undo = changeId.bind(ImpliedDisruptions.withWaits(module.undo(before, call, some), some.acts()));
         Optional<Value.MapValue> checkpoint;
         try {
             if (!guardCheck.requestTurn(some.acts())) {
@@ -285,6 +291,9 @@ final class ModuleCallRun<A extends Record, S> {
                 Optional<AttemptResult> denied = guarded(host.interrupting(guardCheck.membersOf(act)), number, act);
                 if (denied.isPresent()) {
                     return denied;
+                }
+                for (Step wait : ImpliedDisruptions.waits(act)) {
+                    StepRunner.run(host(), "cannot tell whether " + act.subject() + " has taken effect", List.of(wait));
                 }
             } else {
                 begin(number, act);

@@ -9,6 +9,7 @@ import dev.rappel.engine.plan.CallResolution;
 import dev.rappel.engine.plan.CallResolver;
 import dev.rappel.engine.plan.HostObserver;
 import dev.rappel.engine.plan.HostPartitions;
+import dev.rappel.engine.plan.ImpliedDisruptions;
 import dev.rappel.engine.plan.PlannedOutcome;
 import dev.rappel.engine.plan.PlayPlan;
 import dev.rappel.engine.playbook.model.Play;
@@ -89,10 +90,11 @@ record TaskLookahead(RunContext context, Play play, PlayPlan plan, HostPartition
             Event.TaskPlace place, CallResolution.Ready<A, S> ready, List<Act> earlier) throws InterruptedException {
         Module<A, S> module = ready.module();
         try {
-            S state = HostObserver.at(
-                    () -> TaskHostAccess.hosts(context, partitions, place, ready.on(), ready.privileges()),
-                    module.observe(ready.call()));
-            return switch (module.diff(module.predict(state, ready.call(), earlier), ready.call())) {
+            HostObserver.Host host =
+                    () -> TaskHostAccess.hosts(context, partitions, place, ready.on(), ready.privileges());
+            S state = HostObserver.at(host, module.observe(ready.call()));
+            Change<S> change = module.diff(module.predict(state, ready.call(), earlier), ready.call());
+            return switch (ImpliedDisruptions.addTo(change, context.calls().modules(), host)) {
                 case Change.None<S> _ -> Optional.of(List.of());
                 case Change.Some<S> some ->
                     Optional.of(some.acts().stream()

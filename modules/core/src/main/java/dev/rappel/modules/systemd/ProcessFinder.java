@@ -11,5 +11,8 @@ public final class ProcessFinder {
     public static final String SCRIPT =
             ProcessSupervisors.SCRIPT + ScriptFactory.text(ProcessFinder.class, "processes.sh");
 
+    /** Like {@link #SCRIPT}, and also defines the functions that find the manifests of static pods, such as {@code manifest_of BINARY}. */
+    public static final String WITH_MANIFESTS = SCRIPT + ScriptFactory.text(ProcessFinder.class, "manifests.sh");
+
     private ProcessFinder() {}
 }

@@ -23,6 +23,7 @@ import java.util.stream.Stream;
  * @param clusterId derived from its client CA; empty if that cannot be read
  * @param localEtcd the etcd processes on the host
  * @param addresses the host's IP addresses
+ * @param resolved the addresses of the names in {@code --etcd-servers}, as the host resolves them
  * @param etcdPeers the addresses of the other etcd members that the local one is connected to
  * @param affectedUnits the units that stop when the target units stop
  */
@@ -32,12 +33,14 @@ record ApiServerHost(
         Optional<String> clusterId,
         List<Component> localEtcd,
         Set<String> addresses,
+        Map<String, List<String>> resolved,
         List<String> etcdPeers,
         Set<String> affectedUnits) {
     static final String BINARY = "kube-apiserver";
 
-    /** The shell functions that find control plane processes and their manifests. */
-    static final String FUNCTIONS = ProcessFinder.SCRIPT + ScriptFactory.text(ApiServerHost.class, "manifest.sh");
+    /** The shell functions that find control plane processes, their manifests and the host's addresses. */
+    static final String FUNCTIONS =
+            ProcessFinder.WITH_MANIFESTS + ScriptFactory.text(ApiServerHost.class, "addresses.sh");
 
     private static final String SCRIPT = FUNCTIONS + ScriptFactory.text(ApiServerHost.class, "api-server.sh");
     private static final int CLUSTER_ID_LENGTH = 16;
@@ -47,14 +50,16 @@ record ApiServerHost(
      * A process of the control plane.
      *
      * @param supervisor its systemd unit, {@code pod} for a static pod, or {@code other}
+     * @param owner the unit that restarts its static pod, as RKE2's does
      * @param age the time since its start; empty if it is not running
      */
-    record Component(String binary, String supervisor, Optional<Duration> age) {
-        static Component parse(String binary, String fields) {
+    record Component(String binary, String supervisor, Optional<String> owner, Optional<Duration> age) {
+        static Component parse(String binary, String fields, Optional<String> podOwner) {
             String[] field = fields.split(" ", 2);
             return new Component(
                     binary,
                     field[0],
+                    podOwner.filter(_ -> field[0].equals("pod")),
                     Optional.of(field[1])
                             .filter(age -> age.matches("[0-9.]+"))
                             .map(age -> Duration.ofSeconds((long) Double.parseDouble(age))));
@@ -66,8 +71,10 @@ record ApiServerHost(
                 case Disruption.Container(String name) -> supervisor.equals("pod") && name.equals(binary);
                 // A task may name a static pod as if it were a unit.
                 case Disruption.Unit(String name) ->
-                    Set.of(name, name + ".service")
-                            .contains(supervisor.equals("pod") ? binary + ".service" : supervisor);
+                    Stream.concat(
+                                    Stream.of(supervisor.equals("pod") ? binary + ".service" : supervisor),
+                                    owner.stream())
+                            .anyMatch(Set.of(name, name + ".service")::contains);
             };
         }
     }
@@ -99,13 +106,15 @@ record ApiServerHost(
                         flag -> flags.put(flag.substring(0, flag.indexOf('=')), flag.substring(flag.indexOf('=') + 1)));
         return lines.first("server")
                 .map(server -> new ApiServerHost(
-                        Component.parse(BINARY, server),
+                        Component.parse(BINARY, server, lines.first("owner")),
                         flags,
                         lines.first("ca").map(digest -> digest.substring(0, CLUSTER_ID_LENGTH)),
                         lines.all("etcd").stream()
-                                .map(etcd -> Component.parse("etcd", etcd))
+                                .map(etcd -> Component.parse("etcd", etcd, lines.first("owner")))
                                 .toList(),
                         Set.copyOf(lines.all("address")),
+                        KeywordLines.parse(String.join("\n", lines.all("resolved")))
+                                .values(),
                         lines.all("peer"),
                         Set.copyOf(lines.all("affected"))));
     }
@@ -116,6 +125,7 @@ record ApiServerHost(
         return !servers.isEmpty()
                 && Stream.of(servers.split(",", -1))
                         .map(url -> url.replaceFirst("^(?:.*//)?\\[?(.*?)]?(?::[0-9]+)?/?$", "$1"))
+                        .flatMap(host -> resolved.getOrDefault(host, List.of(host)).stream())
                         .allMatch(host -> host.matches("localhost|127\\..*|::1") || addresses.contains(host));
     }
 
@@ -127,7 +137,7 @@ record ApiServerHost(
 
     boolean isAffectedBy(List<Disruption.Target> targets) {
         return required().stream()
-                .anyMatch(component -> affectedUnits.contains(component.supervisor())
+                .anyMatch(component -> affectedUnits.contains(component.owner().orElse(component.supervisor()))
                         || targets.stream().anyMatch(component::isStartedBy));
     }
 

@@ -1,8 +1,10 @@
 package dev.rappel.modules.kubernetes;
 
+import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Disruption;
 import dev.rappel.engine.module.GuardSettings;
 import dev.rappel.engine.module.HostAccess;
+import dev.rappel.engine.module.ObservationMethod;
 import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.ScriptResult;
 import dev.rappel.engine.module.ServiceGuard;
@@ -21,6 +23,13 @@ public final class KubernetesGuard implements ServiceGuard {
     @Override
     public List<Class<? extends Record>> settingsTypes() {
         return List.of(KubernetesSettings.class);
+    }
+
+    @Override
+    public ObservationMethod<Act> withImpliedEffects(Act act) {
+        return ManifestEdits.isCandidate(act)
+                ? new ObservationMethod.Direct<>(host -> ManifestEdits.withDisruptions(act, StaticPods.query(host)))
+                : new ObservationMethod.Known<>(act);
     }
 
     @Override

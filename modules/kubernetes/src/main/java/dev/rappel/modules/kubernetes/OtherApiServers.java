@@ -3,6 +3,8 @@ package dev.rappel.modules.kubernetes;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.Parallel;
 import dev.rappel.engine.text.Failure;
+import dev.rappel.modules.KeywordLines;
+import dev.rappel.modules.ScriptFactory;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -17,6 +19,8 @@ import java.util.Set;
  */
 record OtherApiServers(List<Server> servers, List<String> unreachable) {
     private static final int MAX_PARALLEL_QUERIES = 20;
+    private static final String ETCD_ONLY =
+            ApiServerHost.FUNCTIONS + ScriptFactory.text(OtherApiServers.class, "etcd-only.sh");
 
     /**
      * Another API server.
@@ -34,17 +38,22 @@ record OtherApiServers(List<Server> servers, List<String> unreachable) {
         List<Server> servers = new ArrayList<>();
         List<String> unreachable = new ArrayList<>(host.unreachableHosts());
         Set<String> knownAddresses = new HashSet<>(own.addresses());
-        for (Reply reply : new Parallel(MAX_PARALLEL_QUERIES).each(hosts, OtherApiServers::query)) {
+        List<HostAccess> withoutServer = new ArrayList<>();
+        Parallel parallel = new Parallel(MAX_PARALLEL_QUERIES);
+        for (Reply reply : parallel.each(hosts, OtherApiServers::query)) {
             if (!reply.reached()) {
                 unreachable.add(reply.host().name());
+            } else if (reply.server().isEmpty()) {
+                withoutServer.add(reply.host());
             }
             reply.server().filter(own::mayShareClusterWith).ifPresent(server -> {
                 servers.add(new Server(ReadinessProbe.of(reply.host(), server), true));
                 knownAddresses.addAll(server.addresses());
             });
         }
-        // In a stacked cluster every etcd member has an API server beside it, also on hosts that -l excludes.
-        if (own.usesOnlyLocalEtcd()) {
+        // In a stacked cluster a member is assumed to have an API server beside it, also on hosts that -l excludes.
+        if (own.usesOnlyLocalEtcd() && !knownAddresses.containsAll(own.etcdPeers())) {
+            parallel.each(withoutServer, OtherApiServers::addressesIfOnlyEtcd).forEach(knownAddresses::addAll);
             own.etcdPeers().stream()
                     .filter(knownAddresses::add)
                     .forEach(
@@ -58,6 +67,16 @@ record OtherApiServers(List<Server> servers, List<String> unreachable) {
             return new Reply(host, true, ApiServerHost.query(host));
         } catch (Failure failure) {
             return new Reply(host, false, Optional.empty());
+        }
+    }
+
+    /** Returns the addresses of a host that is known to have no control plane; empty for any other host. */
+    private static List<String> addressesIfOnlyEtcd(HostAccess host) throws InterruptedException {
+        try {
+            return KeywordLines.parse(host.run(ScriptFactory.reading(ETCD_ONLY)).out())
+                    .all("address");
+        } catch (Failure unknown) {
+            return List.of();
         }
     }
 }

@@ -4,6 +4,8 @@
 #   flag NAME=VALUE           only flags that hold no secret
 #   ca SHA256                 of its client CA, which identifies the cluster
 #   etcd SUPERVISOR AGE       an etcd process on this host
+#   owner UNIT                the unit that restarts the static pods
+#   resolved NAME ADDRESS     an address of a host name in --etcd-servers
 #   address ADDRESS           of this host
 #   peer ADDRESS              of an etcd member that the local one is connected to
 #   affected UNIT             a unit that goes down with the interrupted ones
@@ -13,7 +15,7 @@ if [ -n "$server" ]; then
   flags=$(flags_of "$pid")
   echo "server ${server#* } $(age_of "$pid")"
 else
-  [ -d /etc/kubernetes ] || exit 0
+  has_kubelet || exit 0
   manifest=$(manifest_of kube-apiserver)
   if [ -n "$manifest" ]; then
     flags=$(sed -n "s/^ *- *[\"']*--\([^\"' ]*\).*/\1/p" "$manifest" 2>/dev/null)
@@ -38,5 +40,11 @@ processes etcd | while read -r etcd supervisor; do
   ss -Htn state established "( dport = :${port:-2380} )" 2>/dev/null |
     awk '{ sub(/:[0-9]+$/, "", $4); gsub(/[][]/, "", $4); sub(/^::ffff:/, "", $4); print "peer " $4 }'
 done | sort -u
-ip -o address 2>/dev/null | awk '{ sub(/\/.*/, "", $4); print "address " $4 }'
+print_addresses
+echo "$flags" | sed -n 's/^etcd-servers=//p' | tr , '\n' | sed -n 's|^\(.*//\)\{0,1\}\([^]:/[]*\)[:0-9/]*$|\2|p' |
+  grep '[[:alpha:]]' | while read -r name; do
+  timeout 10 getent ahosts "$name" | awk -v name="$name" '{ print "resolved", name, $1 }'
+done | sort -u
+owner=$(pod_owner)
+[ -z "$owner" ] || echo "owner $owner"
 print_affected "$@"

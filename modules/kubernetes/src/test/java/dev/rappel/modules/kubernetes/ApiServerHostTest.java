@@ -4,12 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rappel.engine.module.Disruption;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 final class ApiServerHostTest {
     private static final String LOCAL = "--etcd-servers=https://127.0.0.1:2379";
@@ -63,6 +66,29 @@ final class ApiServerHostTest {
         node.process(8, FakeNode.STATIC_POD, "etcd");
         assertThat(isAffectedBy(POD)).isFalse();
         assertThat(isAffectedBy(new Disruption.WholeHost())).isTrue();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "https://self.test:2379, true",
+        "self.test:2379, true",
+        "'https://self.test:2379/,http://[::1]:2379', true",
+        "https://all.test:2379, false",
+        "https://unknown.test:2379, false"
+    })
+    void a_name_is_local_if_all_its_addresses_are(String servers, boolean local) throws Exception {
+        node.process(7, FakeNode.STATIC_POD, "kube-apiserver", "--etcd-servers=" + servers);
+        node.process(8, FakeNode.STATIC_POD, "etcd");
+        assertThat(isAffectedBy(POD)).isEqualTo(local);
+    }
+
+    @Test
+    void rke2_restarts_its_api_server(@TempDir Path root) throws Exception {
+        node = new FakeNode(root);
+        node.process(7, FakeNode.STATIC_POD, "kube-apiserver", LOCAL);
+        assertThat(isAffectedBy(new Disruption.Unit("rke2-server"))).isFalse();
+        Files.createDirectories(root.resolve("var/lib/rancher/rke2/server"));
+        assertThat(isAffectedBy(new Disruption.Unit("rke2-server"))).isTrue();
     }
 
     @Test

@@ -228,10 +228,12 @@ final class PathPlan {
         }
         for (Act act : acts(placement.diff(state))) {
             List<Step> steps = new ArrayList<>(act.steps());
+            List<FileEffect> effects = new ArrayList<>();
             steps.replaceAll(step -> PathChangeSteps.isValidation(step) ? validation(options, dest) : step);
             if (options.backup() && !(state.at() instanceof PathEntry.Absent)) {
                 String backup = query.path().text() + "." + snapshot.uniqueSuffix();
                 steps.addFirst(PathChangeSteps.run(BACKUP, dest.text(), backup));
+                effects.add(new FileEffect.BackedUp(new HostPath(backup)));
                 undos.add(PathUndo.of(
                         new HostPath(backup), PathUndo.Original.ABSENT, PathUndo.Written.copyOf(dest), false));
                 report.put(backupField, backup);
@@ -239,9 +241,8 @@ final class PathPlan {
             }
             PathEntry.RegularFile file =
                     new PathEntry.RegularFile(owned, content.size(), Optional.of(content.sha256()), content.text());
-            add(
-                    withSteps(act, steps).withAddedEffects(List.of(new FileEffect.Written(dest, file))),
-                    placement.undo(state));
+            effects.add(new FileEffect.Written(dest, file));
+            add(withSteps(act, steps).withAddedEffects(effects), placement.undo(state));
         }
     }
 

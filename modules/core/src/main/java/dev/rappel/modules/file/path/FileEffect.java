@@ -51,6 +51,9 @@ public sealed interface FileEffect extends Effect permits FileEffect.OnPath, Pla
 
     record Removed(HostPath path) implements OnPath {}
 
+    /** A file was copied at the task's request before it was replaced. The copy's name differs between observations. */
+    record BackedUp(HostPath copy) implements OnPath {}
+
     /** A file was validated at a temporary path and then moved into place. */
     record Moved(HostPath from, HostPath to) implements OnPath {}
 }

@@ -151,6 +151,7 @@ public final class PathPrediction {
                 }
             }
             case PlannedLink(String link, String target) -> link(new HostPath(link), place(act, link), target);
+            case FileEffect.BackedUp _ -> {}
             case FileEffect.Removed(HostPath gone) -> applyRemoval(gone, place(act, gone.text()));
             case FileEffect.Moved(HostPath from, HostPath to) -> {
                 Upload fresh = waiting.get(from.text());

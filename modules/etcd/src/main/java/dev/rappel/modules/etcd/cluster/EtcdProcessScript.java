@@ -6,6 +6,9 @@ import dev.rappel.modules.ScriptFactory;
 public final class EtcdProcessScript {
     private EtcdProcessScript() {}
 
+    /** {@code embedded_data PID} prints the data directory of an etcd that runs inside another program, as in k3s. */
+    public static final String EMBEDDED = ScriptFactory.text(EtcdProcessScript.class, "embedded.sh");
+
     /**
      * {@code find_etcd MAIN_PID CONTROL_GROUP} sets {@code pid} and {@code exe}, both empty if the
      * unit has no etcd process. It also finds an etcd that a wrapper script started.

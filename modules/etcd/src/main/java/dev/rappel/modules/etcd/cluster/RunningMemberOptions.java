@@ -74,6 +74,9 @@ record RunningMemberOptions(
           exit 3
         fi
         find_etcd "$main" "$group"
+        embedded=
+        [ -n "$pid" ] || embedded=$(embedded_data "$main")
+        if [ -n "$embedded" ] && [ -f "$embedded/config" ]; then pid=$main; fi
         if [ -z "$pid" ]; then
             cat "/proc/$main/environ" >/dev/null || exit 4 # without the right to look nothing is found
             etcd_elsewhere
@@ -85,6 +88,10 @@ record RunningMemberOptions(
         told=$(tr '\\0' '\\n' <"/proc/$pid/environ" | grep '^ETCD_')
         words=$(tr '\\0' '\\n' <"/proc/$pid/cmdline") || exit 4
         printf '%s\\n%s\\n' "$pid ${20}" "$cwd"
+        if [ -n "$embedded" ]; then # k3s writes this file at each start
+          printf 'env\\nargs\\netcd\\n--config-file=%s/config\\n' "$embedded"
+          exit
+        fi
         case $told$words in *config-file* | *ETCD_CONFIG_FILE=*)
             file=$(printf '%s\\n' "$told" "$words" | sed -n 's/^ETCD_CONFIG_FILE=//p; s/^--*config-file=//p
                 /^--*config-file$/{n;p;}' | tail -n 1)
@@ -108,8 +115,9 @@ record RunningMemberOptions(
     }
 
     static RunningMemberOptions of(HostAccess host, String unit) throws Failure, InterruptedException {
-        ScriptResult reply = host.run(Script.of(EtcdProcessScript.SCRIPT + FIND, SCRIPT, new Value.Text(unit))
-                .withImpact(new Script.Impact.Shared("how runs " + unit, CACHE_TTL)));
+        ScriptResult reply = host.run(
+                Script.of(EtcdProcessScript.SCRIPT + EtcdProcessScript.EMBEDDED + FIND, SCRIPT, new Value.Text(unit))
+                        .withImpact(new Script.Impact.Shared("how runs " + unit, CACHE_TTL)));
         if (reply.status() == 3) {
             throw notRunning(host.name(), unit, reply.out().lines().toList());
         } else if (reply.status() == 5 || reply.status() == 6) {

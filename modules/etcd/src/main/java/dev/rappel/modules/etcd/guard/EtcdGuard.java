@@ -66,7 +66,7 @@ public final class EtcdGuard implements ServiceGuard {
         }
         HostMembers onHost = HostMembers.query(host, EtcdGuardSettings.unit(settings, host.name()));
         for (HostMembers.Member member : onHost.members()) {
-            if (member.kind() == HostMembers.Kind.OTHER) {
+            if (member.kind() == HostMembers.Kind.OTHER || member.kind() == HostMembers.Kind.EMBEDDED) {
                 continue;
             }
             Optional<HostProblem> loss =

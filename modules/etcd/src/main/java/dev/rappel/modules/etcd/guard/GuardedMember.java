@@ -39,6 +39,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * An etcd member that is about to be interrupted, or that has been.
  *
+ * @param owner the unit of the Kubernetes distribution that contains or restarts it
  * @param hadProcess whether its server process was visible before the interruption
  * @param status its status before the interruption; empty if it did not respond
  * @param refusal the error if the member responds but rejects reads, in which case it also rejects a leadership
@@ -50,6 +51,7 @@ import org.jspecify.annotations.Nullable;
  */
 record GuardedMember(
         String unit,
+        Optional<String> owner,
         boolean hadProcess,
         MemberAccessByHost connections,
         EtcdGuardSettings settings,
@@ -87,6 +89,7 @@ record GuardedMember(
                     status.isPresent() && !state.listed().isEmpty() ? refusal(host, connections) : Optional.empty();
             GuardedMember found = new GuardedMember(
                     member.unit(),
+                    member.owner(),
                     member.hasProcess(),
                     connections,
                     settings,
@@ -124,6 +127,7 @@ record GuardedMember(
             EtcdGuardSettings settings) {
         return new GuardedMember(
                 member.unit(),
+                member.owner(),
                 member.hasProcess(),
                 connections,
                 settings,
@@ -190,7 +194,8 @@ record GuardedMember(
     @Override
     public boolean isStartedBy(Disruption.Target target) {
         return switch (target) {
-            case Disruption.Unit(String name) -> HostMembers.isSameUnit(name, unit);
+            case Disruption.Unit(String name) ->
+                HostMembers.isSameUnit(name, unit) || HostMembers.isSameUnit(name, owner.orElse(unit));
             case Disruption.Container(String name) -> name.equals("etcd");
             case Disruption.WholeHost _ -> true;
         };
@@ -244,7 +249,7 @@ record GuardedMember(
                     new ResultBuilder().put("learner", true).fields());
         }
         if (refusal.isPresent()) {
-            return UnqueriedClusterRules.evaluate(
+            return evaluateUnqueried(
                     PeerCensus.take(host, connections, state),
                     situation,
                     refusal.get(),
@@ -259,7 +264,7 @@ record GuardedMember(
                         UnqueriedClusterRules.remedy(problem.reason()),
                         ModuleCall.nothing());
             }
-            return UnqueriedClusterRules.evaluate(
+            return evaluateUnqueried(
                     PeerCensus.take(host, connections, state),
                     situation,
                     problem.text(),
@@ -284,7 +289,7 @@ record GuardedMember(
         if (denied.reason() == GuardVerdict.Reason.PEERS_UNHEALTHY) {
             Optional<PeerCensus> hidden = runningOutOfReach(host, state);
             if (hidden.isPresent()) {
-                return UnqueriedClusterRules.evaluate(
+                return evaluateUnqueried(
                         hidden.get(),
                         situation,
                         "some members accept clients only on their own hosts",
@@ -293,6 +298,11 @@ record GuardedMember(
         }
         return new GuardVerdict.Denied(
                 denied.reason(), denied.why(), denied.help() + "; " + UnqueriedClusterRules.OVERRIDE, denied.seen());
+    }
+
+    private GuardVerdict evaluateUnqueried(PeerCensus peers, Situation situation, String cause, String remedy) {
+        return owner.map(distribution -> UnqueriedClusterRules.unguarded(distribution, cause, remedy))
+                .orElseGet(() -> UnqueriedClusterRules.evaluate(peers, situation, cause, remedy));
     }
 
     /**

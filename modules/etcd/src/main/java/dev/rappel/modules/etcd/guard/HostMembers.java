@@ -6,7 +6,9 @@ import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.ScriptResult;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.ScriptFactory;
+import dev.rappel.modules.etcd.cluster.EtcdProcessScript;
 import dev.rappel.modules.etcd.host.member.Supervisor;
+import dev.rappel.modules.systemd.ProcessFinder;
 import dev.rappel.modules.systemd.ProcessSupervisors;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -23,12 +25,15 @@ import java.util.stream.Stream;
  * @param affectedUnits the units that stop when the target units stop
  */
 record HostMembers(List<Member> members, Set<String> affectedUnits) {
-    private static final String SCRIPT =
-            ProcessSupervisors.SCRIPT + ScriptFactory.text(HostMembers.class, "members.sh");
+    private static final String SCRIPT = ProcessFinder.WITH_MANIFESTS
+            + EtcdProcessScript.EMBEDDED
+            + ScriptFactory.text(HostMembers.class, "members.sh");
 
     /** How a member is supervised. */
     enum Kind {
         UNIT,
+        /** Runs inside the process of its unit, as in k3s. */
+        EMBEDDED,
         POD,
         OTHER
     }
@@ -43,15 +48,16 @@ record HostMembers(List<Member> members, Set<String> affectedUnits) {
     /**
      * @param unit its systemd unit; the configured unit for a member that has none
      * @param pids its server processes
+     * @param owner the unit of the Kubernetes distribution that contains or restarts it: k3s, RKE2 or k0s
      */
-    record Member(Kind kind, String unit, State state, List<String> pids) {
+    record Member(Kind kind, String unit, State state, List<String> pids, Optional<String> owner) {
         boolean hasProcess() {
             return !pids.isEmpty();
         }
 
         Optional<Supervisor> supervisor() {
             return switch (kind) {
-                case UNIT -> Optional.of(Supervisor.UNIT);
+                case UNIT, EMBEDDED -> Optional.of(Supervisor.UNIT);
                 case POD -> Optional.of(Supervisor.POD);
                 case OTHER -> Optional.empty();
             };
@@ -88,12 +94,13 @@ record HostMembers(List<Member> members, Set<String> affectedUnits) {
         Set<String> affected = new HashSet<>();
         for (String line : output.lines().toList()) {
             String[] fields = line.split(" ", -1);
-            if (fields[0].equals("member") && fields.length == 5) {
+            if (fields[0].equals("member") && fields.length >= 5) {
                 members.add(new Member(
                         Kind.valueOf(fields[1].toUpperCase(Locale.ROOT)),
                         fields[2],
                         State.valueOf(fields[3].toUpperCase(Locale.ROOT)),
-                        fields[4].equals("-") ? List.of() : List.of(fields[4].split(",", -1))));
+                        fields[4].equals("-") ? List.of() : List.of(fields[4].split(",", -1)),
+                        Stream.of(fields).skip(5).findFirst()));
             } else if (fields[0].equals("affected") && fields.length == 2) {
                 affected.add(fields[1]);
             }
@@ -108,7 +115,11 @@ record HostMembers(List<Member> members, Set<String> affectedUnits) {
                 .filter(member -> targets.stream().anyMatch(target -> switch (target) {
                     case Disruption.WholeHost _ -> true;
                     case Disruption.Container(String name) -> member.kind() == Kind.POD && name.equals("etcd");
-                    case Disruption.Unit _ -> affectedUnits.contains(member.unit());
+                    case Disruption.Unit _ ->
+                        affectedUnits.contains(member.unit())
+                                || member.owner()
+                                        .filter(affectedUnits::contains)
+                                        .isPresent();
                 }))
                 .toList();
     }
@@ -121,7 +132,7 @@ record HostMembers(List<Member> members, Set<String> affectedUnits) {
 
     /** Like {@link #find}, for a member that is known to exist although it may have no process or unit now. */
     Member findOrStopped(String unit) {
-        return find(unit).orElseGet(() -> new Member(Kind.UNIT, unit, State.STOPPED, List.of()));
+        return find(unit).orElseGet(() -> new Member(Kind.UNIT, unit, State.STOPPED, List.of(), Optional.empty()));
     }
 
     static boolean isSameUnit(String one, String other) {

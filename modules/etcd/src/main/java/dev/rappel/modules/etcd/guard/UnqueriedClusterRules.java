@@ -77,6 +77,20 @@ final class UnqueriedClusterRules {
                         + remedy));
     }
 
+    /**
+     * Returns the verdict for the member of a Kubernetes distribution, whose peers cannot be identified without a
+     * query.
+     *
+     * @param owner the distribution's unit
+     */
+    static GuardVerdict unguarded(String owner, String cause, String remedy) {
+        return new GuardVerdict.Allowed(
+                new ResultBuilder().put("queried", false).fields(),
+                true,
+                List.of("the guard cannot query the etcd of " + owner + " (" + cause
+                        + "): its hosts go one at a time, but the quorum is not guarded; " + remedy));
+    }
+
     /** Returns a help line that names the missing variable or keyword. */
     static String remedy(MemberReason reason) {
         return switch (reason) {

@@ -1,23 +1,30 @@
 # shellcheck shell=sh disable=SC2154 # find_supervisor sets supervisor
-# Lists the etcd members of this host. Needs no privileges; supervisors.sh is loaded before it.
+# Lists the etcd members of this host. Needs no privileges; the functions of ProcessFinder are loaded before it.
 # $1: the configured unit; $2…: units that are about to be interrupted.
 # Output:
-#   member KIND UNIT STATE PIDS
-#     KIND: unit, pod (a static pod) or other (a container, or a process outside any unit)
+#   member KIND UNIT STATE PIDS [OWNER]
+#     KIND: unit, embedded (part of the unit's own process), pod (a static pod) or other (a container, or a process
+#       outside any unit)
 #     STATE: active, changing (starting, stopping, or a job or shutdown is pending) or stopped
 #     PIDS: the etcd server processes, separated by commas, or - if none was found
+#     OWNER: the unit of the Kubernetes distribution that contains or restarts the member
 #   affected UNIT
 #     a unit that goes down with the interrupted ones; printed only if there is a member
 configured=$1
 shift
 nl='
 '
-servers='' proxies=' ' processes='' container_clients=' '
+servers='' proxies=' ' processes='' container_clients=' ' embedded=''
 for p in /proc/[0-9]*; do
   read -r name <"$p/comm" || continue
   case $name in
   etcd | etcd[0-9]* | etcd[-_.][0-9]* | etcd-v[0-9]*) client= ;;
   docker | docker-compose | podman) client=yes ;;
+  k3s | k3s?server)
+    # k3s may use another datastore. Without privileges its open files are invisible, so it counts as a member.
+    if [ -n "$(embedded_data "${p##*/}")" ] || { [ "$name" != k3s ] && [ ! -r "$p/fd" ]; }; then embedded="$embedded ${p##*/}"; fi
+    continue
+    ;;
   *) continue ;;
   esac
   find_supervisor "${p##*/}"
@@ -57,7 +64,7 @@ member() {
     found=yes halting=
     if [ -e /run/systemd/shutdown/scheduled ] || [ "$(systemctl is-system-running 2>/dev/null)" = stopping ]; then halting=yes; fi
   fi
-  if [ -n "$halting" ]; then set -- "$1" "$2" changing "$4"; fi
+  if [ -n "$halting" ]; then set -- "$1" "$2" changing "$4" ${5:+"$5"}; fi
   echo "member $*"
 }
 
@@ -113,15 +120,39 @@ pids_in() {
   echo "${pids#,}"
 }
 
+# Prints the state of the static pod with PIDs $1. The kubelet takes a moment to react to a change of its manifest.
+pod_state() {
+  manifest=$(manifest_of etcd)
+  changed=$(changed_at "${manifest:-$(manifest_directories | head -n 1)/etcd.yaml}")
+  started=$(start_of "${1%%,*}" 2>/dev/null)
+  age=$(($(date +%s) - changed))
+  if [ "$age" -ge 0 ] && [ "$age" -lt 4 ] && [ -n "$started" ] && [ "${started%.*}" -lt "$changed" ]; then echo changing; else echo active; fi
+}
+
 show "$configured"
 own=$id own_load=$load own_state=$state own_pids=- container='' container_units=''
 set -f
 for where in $servers; do
   case $where in
-  pod) member pod "$own" active "$(pids_in pod)" ;;
+  pod)
+    pids=$(pids_in pod) owner=$(pod_owner)
+    member pod "$own" "$(pod_state "$pids")" "$pids" ${owner:+"$owner"}
+    ;;
+  k0s*.service) show "$where" && member unit "$id" "$state" "$(pids_in "$where")" "$id" ;;
   other | docker | podman) ;;
   *) show "$where" && member unit "$id" "$state" "$(pids_in "$where")" ;;
   esac
+done
+for pid in $embedded; do
+  find_supervisor "$pid"
+  case $supervisor in
+  other) supervisor=k3s.service ;;
+  *.service) ;;
+  *) continue ;; # a cluster that runs in containers
+  esac
+  show "$supervisor"
+  member embedded "$id" "$state" "$pid" "$id"
+  servers=$servers$id$nl
 done
 outside=$(pids_in other docker podman)
 [ -z "$outside" ] || outside_units "$outside"
@@ -130,7 +161,7 @@ case $nl$servers$proxies in
 *)
   if [ "$own_load" = loaded ]; then
     member unit "$own" "$own_state" "$own_pids"
-  elif [ -f /etc/kubernetes/manifests/etcd.yaml ]; then
+  elif has_kubelet && [ -n "$(manifest_of etcd)" ]; then
     member pod "$own" changing -
   fi
   ;;

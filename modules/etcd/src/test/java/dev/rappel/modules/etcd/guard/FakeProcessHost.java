@@ -11,6 +11,7 @@ import java.nio.file.StandardOpenOption;
 /** A host whose {@code /proc} is a directory of the test, and whose {@code systemctl} knows only the test's units. */
 class FakeProcessHost extends LocalHost {
     private final Path root;
+    private String functions = "";
 
     FakeProcessHost(Path root) throws IOException {
         this.root = root;
@@ -45,6 +46,11 @@ class FakeProcessHost extends LocalHost {
                         .formatted(command, name));
     }
 
+    /** Replaces commands with these shell functions. */
+    void define(String definitions) {
+        functions = definitions + "\n";
+    }
+
     @Override
     public ScriptResult run(Script script) throws InterruptedException {
         String systemctl = """
@@ -57,7 +63,12 @@ class FakeProcessHost extends LocalHost {
             }
             """.replace("ROOT", root.toString());
         return super.run(new Script(
-                systemctl + script.text().replace("/proc/", root + "/proc/").replace("/etc/", root + "/etc/"),
+                systemctl
+                        + functions
+                        + script.text()
+                                .replace("/var/lib/", root + "/var/lib/")
+                                .replace("/proc/", root + "/proc/")
+                                .replace("/etc/", root + "/etc/"),
                 script.parameters(),
                 script.environment(),
                 script.deadline()));

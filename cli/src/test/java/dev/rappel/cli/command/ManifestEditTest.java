@@ -1,0 +1,107 @@
+package dev.rappel.cli.command;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.rappel.cli.ansible.LocalRuns;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Plans file tasks beside a process named kubelet, whose static pod directory is {@code cp}. */
+final class ManifestEditTest {
+    private static final String POD = "kind: Pod\nspec:\n  containers:\n  - command:\n    - %s\n";
+
+    @TempDir
+    static Path root;
+
+    private static Process kubelet;
+
+    @BeforeAll
+    static void startKubelet() throws Exception {
+        Files.createDirectories(root.resolve("cp/disabled"));
+        Files.createDirectories(root.resolve("other/manifests"));
+        Files.writeString(root.resolve("cp/etcd.yaml"), POD.formatted("etcd"));
+        Files.writeString(root.resolve("other/api.yaml"), POD.formatted("/usr/local/bin/kube-apiserver"));
+        Files.createSymbolicLink(root.resolve("cp/linked.yaml"), root.resolve("other/api.yaml"));
+        Files.createSymbolicLink(root.resolve("alias"), root.resolve("cp"));
+        Files.writeString(root.resolve("etcd.yaml"), POD.formatted("etcd") + "    - --max-wals=7\n");
+        assertThat(new ProcessBuilder("tar", "cf", "pods.tar", "etcd.yaml")
+                        .directory(root.toFile())
+                        .start()
+                        .waitFor())
+                .isZero();
+        Files.writeString(root.resolve("config.yaml"), "staticPodPath: " + root + "/cp/\n");
+        Path binary = Files.copy(Path.of("/bin/sh"), root.resolve("kubelet"));
+        kubelet = new ProcessBuilder(binary.toString(), "-c", "read -r line", "-", "--config", root + "/config.yaml")
+                .start();
+    }
+
+    @AfterAll
+    static void stopKubelet() {
+        kubelet.destroy();
+    }
+
+    private static List<String> plans(String task, boolean... languages) throws IOException, InterruptedException {
+        Path playbook = Files.writeString(
+                root.resolve("site.yml"),
+                "- hosts: localhost\n  tasks:\n    - " + task.replace("@", root.toString()) + "\n");
+        List<String> plans = new ArrayList<>();
+        for (boolean ansible : languages) {
+            List<String> arguments = new ArrayList<>(List.of("plan", playbook.toString(), "--no-save"));
+            if (ansible) {
+                arguments.add("--ansible");
+            }
+            plans.add(LocalRuns.rappel(root, arguments.toArray(String[]::new))
+                    .expect(0)
+                    .out()
+                    .replaceAll("\\s+", " "));
+        }
+        return plans;
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+        copy: {src: @/etcd.yaml, dest: @/cp/etcd.yaml}                        | restarts the static pod etcd
+        copy: {src: @/etcd.yaml, dest: @/cp/etcd.yaml, validate: 'true %s'}   | restarts the static pod etcd
+        copy: {src: @/etcd.yaml, dest: @/cp/new.yaml}                         | starts the static pod etcd
+        template: {src: @/etcd.yaml, dest: @/alias/etcd.yaml}                 | restarts the static pod etcd
+        lineinfile: {path: @/cp/etcd.yaml, line: '    - --a'}                 | restarts the static pod etcd
+        blockinfile: {path: @/cp/etcd.yaml, block: '    - --a'}               | restarts the static pod etcd
+        replace: {path: @/other/api.yaml, regexp: local/, replace: ''}        | restarts the static pod kube-apiserver
+        file: {path: @/cp/etcd.yaml, state: absent}                           | stops the static pod etcd
+        file: {src: @/etcd.yaml, path: @/cp/etcd.yml, state: link}            | it also reads
+        unarchive: {src: @/pods.tar, dest: @/cp}                              | starts the static pod etcd
+        """)
+    void every_file_module_interrupts_the_pod(String task, String expected) throws Exception {
+        assertThat(plans(task, false, true)).allSatisfy(plan -> assertThat(plan).contains(expected, "1 restart,"));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+        copy: {src: @/cp/etcd.yaml, dest: @/cp/etcd.yaml.bak, remote_src: true}   | starts the static pod etcd
+        lineinfile: {path: @/cp/etcd.yaml, line: '    - --a', backup: true}       | which may override this manifest
+        """)
+    void a_copy_on_the_host_is_a_manifest_too(String task, String expected) throws Exception {
+        assertThat(plans(task, true).getFirst()).contains(expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+        file: {path: @/cp/etcd.yaml, mode: '0400'}
+        copy: {src: @/etcd.yaml, dest: @/cp/.etcd.yaml}
+        copy: {src: @/etcd.yaml, dest: @/cp/disabled/etcd.yaml}
+        copy: {src: @/etcd.yaml, dest: @/other/manifests/etcd.yaml}
+        """)
+    void what_the_kubelet_ignores_interrupts_nothing(String task) throws Exception {
+        assertThat(plans(task, false).getFirst())
+                .contains("1 host to change, 0 restarts")
+                .doesNotContain("static pod");
+    }
+}

@@ -1,0 +1,149 @@
+package dev.rappel.modules.kubernetes;
+
+import dev.rappel.engine.module.Act;
+import dev.rappel.engine.module.Disruption;
+import dev.rappel.engine.module.Effect;
+import dev.rappel.engine.module.Script;
+import dev.rappel.engine.module.ServiceStart;
+import dev.rappel.engine.module.Step;
+import dev.rappel.modules.ScriptFactory;
+import dev.rappel.modules.file.path.FileEffect;
+import dev.rappel.modules.file.path.HostPath;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.SequencedMap;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * Recognizes the acts that change a static pod's manifest. The kubelet restarts or stops that pod by itself, some time
+ * after the act.
+ */
+final class ManifestEdits {
+    private static final String AWAIT =
+            ApiServerHost.FUNCTIONS + ScriptFactory.text(ManifestEdits.class, "await-kubelet.sh");
+
+    /** Covers the kubelet's periodic listing of the directory (20 s) and a pod's default grace period (30 s). */
+    private static final Duration STOP_TIMEOUT = Duration.ofSeconds(60);
+
+    private static final List<HostPath> DEFAULT_DIRECTORIES = Stream.of(
+                    "/etc/kubernetes/manifests",
+                    "/var/lib/rancher/rke2/agent/pod-manifests",
+                    "/var/lib/rancher/k3s/agent/pod-manifests")
+            .map(HostPath::new)
+            .toList();
+    private static final Pattern DIRECTORY_NAME =
+            Pattern.compile("(.*[-_.])?(manifests?|pods?)(\\.d)?|kubelet\\.d|static-?pods?");
+    private static final Pattern FILE_NAME = Pattern.compile("(etcd|kube-apiserver)\\.(yaml|yml|json|manifest).*");
+
+    private ManifestEdits() {}
+
+    /** A manifest that an act changes. */
+    private record Edit(PodManifest manifest, FileChange change) {}
+
+    /** Whether the act may change a manifest, judging by paths and content alone. */
+    static boolean isCandidate(Act act) {
+        return !act.disrupts() && FileChange.of(act).stream().anyMatch(ManifestEdits::isCandidate);
+    }
+
+    private static boolean isCandidate(FileChange change) {
+        boolean unknownContent = change.before().isEmpty() && change.after().isEmpty();
+        return DEFAULT_DIRECTORIES.stream().anyMatch(change::covers)
+                || Stream.of(change.path(), change.place())
+                        .anyMatch(path -> DIRECTORY_NAME
+                                        .matcher(path.parent().name())
+                                        .matches()
+                                || DIRECTORY_NAME.matcher(path.name()).matches()
+                                || (unknownContent
+                                        && FILE_NAME.matcher(path.name()).matches()))
+                || Stream.of(change.before(), change.after())
+                        .anyMatch(text -> new PodManifest(change.path(), text).isPod());
+    }
+
+    /** Returns the act with a disruption for each pod whose manifest it changes. */
+    static Act withDisruptions(Act act, StaticPods pods) {
+        List<FileChange> changes = FileChange.of(act);
+        SequencedMap<String, Edit> byContainer = new LinkedHashMap<>();
+        for (FileChange change : changes) {
+            manifests(change, pods)
+                    .forEach(manifest -> byContainer.putIfAbsent(manifest.container(), new Edit(manifest, change)));
+        }
+        Act result = act;
+        for (Edit edit : byContainer.values()) {
+            List<HostPath> duplicates = Stream.concat(
+                            pods.manifests().stream()
+                                    .filter(other -> changes.stream().noneMatch(other::isChangedBy))
+                                    .map(StaticPods.Installed::manifest)
+                                    .filter(other -> other.container()
+                                                    .equals(edit.manifest().container())
+                                            && other.stem()
+                                                    .equals(edit.manifest().stem()))
+                                    .map(PodManifest::path),
+                            act.effects(FileEffect.BackedUp.class)
+                                    .map(FileEffect.BackedUp::copy)
+                                    .filter(pods::isWatched))
+                    .toList();
+            result = withDisruption(result, edit, duplicates, pods.kubeletRuns());
+        }
+        return result;
+    }
+
+    /** Returns the manifests that a change affects: as they are on the host, and as it leaves them. */
+    private static List<PodManifest> manifests(FileChange change, StaticPods pods) {
+        List<PodManifest> manifests = new ArrayList<>(pods.manifests().stream()
+                .filter(installed -> installed.isChangedBy(change))
+                .map(StaticPods.Installed::manifest)
+                .toList());
+        if ((pods.isWatched(change.path()) || pods.isWatched(change.place()))
+                && (manifests.isEmpty() || !change.after().isEmpty())) {
+            manifests.add(new PodManifest(change.path(), change.after()));
+        }
+        return manifests;
+    }
+
+    /** @param duplicates the other files that define the same pod afterwards */
+    private static Act withDisruption(Act act, Edit edit, List<HostPath> duplicates, boolean kubeletRuns) {
+        FileChange change = edit.change();
+        String name = edit.manifest().container();
+        Disruption.Target pod = new Disruption.Container(name);
+        boolean removes = change.kind() == FileChange.Kind.REMOVE;
+        boolean stops = removes && duplicates.isEmpty();
+        List<Effect> effects = new ArrayList<>();
+        effects.add(new Disruption(pod, stops ? Disruption.Extent.LASTING : Disruption.Extent.TEMPORARY));
+        if (!removes) {
+            // The edit may repair a pod that is down.
+
+            effects.add(new ServiceStart(pod));
+        }
+        // The kubelet alternates between the definitions of one pod until its next listing.
+        boolean alternates = !removes && !duplicates.isEmpty();
+        if (alternates
+                || !new PodManifest(change.path(), change.before())
+                        .isEquivalentTo(new PodManifest(change.path(), change.after()))) {
+            effects.add(new Disruption.Delayed(awaitStop(edit.manifest(), alternates ? STOP_TIMEOUT : Duration.ZERO)));
+        }
+        String outcome = stops ? "stops" : change.kind() == FileChange.Kind.CREATE ? "starts" : "restarts";
+        Act noted = act.withAddedEffects(effects)
+                .withNote(
+                        kubeletRuns
+                                ? "the kubelet " + outcome + " the static pod " + name
+                                : "no kubelet is running; once started, it " + outcome + " the static pod " + name
+                                        + " without a guard");
+        return alternates
+                ? noted.withNote("it also reads " + duplicates.getFirst().text() + ", which may override this manifest")
+                : noted;
+    }
+
+    private static Step awaitStop(PodManifest manifest, Duration minimum) {
+        return new Step.Run(Script.of(
+                AWAIT,
+                STOP_TIMEOUT.multipliedBy(2),
+                ScriptFactory.values(Stream.of(
+                        manifest.container(),
+                        manifest.path().text(),
+                        Long.toString(minimum.toSeconds()),
+                        Long.toString(STOP_TIMEOUT.toSeconds())))));
+    }
+}
