@@ -6,6 +6,7 @@ import dev.rappel.engine.ledger.Entry;
 import dev.rappel.engine.ledger.Entry.Mark;
 import dev.rappel.engine.ledger.Entry.Reversal;
 import dev.rappel.engine.ledger.Entry.State;
+import dev.rappel.engine.ledger.Interruption;
 import dev.rappel.engine.ledger.Invocation;
 import dev.rappel.engine.ledger.Invocation.Trait;
 import dev.rappel.engine.ledger.Ledger;
@@ -29,8 +30,10 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
+import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -349,13 +352,27 @@ public final class LedgerFold {
 
     private void memberReturned(Event.MemberReturned returned) {
         Place place = returned.place().inLedger();
+        BiPredicate<Entry, Interruption> precaution = (entry, interruption) -> interruption.undeclared()
+                && interruption.member().isSame(returned.member())
+                && entry.place().isInTask(place.play(), place.task());
+        Set<Boolean> precautions = entries.ofHost(place.host()).stream()
+                .filter(entry -> entry.place().play() == place.play())
+                .flatMap(entry -> entry.interruptions().stream()
+                        .filter(one -> one.down() && one.member().isSame(returned.member()))
+                        .map(one -> precaution.test(entry, one)))
+                .collect(Collectors.toSet());
+        boolean neverSeenDown = precautions.equals(Set.of(true));
         entries.updateHost(
                 place.host(),
                 entry -> entry.withStarted(
                         entry.progress().started(),
                         entry.interruptions().stream()
+                                .filter(interruption -> !precaution.test(entry, interruption))
                                 .map(interruption -> interruption.endedBy(returned.member()))
                                 .toList()));
+        if (neverSeenDown) {
+            return; // Nothing shows that the member has loaded any change.
+        }
         List<Entry> all = entries.ofHost(place.host());
         if (!all.isEmpty()) {
             entries.replace(all.getLast().with(Mark.MEMBER_RETURNED));

@@ -168,7 +168,8 @@ final class LedgerJson {
         to.text("user", interruption.user().user())
                 .mark("temporary", interruption.temporary())
                 .mark("ran_before", interruption.ranBefore())
-                .mark("down", interruption.down());
+                .mark("down", interruption.down())
+                .mark("undeclared", interruption.undeclared());
     }
 
     static Interruption interruption(EventFieldReader from) {
@@ -177,7 +178,8 @@ final class LedgerJson {
                 new RunAs(from.optionalText("user")),
                 from.bool("temporary"),
                 from.bool("ran_before"),
-                from.bool("down"));
+                from.bool("down"),
+                from.bool("undeclared"));
     }
 
     static void write(EventFieldWriter to, Interruption.Member member) {

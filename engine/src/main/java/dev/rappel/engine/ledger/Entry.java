@@ -147,7 +147,10 @@ public record Entry(long id, Place place, Invocation invocation, int batch, Inte
 
     /** Whether it is a command whose task declared that it changed nothing. */
     public boolean onlyRead() {
-        return has(Mark.REPORTED_UNCHANGED) && undo() instanceof Undo.Impossible && !disrupts();
+        return has(Mark.REPORTED_UNCHANGED)
+                && undo() instanceof Undo.Impossible
+                && !disrupts()
+                && !hasUndeclaredInterruption();
     }
 
     public boolean isIrreversible() {
@@ -213,6 +216,11 @@ public record Entry(long id, Place place, Invocation invocation, int batch, Inte
 
     public boolean leavesMemberDown() {
         return interruptions().stream().anyMatch(Interruption::down);
+    }
+
+    /** Whether it may have taken down a member without declaring it. */
+    public boolean hasUndeclaredInterruption() {
+        return interruptions().stream().anyMatch(Interruption::undeclared);
     }
 
     /** Returns the steps that restore what it changed, without the inspections. */

@@ -21,6 +21,8 @@ public record DisruptingCommand(Action action, Optional<String> unit, boolean de
         RELOAD,
         /** Signals or stops processes, containers or units that the text does not identify. */
         KILL,
+        /** Stops, restarts or removes the container that is named in place of a unit. */
+        CONTAINER,
         /** Reboots or powers off the host. */
         SHUTDOWN
     }
@@ -43,6 +45,11 @@ public record DisruptingCommand(Action action, Optional<String> unit, boolean de
                 text.matches("(?s)(\\[[^ ]|- ).*")
                         ? text.replaceAll("(?m)^\\s*- |[\\[\\],\"'\\n]", " ")
                         : text.replaceFirst("(?s)^([\"'])(.*)\\1$", "$2"));
+    }
+
+    /** Returns the systemd unit, if the command names one. */
+    public Optional<String> systemdUnit() {
+        return unit.filter(_ -> action != Action.CONTAINER);
     }
 
     public boolean interrupts() {

@@ -23,6 +23,8 @@ final class DisruptingCommandFinder {
     /** The depth of wrappers and nested scripts beyond which a command may do anything. */
     private static final int MAX_DEPTH = 50;
 
+    private static final Set<String> CONTAINER_VALUED = options("-t --time --timeout -s --signal -n --namespace");
+
     private static final Set<String> SYSTEMCTL_VALUED = options("-s --signal -t --type -p --property -P -H --host -M"
             + " --machine -n --lines -o --output --kill-who --kill-whom --job-mode --root --message --when --state");
 
@@ -149,18 +151,36 @@ final class DisruptingCommandFinder {
                         ? anything(Action.KILL)
                         : List.of();
             case "start-stop-daemon" -> arguments.has("--stop", "-K") ? anything(Action.KILL) : List.of();
-            case "docker", "docker-compose", "podman", "nerdctl", "crictl", "supervisorctl" ->
-                arguments.operands().stream()
-                                .takeWhile(word -> !word.matches("exec|run|image|volume|network"))
-                                .anyMatch(CONTAINER_VERB.asMatchPredicate())
-                        ? anything(Action.KILL)
-                        : List.of();
+            case "docker", "podman", "nerdctl" -> containerAction(CommandArgumentList.parse(rest, CONTAINER_VALUED));
+            case "docker-compose", "crictl", "supervisorctl" ->
+                stopsContainers(arguments) ? anything(Action.KILL) : List.of();
             // A program in a variable may be systemctl or service.
             default ->
                 program.contains(UNKNOWN) && (rest.contains("stop") || rest.contains("restart"))
                         ? anything(Action.KILL)
                         : List.of();
         };
+    }
+
+    private static boolean stopsContainers(CommandArgumentList arguments) {
+        return arguments.operands().stream()
+                .takeWhile(word -> !word.matches("exec|run|image|volume|network"))
+                .anyMatch(CONTAINER_VERB.asMatchPredicate());
+    }
+
+    private static List<DisruptingCommand> containerAction(CommandArgumentList arguments) {
+        if (!stopsContainers(arguments)) {
+            return List.of();
+        }
+        int verb = arguments.operand(0).equals("container") ? 1 : 0;
+        List<String> names = arguments.operandsFrom(verb + 1);
+        return CONTAINER_VERB.matcher(arguments.operand(verb)).matches()
+                        && !names.isEmpty()
+                        && names.stream().allMatch(LITERAL.asMatchPredicate())
+                ? names.stream()
+                        .map(name -> new DisruptingCommand(Action.CONTAINER, Optional.of(name), false))
+                        .toList()
+                : anything(Action.KILL);
     }
 
     private List<DisruptingCommand> wrapped(String program, Wrapper wrapper, List<String> rest, List<String> input) {

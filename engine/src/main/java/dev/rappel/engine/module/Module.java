@@ -203,6 +203,14 @@ public interface Module<A extends Record, S> {
     }
 
     /**
+     * Whether a task with these arguments, given as source text, may have an act with an {@link UndeclaredDisruption}.
+     * Used to order the hosts, and to plan a task that cannot be evaluated yet.
+     */
+    default boolean mayDisruptAnything(Map<String, String> arguments) {
+        return false;
+    }
+
+    /**
      * Checks whether the target of an act may be interrupted again for a rollback, and whether the previous state can
      * still be restored. For example, an old binary may be unable to read data written by the new version. Called
      * before anything on the host is undone, for every disruptive change that has {@link Undo.Steps} or whose approval

@@ -43,6 +43,17 @@ public interface ServiceGuard {
             HostAccess host, List<Disruption.Target> targets, GuardSettings settings, ScriptResult detected)
             throws Failure, InterruptedException;
 
+    /**
+     * Returns all members on a host, before an act with an {@link UndeclaredDisruption}. The engine waits for the serving
+     * ones afterwards, so a member that needs repair must not be among them.
+     *
+     * @param detected the result of {@link #detection} for the whole host
+     */
+    default MembersOnHost membersOn(HostAccess host, GuardSettings settings, ScriptResult detected)
+            throws Failure, InterruptedException {
+        return new MembersOnHost(affectedMembers(host, List.of(new Disruption.WholeHost()), settings, detected), false);
+    }
+
     /** Whether members keep serving through a reload of their unit, so that the guard need not be checked for one. */
     default boolean survivesReload() {
         return false;

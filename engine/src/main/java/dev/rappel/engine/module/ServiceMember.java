@@ -12,6 +12,11 @@ public interface ServiceMember {
     /** The identity of the member's cluster; empty if the guard cannot query it. */
     Optional<String> clusterId();
 
+    /** Whether the guard could read the member's state when it found it. */
+    default boolean isQueryable() {
+        return clusterId().isPresent();
+    }
+
     /** The unit that runs the member, which distinguishes it from other members on its host. */
     String unit();
 

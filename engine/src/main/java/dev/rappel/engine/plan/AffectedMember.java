@@ -27,10 +27,12 @@ public record AffectedMember(String service, ServiceMember member, String host, 
 
     /** Whether this member and the other may belong to the same cluster. */
     public boolean mayShareClusterWith(AffectedMember other) {
-        return service.equals(other.service)
-                && (member.clusterId().isEmpty()
-                        || other.member.clusterId().isEmpty()
-                        || member.clusterId().equals(other.member.clusterId()));
+        return identity().mayShareClusterWith(other.identity());
+    }
+
+    /** Returns the name under which a run locks the member's cluster. */
+    public String lockName() {
+        return service + " " + member.clusterId().orElse("");
     }
 
     /** Whether both describe the same member, possibly found at different times. */

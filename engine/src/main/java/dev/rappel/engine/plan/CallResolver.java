@@ -504,13 +504,12 @@ public final class CallResolver {
     /** Returns root if any task of the play runs as root on the host, and otherwise the login user. */
     public RunAs elevatedPrivileges(Play play, Host host) {
         RunAs root = RunAs.of(ROOT);
-        NameBindings unknown = _ -> new NameBindings.Unknown();
-        return play.tasks().stream()
-                        .anyMatch(task -> privileges(
-                                        task.become(), host.name(), task.scope().bindings(host, unknown))
-                                .equals(root))
-                ? root
-                : RunAs.LOGIN;
+        return play.tasks().stream().anyMatch(task -> privileges(task, host).equals(root)) ? root : RunAs.LOGIN;
+    }
+
+    /** Returns the user that a task runs as on a host, as far as that is known before any task has run. */
+    RunAs privileges(Task task, Host host) {
+        return privileges(task.become(), host.name(), task.scope().bindings(host, _ -> new NameBindings.Unknown()));
     }
 
     private RunAs privileges(BecomeSettings become, String on, NameBindings names) {

@@ -110,7 +110,7 @@ final class DisruptionPlanner {
             Access access,
             Order order)
             throws Failure, InterruptedException {
-        if (calls.isEmpty() && stoppedByHost.isEmpty()) {
+        if (calls.isEmpty() && stoppedByHost.isEmpty() && plan.repairedFirst().isEmpty()) {
             return plan;
         }
         return new PlaySimulation(plan, finder, partitions, paths, calls, access).run(order);
@@ -178,14 +178,16 @@ final class DisruptionPlanner {
             var _ = parallel.map(List.copyOf(calls.keySet()), this::findMembers);
             boolean keepsOrder = play.strategy().keepsOrder();
             Leaders leaders = new Leaders(keepsOrder ? Map.of() : handovers);
-            Comparator<String> byRole = Comparator.comparingInt(host -> startsFirst(host) ? -1 : leaders.rank(host));
+            Set<String> repairedFirst = plan.repairedFirst();
+            Comparator<String> byRole = Comparator.comparingInt(
+                    host -> startsFirst(host) || repairedFirst.contains(host) ? -1 : leaders.rank(host));
             List<String> hosts = new ArrayList<>();
             List<String> pinned = plan.rolls() ? finder.calls().pinnedHosts(plan.number()) : List.of();
             for (String name : partitions.names()) {
                 Set<String> members = Set.copyOf(partitions.hosts(name));
                 List<String> partition =
                         plan.hosts().stream().filter(members::contains).toList();
-                if (plan.rolls() && !keepsOrder && !firstInterruption.isEmpty()) {
+                if (plan.rolls() && !keepsOrder && !(firstInterruption.isEmpty() && repairedFirst.isEmpty())) {
                     partition = leaders.tiers(order.tiers(partition)).stream()
                             .flatMap(tier -> tier.stream().sorted(byRole))
                             .toList();
@@ -214,7 +216,9 @@ final class DisruptionPlanner {
                     plan.allowsOutage(),
                     clusters.entrySet().stream()
                             .map(entry -> entry.getValue().toPlan(entry.getKey()))
-                            .toList());
+                            .toList(),
+                    plan.turns(),
+                    plan.warnings());
         }
 
         /** Whether the host starts a service without interrupting a member, and therefore goes first. */

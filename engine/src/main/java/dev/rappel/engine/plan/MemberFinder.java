@@ -41,12 +41,13 @@ public record MemberFinder(CallResolver calls, Play play, LearnedValues values) 
      */
     public List<AffectedMember> affectedBy(Act act, HostAccess host, Task task, CallResolution.Ready<?, ?> ready)
             throws Failure, InterruptedException {
+        return affectedBy(act, host, ready.privileges(), settings(task, ready));
+    }
+
+    List<AffectedMember> affectedBy(Act act, HostAccess host, RunAs privileges, GuardSettings settings)
+            throws Failure, InterruptedException {
         return affectedBy(
-                guardedTargets(act),
-                act.effects().contains(new Disruption.Reload()),
-                host,
-                ready.privileges(),
-                settings(task, ready));
+                guardedTargets(act), act.effects().contains(new Disruption.Reload()), host, privileges, settings);
     }
 
     /** Returns the cluster members that reverting a change takes down. */
@@ -58,6 +59,11 @@ public record MemberFinder(CallResolver calls, Play play, LearnedValues values) 
                 host,
                 entry.invocation().user(),
                 settings);
+    }
+
+    /** Returns the settings that a task's variables give. */
+    GuardSettings settings(Task task) {
+        return new Settings(task.scope(), _ -> Optional.empty());
     }
 
     /** Returns the settings for a task's call. */

@@ -128,9 +128,19 @@ public final class PlanJson {
             ArrayNode clusters = node.putArray("clusters");
             play.clusters().forEach(c -> clusters.add(cluster(c)));
         }
+        play.turns().forEach(turns -> node.withArrayProperty("command_turns").add(turns(turns)));
         if (!play.warnings().isEmpty()) {
             list(node, "warnings", play.warnings());
         }
+        return node;
+    }
+
+    private ObjectNode turns(CommandTurns turns) {
+        ObjectNode node = JSON.objectNode().put("service", turns.service());
+        turns.id().ifPresent(id -> node.put("id", id));
+        list(node, "hosts", turns.hosts());
+        list(node, "down", turns.down());
+        turns.leader().ifPresent(leader -> node.put("leader", leader));
         return node;
     }
 
@@ -301,7 +311,17 @@ public final class PlanJson {
                 each(node.path("tasks"), PlanJson::readTask),
                 node.path("allow_outage").asBoolean(),
                 each(node.path("clusters"), PlanJson::readCluster),
+                each(node.path("command_turns"), PlanJson::readTurns),
                 strings(node.path("warnings")));
+    }
+
+    private static CommandTurns readTurns(JsonNode node) {
+        return new CommandTurns(
+                text(node, "service"),
+                optionalText(node, "id"),
+                strings(node.path("hosts")),
+                strings(node.path("down")),
+                optionalText(node, "leader"));
     }
 
     private static GuardedCluster readCluster(JsonNode node) {

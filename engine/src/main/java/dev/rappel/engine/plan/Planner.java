@@ -22,13 +22,16 @@ import dev.rappel.engine.value.EvaluationResult;
 import dev.rappel.engine.value.NameBindings;
 import dev.rappel.engine.value.Value;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.Stream;
 
 /**
@@ -61,11 +64,15 @@ public final class Planner {
     private final List<Play> plays = new ArrayList<>();
 
     private final DisruptionPlanner disruptions;
+    private final TurnPlanner turns;
     private final PredictedValues predicted;
     private final LocalWrites localWrites;
 
     /** The calls of the current play that interrupt or start something, by host. */
     private final Map<String, List<DisruptionPlanner.Call>> disruptingCalls = new ConcurrentHashMap<>();
+
+    /** The iterations of the current play to which the {@link CommandRules} may apply. */
+    private final Queue<HostCommands.Command> commands = new ConcurrentLinkedQueue<>();
 
     private final List<ObservedResult> observedResults = new ArrayList<>();
 
@@ -96,6 +103,7 @@ public final class Planner {
         this.machines = new Machines(hosts, parallel, unreachable);
         this.allowances = new AllowancePlanner(machines::of);
         this.disruptions = new DisruptionPlanner(parallel);
+        this.turns = new TurnPlanner(parallel);
     }
 
     /**
@@ -120,6 +128,7 @@ public final class Planner {
     private PlayPlan plan(Play play, int number) throws Failure, InterruptedException {
         plays.add(play);
         disruptingCalls.clear();
+        commands.clear();
         HostPartitions partitions = HostPartitions.of(play, inventory, values);
         List<String> order = play.hosts();
         if (play.strategy().rolls()) {
@@ -145,6 +154,16 @@ public final class Planner {
                 }
             }
         }
+        MemberFinder finder = new MemberFinder(calls, play, values);
+        DisruptionPlanner.Access access =
+                (host, privileges) -> PrefetchedHost.empty(hosts(List.of(host)).getFirst())
+                        .wrap(
+                                hosts.to(host, privileges),
+                                privileges,
+                                () -> together(host, privileges, partitions),
+                                unreachable);
+        TurnPlanner.Result commandTurns = turns.plan(number, finder, List.copyOf(commands), order, access);
+        commandTurns.guarded().forEach(inferred -> addDisruptingCall(inferred.host(), inferred.call()));
         PlayPlan plan = new PlayPlan(
                 number,
                 play.title(),
@@ -153,20 +172,31 @@ public final class Planner {
                 order,
                 tasks,
                 play.allowOutage(),
-                List.of());
+                List.of(),
+                commandTurns.turns(),
+                commandTurns.warnings());
         return disruptions.guard(
-                plan,
-                new MemberFinder(calls, play, values),
-                partitions,
-                paths,
-                disruptingCalls,
-                (host, privileges) -> PrefetchedHost.empty(hosts(List.of(host)).getFirst())
-                        .wrap(
-                                hosts.to(host, privileges),
-                                privileges,
-                                () -> together(host, privileges, partitions),
-                                unreachable),
-                partition -> tiers(play, partition));
+                plan, finder, partitions, paths, disruptingCalls, access, partition -> tiers(play, partition));
+    }
+
+    private void addDisruptingCall(String host, DisruptionPlanner.Call call) {
+        List<DisruptionPlanner.Call> own = disruptingCalls.computeIfAbsent(host, _ -> new ArrayList<>());
+        own.removeIf(other -> other.task() == call.task() && other.iteration() == call.iteration());
+        own.add(call);
+        own.sort(Comparator.comparingInt(DisruptionPlanner.Call::task));
+    }
+
+    /** Notes a command that is known later, if the host that it runs on is known. */
+    private void recordLaterCommand(Task task, Host host, CallResolution resolved) {
+        if (!calls.modules().module(task.module()).mayDisruptAnything(task.argumentSources())) {
+            return;
+        }
+        if (resolved instanceof CallResolution.Ready<?, ?> ready) {
+            commands.add(new HostCommands.Command(host.name(), ready.on(), ready.privileges(), task, Optional.empty()));
+        } else if (task.delegateTo().isEmpty()) {
+            commands.add(new HostCommands.Command(
+                    host.name(), host.name(), calls.privileges(task, host), task, Optional.empty()));
+        }
     }
 
     /**
@@ -420,11 +450,18 @@ public final class Planner {
                 fails |= hasFailedEarlier(resolved) && play.rescuingBlock(task).isPresent();
             }
             if (resolved instanceof CallResolution.Ready<?, ?> ready
-                    && call.outcome() instanceof PlannedOutcome.Acts outcome
-                    && DisruptionPlanner.Call.isRelevant(outcome.acts())) {
-                disruptingCalls
-                        .computeIfAbsent(name, _ -> new ArrayList<>())
-                        .add(new DisruptionPlanner.Call(number, results.size(), ready, outcome.acts()));
+                    && call.outcome() instanceof PlannedOutcome.Acts outcome) {
+                DisruptionPlanner.Call acting =
+                        new DisruptionPlanner.Call(number, results.size(), ready, outcome.acts());
+                if (DisruptionPlanner.Call.isRelevant(outcome.acts())) {
+                    addDisruptingCall(name, acting);
+                }
+                if (CommandRules.appliesTo(outcome.acts())) {
+                    commands.add(
+                            new HostCommands.Command(name, ready.on(), ready.privileges(), task, Optional.of(acting)));
+                }
+            } else if (call.outcome() instanceof PlannedOutcome.Later) {
+                recordLaterCommand(task, host, resolved);
             }
             if (!paths.isOffPath(task, name)) {
                 if (call.outcome() instanceof PlannedOutcome.Later

@@ -20,6 +20,7 @@ import java.util.stream.Stream;
  * @param tasks the tasks, in order
  * @param allowsOutage whether the play has {@code allow_outage}, which turns service guards off
  * @param clusters the clusters whose members the play interrupts
+ * @param turns the clusters on whose members its commands take turns
  * @param warnings what the operator must know before approving, apart from the warnings of the clusters
  */
 public record PlayPlan(
@@ -31,15 +32,17 @@ public record PlayPlan(
         List<TaskPlan> tasks,
         boolean allowsOutage,
         List<GuardedCluster> clusters,
+        List<CommandTurns> turns,
         List<String> warnings) {
     public PlayPlan {
         hosts = List.copyOf(hosts);
         tasks = List.copyOf(tasks);
         clusters = List.copyOf(clusters);
+        turns = List.copyOf(turns);
         warnings = List.copyOf(warnings);
     }
 
-    /** Creates a plan without warnings of its own. */
+    /** Creates a plan without turns or warnings of its own. */
     public PlayPlan(
             int number,
             String title,
@@ -49,7 +52,7 @@ public record PlayPlan(
             List<TaskPlan> tasks,
             boolean allowsOutage,
             List<GuardedCluster> clusters) {
-        this(number, title, policy, rolls, hosts, tasks, allowsOutage, clusters, List.of());
+        this(number, title, policy, rolls, hosts, tasks, allowsOutage, clusters, List.of(), List.of());
     }
 
     /** Creates a plan for a play that does not interrupt any cluster member. */
@@ -58,7 +61,7 @@ public record PlayPlan(
     }
 
     PlayPlan withTasks(List<TaskPlan> others) {
-        return new PlayPlan(number, title, policy, rolls, hosts, others, allowsOutage, clusters, warnings);
+        return new PlayPlan(number, title, policy, rolls, hosts, others, allowsOutage, clusters, turns, warnings);
     }
 
     PlayPlan withAddedWarnings(List<String> additional) {
@@ -71,6 +74,7 @@ public record PlayPlan(
                 tasks,
                 allowsOutage,
                 clusters,
+                turns,
                 Stream.concat(warnings.stream(), additional.stream()).toList());
     }
 
@@ -113,6 +117,11 @@ public record PlayPlan(
             clusters.forEach(cluster -> cluster.hosts().forEach(lastStart::remove));
         }
         return lastStart;
+    }
+
+    /** Returns the hosts whose members are down, and on which commands must run first. */
+    public Set<String> repairedFirst() {
+        return turns.stream().flatMap(cluster -> cluster.down().stream()).collect(Collectors.toSet());
     }
 
     /** Whether the play allows or plans an outage. Replacing a service, as a restore does, requires one. */

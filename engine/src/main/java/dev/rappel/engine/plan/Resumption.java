@@ -200,8 +200,9 @@ public record Resumption(
         if (Entry.loadsService(act)) {
             return causeOfLoad(act);
         }
-        Optional<Entry> sameSubject =
-                later.stream().filter(entry -> touches(entry, act)).findFirst();
+        Optional<Entry> sameSubject = later.stream()
+                .filter(entry -> touches(entry, act) || (Entry.stopsService(act) && hasStartedMember(entry)))
+                .findFirst();
         // What is missing or running again may be needed by the remaining tasks, whatever caused that.
         boolean neededLater =
                 act.kind() == Act.Kind.INTERRUPT || (act.kind() == Act.Kind.CREATE && !history.playFinished());
@@ -223,9 +224,14 @@ public record Resumption(
                 .reversed();
         return sinceLoad.stream()
                 .filter(entry -> act.startsService()
-                        ? touches(entry, act) && entry.controlsService()
+                        ? (touches(entry, act) && entry.controlsService()) || entry.hasUndeclaredInterruption()
                         : entry.acts().stream().anyMatch(Entry::requiresRestart))
                 .findFirst();
+    }
+
+    /** Whether a member came back with a program, which does not declare what it starts. */
+    private static boolean hasStartedMember(Entry entry) {
+        return entry.ranProgram() && entry.has(Entry.Mark.MEMBER_RETURNED);
     }
 
     private static boolean touches(Entry entry, Act act) {

@@ -1,6 +1,7 @@
 package dev.rappel.engine.report;
 
 import dev.rappel.engine.module.Act;
+import dev.rappel.engine.plan.CommandTurns;
 import dev.rappel.engine.plan.GuardedCluster;
 import dev.rappel.engine.plan.Plan;
 import dev.rappel.engine.plan.PlannedOutcome;
@@ -180,6 +181,7 @@ public final class PlanText {
                                     ": allow_outage turns the service guards off; clusters may lose their quorum")));
         }
         play.clusters().forEach(cluster -> cluster(cluster, lines));
+        play.turns().forEach(turns -> lines.addAll(style.wrap(0, "  ", style.line(turns(play, turns)))));
         lines.addAll(warnings(play.warnings()));
         return lines;
     }
@@ -191,8 +193,7 @@ public final class PlanText {
     }
 
     private void cluster(GuardedCluster cluster, List<String> lines) {
-        String name =
-                cluster.service() + cluster.id().map(id -> " cluster " + id).orElse("");
+        String name = clusterName(cluster.service(), cluster.id());
         String order = cluster.hosts().size() == 1 ? "interrupts " : "one member at a time: ";
         String leader = cluster.leader()
                 .flatMap(host -> cluster.handover()
@@ -205,6 +206,16 @@ public final class PlanText {
         lines.addAll(style.wrap(
                 0, "  ", style.line("guard for " + name + ": " + order + String.join(", ", cluster.hosts()) + leader)));
         lines.addAll(warnings(cluster.warnings()));
+    }
+
+    private static String turns(PlayPlan play, CommandTurns turns) {
+        return "commands take turns on " + clusterName(turns.service(), turns.id()) + ", one member at a time"
+                // The hosts of a roll are listed in order below.
+                + (play.rolls() ? "" : ": " + String.join(", ", turns.hosts()));
+    }
+
+    private static String clusterName(String service, Optional<String> id) {
+        return service + id.map(known -> " cluster " + known).orElse("");
     }
 
     private List<String> warnings(List<String> warnings) {

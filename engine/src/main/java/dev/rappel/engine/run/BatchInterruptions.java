@@ -1,6 +1,7 @@
 package dev.rappel.engine.run;
 
 import dev.rappel.engine.plan.AffectedMember;
+import dev.rappel.engine.plan.CommandTurns;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -15,6 +16,15 @@ final class BatchInterruptions {
 
     private final Map<String, List<AffectedMember>> waiting = new HashMap<>();
     private final Set<String> admitted = new HashSet<>();
+    private final TurnOrder turns;
+
+    BatchInterruptions(List<CommandTurns> clusters) {
+        this.turns = new TurnOrder(clusters);
+    }
+
+    TurnOrder turns() {
+        return turns;
+    }
 
     /** Returns true if the host may interrupt these members now. Otherwise, queues the host and returns false. */
     synchronized boolean requestTurn(String host, List<AffectedMember> members) {

@@ -31,7 +31,7 @@ import java.util.stream.IntStream;
  * <p>Hosts go through the tasks in lockstep. A host whose task would interrupt a cluster member is deferred before it
  * changes anything. Deferred hosts then run in waves of at most one member per cluster, and a leader waits until none
  * of its followers is queued. A host that leaves a member down continues with the following tasks, ahead of the other
- * hosts, until the member is back.
+ * hosts, until the member is back. Commands that declare no interruption stay in lockstep: see {@link CommandTurn}.
  *
  * <p>In a resumed run, hosts that had run ahead do so again, so that every host is where it was at the kill before
  * anything new happens. Other hosts that will start a stopped member advance to that task before the first wave.
@@ -44,7 +44,7 @@ final class BatchSchedule {
     private final RunContext context;
     private final Play play;
     private final List<String> hosts;
-    private final BatchInterruptions interruptions = new BatchInterruptions();
+    private final BatchInterruptions interruptions;
 
     private final Map<String, BlockFlow> flows = new HashMap<>();
 
@@ -57,6 +57,7 @@ final class BatchSchedule {
         this.context = guards.context();
         this.play = guards.play();
         this.hosts = hosts;
+        this.interruptions = new BatchInterruptions(guards.plan().turns());
         hosts.forEach(host -> flows.put(host, new BlockFlow(play.tasks(), 0)));
     }
 
@@ -115,7 +116,8 @@ final class BatchSchedule {
 
     private Optional<Failures> runInLockstep(List<String> due, int task) throws InterruptedException {
         Optional<Failures> failures = runTask(due, task);
-        // Only a recorded change can have taken a member down here; a new one would have been deferred.
+        // Only a recorded change or a command can have taken a member down here; any other act would have been
+        // deferred.
         List<String> ahead = due.stream()
                 .filter(host -> flow(host).next() > task && !isDone(host) && hasMemberDown(host, task))
                 .sorted(Comparator.comparing(this::isStillDown))
@@ -203,7 +205,7 @@ final class BatchSchedule {
         due.stream()
                 .filter(host -> !deferred.containsKey(host))
                 .forEach(host -> IncludeConditionEvaluator.enter(play, number, context.host(host), context.values()));
-        List<String> executors = task.runOnce() ? once(task, number, due) : due;
+        List<String> executors = task.runOnce() ? once(task, number, due) : inTurnOrder(task, due);
         Parallel parallel = task.throttle().isPresent()
                 ? new Parallel(
                         Math.min(task.throttle().getAsInt(), context.settings().forks()))
@@ -242,6 +244,13 @@ final class BatchSchedule {
             throw new InterruptedException();
         }
         return failed.isEmpty() ? Optional.empty() : Optional.of(new Failures(number, failed));
+    }
+
+    private List<String> inTurnOrder(Task task, List<String> due) {
+        boolean takesTurns = !guards.plan().turns().isEmpty()
+                && task.delegateTo().isEmpty()
+                && context.calls().modules().module(task.module()).mayDisruptAnything(task.argumentSources());
+        return takesTurns ? interruptions.turns().begin(due) : due;
     }
 
     private void reportRescue(String host, int task) {
@@ -312,6 +321,8 @@ final class BatchSchedule {
                     : result;
         } catch (InterruptedException stopped) {
             return new HostResult.Stopped();
+        } finally {
+            interruptions.turns().pass(host);
         }
     }
 }

@@ -31,6 +31,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.concurrent.locks.Lock;
+import java.util.stream.Stream;
 
 /**
  * Runs one module call on a host. Observes the host and compares the required acts with the plan. For each act,
@@ -51,6 +52,7 @@ final class ModuleCallRun<A extends Record, S> {
     private final boolean shared;
     private final boolean secretResult;
     private final GuardCheck guardCheck;
+    private final CommandTurn turn;
     private final PlayGuardTasks guard;
     private final TaskGuards services;
     private final ChangeId changeId;
@@ -81,6 +83,7 @@ final class ModuleCallRun<A extends Record, S> {
         this.secretResult = secretResult;
         this.exclusive = !shared;
         this.guardCheck = new GuardCheck(services, ready);
+        this.turn = new CommandTurn(services, ready);
         this.call = ready.call();
         this.changeId = ChangeId.create(context.settings().run());
     }
@@ -117,7 +120,8 @@ final class ModuleCallRun<A extends Record, S> {
             case Change.Some<S> some
             when mayConflict(some.acts()) -> attemptUnderLock(some.acts().getFirst());
             case Change.Some<S> some -> {
-                try (guardCheck) {
+                try (turn;
+                        guardCheck) {
                     yield change(state, some);
                 }
             }
@@ -226,9 +230,11 @@ final class ModuleCallRun<A extends Record, S> {
             return new AttemptResult.Failed(approval.refusal(unapproved), false);
         }
         Undo undo = changeId.bind(ImpliedDisruptions.withWaits(module.undo(before, call, some), some.acts()));
+        List<Act> acts;
         Optional<Value.MapValue> checkpoint;
         try {
-            if (!guardCheck.requestTurn(some.acts())) {
+            acts = turn.prepare(some.acts());
+            if (!guardCheck.requestTurn(acts) || !turn.take(guardedMembers(acts))) {
                 return new AttemptResult.Deferred();
             }
             checkpoint = services.checkpoint(ready, undo);
@@ -241,13 +247,13 @@ final class ModuleCallRun<A extends Record, S> {
                 ready.on(),
                 module.spec().name(),
                 ready.privileges().user(),
-                some.acts(),
+                acts,
                 undo,
-                ready.changesAnything(some.acts()),
+                ready.changesAnything(acts),
                 checkpoint));
-        for (int i = 0; i < some.acts().size(); i++) {
+        for (int i = 0; i < acts.size(); i++) {
             context.stop().check();
-            Optional<AttemptResult> failed = act(i, some.acts());
+            Optional<AttemptResult> failed = act(i, acts);
             if (failed.isPresent()) {
                 return failed.get();
             }
@@ -258,6 +264,17 @@ final class ModuleCallRun<A extends Record, S> {
             started().ifPresent(context::markFailed);
         }
         return verified;
+    }
+
+    private List<AffectedMember> guardedMembers(List<Act> acts) {
+        return acts.stream().flatMap(act -> guardCheck.membersOf(act).stream()).toList();
+    }
+
+    /** Whether this attempt has declared to take down a member. Its failure can then be neither ignored nor rescued. */
+    private boolean hasInterruptedMember() {
+        return started().stream()
+                .flatMap(entry -> entry.interruptions().stream())
+                .anyMatch(interruption -> !interruption.undeclared());
     }
 
     /** Returns this attempt's entry in the ledger; empty until a modifying act has started. */
@@ -297,15 +314,16 @@ final class ModuleCallRun<A extends Record, S> {
                 }
             } else {
                 begin(number, act);
-                done(changes ? module.act(host, call, act) : retryOnce(() -> runCheck(act)));
+                done(
+                        changes
+                                ? module.act(host.interrupting(turn.members()), call, act)
+                                : retryOnce(() -> runCheck(act)));
             }
         } catch (Failure failure) {
             if (failure.kind() == Failure.Kind.FAILED) {
                 started().ifPresent(context::markFailed);
-                if (guardCheck.membersOf(act).isEmpty()
-                        && started().stream()
-                                .allMatch(entry -> entry.interruptions().isEmpty())) {
-                    return Optional.of(new AttemptResult.Failed(failure, true, true));
+                if (guardCheck.membersOf(act).isEmpty() && !hasInterruptedMember()) {
+                    return Optional.of(tolerable(failure));
                 }
             }
             if (started().filter(entry -> entry.acts().contains(act)).isEmpty()
@@ -344,6 +362,18 @@ final class ModuleCallRun<A extends Record, S> {
         }
     }
 
+    /** Returns an act's failure that the task may retry or rescue, unless a member that it took down does not recover. */
+    private AttemptResult tolerable(Failure failure) throws InterruptedException {
+        try {
+            if (!turn.members().isEmpty()) {
+                services.awaitMembers();
+            }
+            return new AttemptResult.Failed(failure, true, true);
+        } catch (Failure notBack) {
+            return new AttemptResult.Failed(failure.why(failure.why() + "; " + notBack.getMessage()), false);
+        }
+    }
+
     private void begin(int number, Act act) throws Failure {
         List<AffectedMember> members = guardCheck.membersOf(act);
         Event started = new Event.ActStarted(
@@ -353,7 +383,7 @@ final class ModuleCallRun<A extends Record, S> {
                 act,
                 false,
                 act.disrupts() && guardCheck.holdsPartition(),
-                services.interruptions(act, members));
+                services.interruptions(act, members, turn.members()));
         if (!act.kind().changes()) {
             context.emit(started);
             return;
@@ -362,7 +392,8 @@ final class ModuleCallRun<A extends Record, S> {
         context.emitDurably(started);
         Entry entry = started().orElseThrow();
         context.handles().put(entry, ready);
-        members.forEach(member -> context.handles().put(entry, member));
+        Stream.concat(members.stream(), turn.members().stream())
+                .forEach(member -> context.handles().put(entry, member));
     }
 
     /** Performs a disruptive act while the guard's verdict is valid; returns empty on success. */
@@ -513,6 +544,6 @@ final class ModuleCallRun<A extends Record, S> {
                         .why(why)
                         .help(help),
                 true,
-                started().stream().allMatch(entry -> entry.interruptions().isEmpty()));
+                !hasInterruptedMember());
     }
 }

@@ -68,6 +68,7 @@ public final class PlanRunner {
                 new DelegatedTaskLocks(),
                 machines,
                 new ChangeHandles(),
+                new SurveyedMembers(),
                 new UnreachableHosts(),
                 new ApprovalState(),
                 new ReportedOutcomes());

@@ -27,11 +27,13 @@ final class PlannedInterruptions {
     private final Set<String> undecided = new HashSet<>();
 
     private final Map<String, Integer> lastStart;
+    private final Set<String> repairedFirst;
     private final Map<String, Set<String>> services = new HashMap<>();
     private final boolean switchover;
 
     PlannedInterruptions(Play play, PlayPlan plan, Modules modules) {
         this.lastStart = plan.startsFirst();
+        this.repairedFirst = plan.repairedFirst();
         this.switchover = plan.clusters().stream()
                 .anyMatch(cluster -> cluster.handover().equals(Optional.of(Handover.SWITCHOVER)));
         for (GuardedCluster cluster : plan.clusters()) {
@@ -61,7 +63,7 @@ final class PlannedInterruptions {
 
     /** Whether the play has no planned or possible interruptions. */
     boolean isEmpty() {
-        return peers.isEmpty() && undecided.isEmpty();
+        return peers.isEmpty() && undecided.isEmpty() && repairedFirst.isEmpty();
     }
 
     /** Whether the plan includes a switchover. */
@@ -89,14 +91,14 @@ final class PlannedInterruptions {
                 && hosts.stream().anyMatch(other -> !other.equals(host) && candidates.contains(other));
     }
 
-    /** Whether a host is one of {@link PlayPlan#startsFirst}. */
+    /** Whether a host is one of {@link PlayPlan#startsFirst} or {@link PlayPlan#repairedFirst}. */
     boolean startsFirst(String host) {
-        return lastStart.containsKey(host);
+        return lastStart.containsKey(host) || repairedFirst.contains(host);
     }
 
     /**
-     * Returns the index of the last task that starts a service on the host, or -1 if {@link #startsFirst} is false
-     * for the host.
+     * Returns the index of the last task that starts a service on the host, or -1 if the host is not one of
+     * {@link PlayPlan#startsFirst}.
      */
     int lastStart(String host) {
         return lastStart.getOrDefault(host, -1);

@@ -33,6 +33,7 @@ record RunContext(
         DelegatedTaskLocks targetLocks,
         HostAliases machines,
         ChangeHandles handles,
+        SurveyedMembers surveys,
         UnreachableHosts unreachable,
         ApprovalState approval,
         ReportedOutcomes outcomes) {

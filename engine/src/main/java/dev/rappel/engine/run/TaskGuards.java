@@ -17,6 +17,7 @@ import dev.rappel.engine.value.Value;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The service guards for one task iteration on one host. */
 record TaskGuards(PlayGuards play, BatchInterruptions batch, Task task, Event.TaskPlace place) {
@@ -34,10 +35,19 @@ record TaskGuards(PlayGuards play, BatchInterruptions batch, Task task, Event.Ta
                 : play.finder().affectedBy(act, play.host(place, ready.on(), ready.privileges()), task, ready);
     }
 
-    /** Describes how an act takes these members down, for the ledger. */
-    List<Interruption> interruptions(Act act, List<AffectedMember> members) {
+    /**
+     * Describes how an act takes members down, for the ledger.
+     *
+     * @param undeclared the members whose turn it is
+     */
+    List<Interruption> interruptions(Act act, List<AffectedMember> declared, List<AffectedMember> undeclared) {
         boolean temporary = MemberFinder.guardedDisruptions(act).stream()
                 .allMatch(disruption -> disruption.extent() == Disruption.Extent.TEMPORARY);
+        return Stream.concat(interruptions(declared, temporary, false), interruptions(undeclared, false, true))
+                .toList();
+    }
+
+    private Stream<Interruption> interruptions(List<AffectedMember> members, boolean temporary, boolean undeclared) {
         return members.stream()
                 .map(member -> new Interruption(
                         member.identity(),
@@ -45,8 +55,8 @@ record TaskGuards(PlayGuards play, BatchInterruptions batch, Task task, Event.Ta
                         temporary,
                         play.context().ledger().open(place.host()).stream()
                                 .noneMatch(earlier -> mayHaveStarted(earlier, member)),
-                        true))
-                .toList();
+                        true,
+                        undeclared));
     }
 
     /** Whether a change may have started a member that was not running. A package does so without declaring it. */

@@ -7,6 +7,7 @@ import dev.rappel.engine.module.Disruption;
 import dev.rappel.engine.module.FileContent;
 import dev.rappel.engine.module.GuardVerdict;
 import dev.rappel.engine.module.HostAccess;
+import dev.rappel.engine.module.InferredEffects;
 import dev.rappel.engine.module.Module;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.ModuleSpec;
@@ -16,6 +17,7 @@ import dev.rappel.engine.module.OnlyModule;
 import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.ServiceStart;
 import dev.rappel.engine.module.Step;
+import dev.rappel.engine.module.UndeclaredDisruption;
 import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.module.Upload;
 import dev.rappel.engine.text.Failure;
@@ -27,6 +29,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
@@ -104,6 +107,12 @@ final class KeepModule implements Module<KeepModule.Arguments, KeepModule.State>
                         List.of(new Disruption(unit, Disruption.Extent.TEMPORARY), new Disruption.Reload()));
             case "stops" -> act.withAddedEffects(List.of(new Disruption(unit, Disruption.Extent.LASTING)));
             case "starts" -> act.withAddedEffects(List.of(new ServiceStart(unit)));
+            case "secretly", "fails_secretly", "meets_secretly" ->
+                act.withAddedEffects(List.of(new UndeclaredDisruption()));
+            case "seems_to_restart" ->
+                act.withAddedEffects(List.of(
+                        new UndeclaredDisruption(),
+                        new InferredEffects(List.of(new Disruption(unit, Disruption.Extent.UNKNOWN)), false)));
             default -> act;
         };
         boolean leads = state.leads() || call.args().key().equals("leader");
@@ -118,6 +127,11 @@ final class KeepModule implements Module<KeepModule.Arguments, KeepModule.State>
     @Override
     public boolean changesAnything(ModuleCall<Arguments> call, List<Act> acts) {
         return call.args().mode().equals("anything");
+    }
+
+    @Override
+    public boolean mayDisruptAnything(Map<String, String> arguments) {
+        return arguments.getOrDefault("mode", "").matches(".*secretly|seems_to_restart.*");
     }
 
     /** Returns the value stored under {@code pid}. */
@@ -151,7 +165,7 @@ final class KeepModule implements Module<KeepModule.Arguments, KeepModule.State>
         if (mode.equals("tells")) {
             host.reportProgress(call.on("h3").value().orElse(""));
         }
-        if (mode.equals("meets")) {
+        if (mode.startsWith("meets")) {
             host.run(script("meet", "", ""));
         }
         if (mode.equals("proves")) {

@@ -6,6 +6,7 @@ import dev.rappel.engine.module.GuardSettings;
 import dev.rappel.engine.module.GuardVerdict;
 import dev.rappel.engine.module.Handover;
 import dev.rappel.engine.module.HostAccess;
+import dev.rappel.engine.module.MembersOnHost;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.ScriptResult;
@@ -75,6 +76,12 @@ final class MemoryGuard implements ServiceGuard {
     }
 
     @Override
+    public MembersOnHost membersOn(HostAccess host, GuardSettings settings, ScriptResult detected) {
+        return new MembersOnHost(
+                affectedMembers(host, List.of(new Disruption.WholeHost()), settings, detected), isDown(host.name()));
+    }
+
+    @Override
     public void requireDataSurvives(HostAccess host, List<Disruption.Target> targets, GuardSettings settings)
             throws Failure {
         if ("memory".equals(hosts.of(host.name()).get("storage"))) {
@@ -110,6 +117,11 @@ final class MemoryGuard implements ServiceGuard {
         @Override
         public Optional<String> clusterId() {
             return Optional.of(cluster);
+        }
+
+        @Override
+        public boolean isQueryable() {
+            return !cluster.equals("locked");
         }
 
         @Override

@@ -8,18 +8,21 @@ import dev.rappel.engine.module.ObservationMethod;
 import dev.rappel.engine.module.ScriptResult;
 import dev.rappel.engine.module.Step;
 import dev.rappel.engine.module.StepRunner;
+import dev.rappel.engine.module.UndeclaredDisruption;
 import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.simulation.SimulatedCluster.Verb;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.DefaultValue;
 import dev.rappel.engine.value.Value;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** Models {@code command}. Its state is whether it has run. */
+/** Models {@code command}. Its state is whether it has run. It may {@code secretly} stop, start or restart the member. */
 final class ExecModule extends SimulatedModule<ExecModule.Arguments, Boolean> {
-    record Arguments(String task, @DefaultValue("once") String item, Optional<String> writes) {}
+    record Arguments(
+            String task, @DefaultValue("once") String item, Optional<String> writes, Optional<String> secretly) {}
 
     ExecModule() {
         super("exec", Arguments.class);
@@ -34,11 +37,15 @@ final class ExecModule extends SimulatedModule<ExecModule.Arguments, Boolean> {
     public Change<Boolean> diff(Boolean hasRun, ModuleCall<Arguments> call) {
         Arguments args = call.args();
         String command = args.task() + "-" + args.item();
-        Step step = Verb.COMMAND.step(args.task(), command, args.writes().orElse(""));
+        Step step = Verb.COMMAND.step(
+                args.task(), command, args.writes().orElse(""), args.secretly().orElse(""));
         return hasRun
                 ? new Change.None<>()
                 : new Change.Some<>(
-                        List.of(Act.quiet(Act.Kind.CHANGE, command, "runs " + command, step)), true, Set.of(CONTENT));
+                        List.of(Act.quiet(Act.Kind.CHANGE, command, "runs " + command, step)
+                                .withAddedEffects(List.of(new UndeclaredDisruption()))),
+                        true,
+                        Set.of(CONTENT));
     }
 
     @Override
@@ -53,6 +60,11 @@ final class ExecModule extends SimulatedModule<ExecModule.Arguments, Boolean> {
 
     @Override
     public boolean changesAnything(ModuleCall<Arguments> call, List<Act> acts) {
+        return true;
+    }
+
+    @Override
+    public boolean mayDisruptAnything(Map<String, String> arguments) {
         return true;
     }
 

@@ -8,8 +8,10 @@ enum Invariant {
     PLAN_IS_WHAT_RUNS,
     /** Every change is in the journal before it starts. */
     JOURNAL_COMES_FIRST,
-    /** No member is interrupted unless a majority keeps serving. */
+    /** No act that declares it interrupts a member unless a majority keeps serving. */
     QUORUM_IS_KEPT,
+    /** No command interrupts a member while another one that a command has taken down is not back. */
+    COMMANDS_TAKE_TURNS,
     /** A task interrupts the leader only after it has transferred leadership. */
     LEADER_TRANSFERS_FIRST,
     /** A host finishes a play only once the member that it has started or restarted serves, even after a rescue. */

@@ -56,6 +56,12 @@ record Operation(
         return !before.file(path).equals(after.file(path));
     }
 
+    /** Whether this is a command that has stopped, started or restarted the member. */
+    boolean isSecretControl() {
+        return kind == Kind.COMMAND
+                && (before.isRunning() != after.isRunning() || before.invocation() != after.invocation());
+    }
+
     /** Whether this took a serving member out of service, if only for a restart. */
     boolean interruptsMember() {
         return before.isServing() && (!after.isServing() || after.invocation() != before.invocation());

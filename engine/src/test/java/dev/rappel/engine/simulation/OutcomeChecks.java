@@ -38,13 +38,16 @@ final class OutcomeChecks {
                     .forEach(operation -> reporter.report(Invariant.NO_NEEDLESS_ROLLBACK, operation.toString()));
         }
         for (String host : scenario.hosts()) {
-            if (trace.failure().isPresent()) {
+            // A rollback cannot know what a command has done to the member.
+            boolean isRevertible =
+                    trace.failure().isPresent() && trace.operations(host).noneMatch(Operation::isSecretControl);
+            if (isRevertible) {
                 checkVerdict(host);
             }
             if (scenario.rollsBack()) {
                 checkAlways(host);
             }
-            if (trace.failure().isPresent() && scenario.rollsBack()) {
+            if (isRevertible && scenario.rollsBack()) {
                 checkPointOfNoReturn(host);
                 checkRollback(host);
             }

@@ -23,7 +23,7 @@ record ResumeChecks(Trace reference, Trace killed, Trace resumed, Invariant.Repo
         }
     }
 
-    /** A resumed run observes the hosts again and has a plan of its own. In three cases it may rightly end otherwise. */
+    /** A resumed run observes the hosts again and has a plan of its own. In four cases it may rightly end otherwise. */
     private boolean isComparable() {
         // It repairs what has happened from outside, where its plan allows that; the first run may not have.
         if (externalEvents(killed).findAny().isPresent()
@@ -35,6 +35,12 @@ record ResumeChecks(Trace reference, Trace killed, Trace resumed, Invariant.Repo
         // Its plan shows, and so approves, a command's side effect that the first plan could not foresee.
         if (wasStoppedByApproval(sinceStart(reference))
                 && sinceStart(killed).events(Event.BatchFailed.class).findAny().isEmpty()) {
+            return false;
+        }
+        // Its plan sees a member that a command has left down, and is blocked where the first run fails.
+        if (resumed.wasRefused()
+                && reference.failure().isPresent()
+                && killed.operations().anyMatch(Operation::isSecretControl)) {
             return false;
         }
         // It orders the hosts that have not begun by its own plan, so a failure finds other hosts finished.

@@ -95,6 +95,8 @@ final class ScenarioGenerator {
                 tasks.add(service(oneOf("started", "started", "restarted")));
             } else if (roll < 27 && depth == 0 && !handlerNames.isEmpty()) {
                 tasks.add(new TaskSpec.Flush());
+            } else if (roll >= 92) {
+                tasks.addAll(secretInterruption());
             } else {
                 tasks.add(task(depth == 0));
             }
@@ -149,6 +151,17 @@ final class ScenarioGenerator {
 
     private TaskSpec.Call command() {
         return call("exec", chance(25) ? "writes: " + file() : "item: once");
+    }
+
+    /** Returns commands that restart the member, stop it, or stop it until a later task, without declaring it. */
+    private List<TaskSpec> secretInterruption() {
+        if (chance(40)) {
+            return List.of(call("exec", "secretly: restart"));
+        }
+        TaskSpec stop = call("exec", "secretly: stop");
+        return chance(25)
+                ? List.of(stop)
+                : List.of(stop, chance(50) ? call("exec", "secretly: start") : service("started"));
     }
 
     private TaskSpec.Call loop() {

@@ -41,7 +41,7 @@ final class SimulatedCluster implements Hosts {
         BACK_UP,
         /** Takes a path and its content. */
         WRITE,
-        /** Takes the command's name and the path that it overwrites, if any; prints the content of {@code b}. */
+        /** Takes the command's name, the path that it overwrites and what it does to the member; prints {@code b}. */
         COMMAND,
         START,
         RESTART,
@@ -166,8 +166,13 @@ final class SimulatedCluster implements Hosts {
 
         private ScriptResult command() throws Failure {
             String path = arguments.get(1);
-            ScriptResult result =
-                    change(Operation.Kind.COMMAND, path.isEmpty() ? before : before.withFile(path, "by-" + task));
+            HostState after = switch (arguments.get(2)) {
+                case "stop" -> before.stopped();
+                case "start" -> before.isRunning() ? before : start();
+                case "restart" -> start();
+                default -> path.isEmpty() ? before : before.withFile(path, "by-" + task);
+            };
+            ScriptResult result = change(Operation.Kind.COMMAND, after);
             return result.ok() ? output(path.equals("b") ? "" : before.file("b")) : result;
         }
 

@@ -5,6 +5,7 @@ import dev.rappel.engine.module.Disruption;
 import dev.rappel.engine.module.GuardSettings;
 import dev.rappel.engine.module.GuardVerdict;
 import dev.rappel.engine.module.HostAccess;
+import dev.rappel.engine.module.MembersOnHost;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.ScriptResult;
@@ -36,6 +37,12 @@ record SimulatedGuard(SimulatedCluster cluster) implements ServiceGuard {
             HostAccess host, List<Disruption.Target> targets, GuardSettings settings, ScriptResult detected)
             throws Failure {
         return observe(host).isRunning() ? List.of(new Member()) : List.of();
+    }
+
+    @Override
+    public MembersOnHost membersOn(HostAccess host, GuardSettings settings, ScriptResult detected) throws Failure {
+        boolean serves = observe(host).isServing();
+        return MembersOnHost.of(List.of(new Member()), _ -> !serves);
     }
 
     @Override

@@ -35,7 +35,11 @@ final class StepChecks {
                 case Trace.Logged(Event.HostDone done) -> checkDone(done, trace.prefix(i));
                 case Trace.Logged _ -> {}
                 case Operation operation -> {
-                    checkAvailability(operation, state);
+                    if (operation.kind() == Operation.Kind.COMMAND) {
+                        checkTurn(operation, trace.prefix(i));
+                    } else {
+                        checkAvailability(operation, state);
+                    }
                     checkUndo(operation, state);
                     if (operation.kind().isChange()) {
                         checkChange(operation, runningActs.get(operation.host()), plan, trace.prefix(i));
@@ -55,6 +59,24 @@ final class StepChecks {
         } else if (state.leader().equals(operation.host())) {
             reporter.report(Invariant.LEADER_TRANSFERS_FIRST, operation.toString());
         }
+    }
+
+    /** A member is back once it was seen to serve, or a task that declares it has taken over. */
+    private void checkTurn(Operation command, Trace before) {
+        if (!command.interruptsMember()) {
+            return;
+        }
+        Map<String, Operation> notBack = new HashMap<>();
+        before.operations().forEach(earlier -> {
+            if (earlier.kind() == Operation.Kind.COMMAND && earlier.interruptsMember()) {
+                notBack.put(earlier.host(), earlier);
+            } else if (earlier.kind() == Operation.Kind.SEEN_SERVING || earlier.kind() == Operation.Kind.STOP) {
+                notBack.remove(earlier.host());
+            }
+        });
+        notBack.remove(command.host());
+        notBack.values()
+                .forEach(earlier -> reporter.report(Invariant.COMMANDS_TAKE_TURNS, command + " after " + earlier));
     }
 
     private void checkDone(Event.HostDone done, Trace before) {

@@ -46,11 +46,13 @@ record UndoChecks(Trace trace, Invariant.Reporter reporter) {
         HostState now = trace.state().host(host);
         boolean isRestored =
                 trace.revertibleFiles(host).allMatch(path -> now.file(path).equals(original.file(path)));
-        boolean hasCrashed = trace.operations(host).anyMatch(operation -> operation.kind() == Operation.Kind.CRASH);
+        // What a command has done to the member cannot be undone.
+        boolean isBeyondUndo = trace.operations(host)
+                .anyMatch(operation -> operation.kind() == Operation.Kind.CRASH || operation.isSecretControl());
         boolean runsUndoneFiles = now.isRunning()
                 && !wasRestartedByRollback(host)
                 && trace.revertibleFiles(host).anyMatch(now::isUnloaded);
-        if (!isRestored || (!hasCrashed && (!now.isServing() || runsUndoneFiles))) {
+        if (!isRestored || (!isBeyondUndo && (!now.isServing() || runsUndoneFiles))) {
             reporter.report(Invariant.UNDO_IS_VERIFIED, host + " is " + now.summary());
         }
     }

@@ -3,6 +3,7 @@ package dev.rappel.engine.playbook.read;
 import dev.rappel.engine.inventory.ConnectionSettings;
 import dev.rappel.engine.inventory.InventoryVariable;
 import dev.rappel.engine.module.RetentionPolicy;
+import dev.rappel.engine.module.TurnSettings;
 import dev.rappel.engine.playbook.check.KnownTagsAndVariables;
 import dev.rappel.engine.playbook.model.DiagnosticPhrases;
 import dev.rappel.engine.playbook.model.Play;
@@ -113,7 +114,8 @@ public final class PlaybookReader {
         for (InventoryVariable variable : request.extra()) {
             boolean typed = variable.span().source().name().equals(ExtraVariables.COMMAND_LINE);
             boolean builtIn = ConnectionSettings.VARIABLES.contains(variable.name())
-                    || RetentionPolicy.VARIABLES.contains(variable.name());
+                    || RetentionPolicy.VARIABLES.contains(variable.name())
+                    || variable.name().equals(TurnSettings.VARIABLE);
             if (typed && !builtIn && !known.contains(variable.name())) {
                 DidYouMean.question(variable.name(), known)
                         .filter(_ -> !request.modules().isGuardVariable(variable.name()))

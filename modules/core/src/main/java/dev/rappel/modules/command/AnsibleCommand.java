@@ -59,7 +59,7 @@ public interface AnsibleCommand {
             boolean readOnly,
 
             @Doc("The unit that the command may stop or restart, or `host`. Units that the command line names are"
-                    + " guarded in any case.")
+                    + " guarded in any case. With `none`, it does not take turns on the members of a cluster.")
             @ExampleValue("etcd")
             Optional<String> disrupts) {
         public Safety {

@@ -12,6 +12,7 @@ import dev.rappel.engine.module.Remover;
 import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.ScriptResult;
 import dev.rappel.engine.module.Step;
+import dev.rappel.engine.module.UndeclaredDisruption;
 import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
@@ -67,7 +68,7 @@ public final class AnsibleCommandModule<A extends Record & AnsibleCommand> imple
         }
         A args = call.args();
         if (args.safety().readOnly()
-                || args.safety().disrupts().isPresent()
+                || CommandDisruptions.interrupted(args.safety().disrupts()).isPresent()
                 || args instanceof AnsibleScriptArguments) {
             return new ObservationMethod.Direct<>(host -> observe(host, call));
         }
@@ -103,7 +104,7 @@ public final class AnsibleCommandModule<A extends Record & AnsibleCommand> imple
     private static boolean isReadOnly(AnsibleCommand args, CommandDisruptions disruptions) {
         return args.safety().readOnly()
                 && disruptions.found().isEmpty()
-                && disruptions.declared().isEmpty();
+                && CommandDisruptions.interrupted(disruptions.declared()).isEmpty();
     }
 
     /** Returns whether the task is read-only, without the file of a {@code script} task at hand. */
@@ -181,6 +182,9 @@ public final class AnsibleCommandModule<A extends Record & AnsibleCommand> imple
         boolean secret = AnsibleCommandScript.isSecret(call);
         List<Effect> effects = new ArrayList<>(
                 disruptions.effects(state.script().map(LocalScript::text).orElse(args.text())));
+        if (disruptions.declared().isEmpty() && !args.safety().readOnly()) {
+            effects.add(new UndeclaredDisruption());
+        }
         Act.Kind kind = disruptions.targets().isEmpty() ? Act.Kind.CHANGE : Act.Kind.INTERRUPT;
         String subject = secret ? "a command" : subject(state, args);
         if (!context.creates().isEmpty() && !call.secret().contains("creates")) {
@@ -222,11 +226,16 @@ public final class AnsibleCommandModule<A extends Record & AnsibleCommand> imple
      */
     @Override
     public boolean mayDisrupt(Map<String, String> arguments) {
-        return arguments.containsKey("disrupts")
+        return CommandDisruptions.mayDeclare(arguments)
                 || Stream.of("cmd", "argv")
                         .flatMap(name -> DisruptingCommand.inSource(arguments.getOrDefault(name, "")).stream())
                         .findAny()
                         .isPresent();
+    }
+
+    @Override
+    public boolean mayDisruptAnything(Map<String, String> arguments) {
+        return CommandDisruptions.declaresNothing(arguments);
     }
 
     @Override

@@ -3,11 +3,14 @@ package dev.rappel.modules.command;
 import dev.rappel.engine.module.DisruptingCommand;
 import dev.rappel.engine.module.Disruption;
 import dev.rappel.engine.module.Effect;
+import dev.rappel.engine.module.InferredEffects;
 import dev.rappel.engine.module.ServiceStart;
+import dev.rappel.engine.module.UndeclaredDisruption;
 import dev.rappel.modules.systemd.PlannedUnitState;
 import dev.rappel.modules.systemd.UnitName;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -22,6 +25,9 @@ import java.util.stream.Stream;
 record CommandDisruptions(List<DisruptingCommand> found, Optional<String> declared) {
     static final String WHOLE_HOST = "host";
 
+    /** The value of {@code disrupts} for a command that interrupts nothing. */
+    private static final String NONE = "none";
+
     /** Matches a command line without branches, so that a stop in it is certain. */
     private static final Pattern UNCONDITIONAL = Pattern.compile("[^;&|\\n]*\\s*");
 
@@ -30,7 +36,7 @@ record CommandDisruptions(List<DisruptingCommand> found, Optional<String> declar
 
     static void checkDeclared(Optional<String> disrupts) {
         if (disrupts.filter(unit -> !UnitName.isValid(unit)).isPresent()) {
-            throw new IllegalArgumentException("`disrupts` takes the name of one unit, or `host`");
+            throw new IllegalArgumentException("`disrupts` takes the name of one unit, `host` or `none`");
         }
     }
 
@@ -47,9 +53,25 @@ record CommandDisruptions(List<DisruptingCommand> found, Optional<String> declar
         return new CommandDisruptions(found, command.safety().disrupts());
     }
 
+    /** Returns the value of {@code disrupts} if it declares an interruption. */
+    static Optional<String> interrupted(Optional<String> disrupts) {
+        return disrupts.filter(name -> !name.equals(NONE));
+    }
+
+    /** Whether arguments that cannot be evaluated yet may declare an interruption. */
+    static boolean mayDeclare(Map<String, String> arguments) {
+        return !arguments.getOrDefault("disrupts", NONE).matches("[\"']?" + NONE + "[\"']?");
+    }
+
+    /** Whether arguments that cannot be evaluated yet say nothing about the command's effects. */
+    static boolean declaresNothing(Map<String, String> arguments) {
+        return !arguments.containsKey("disrupts")
+                && arguments.getOrDefault("read_only", "false").matches("(?i)false|no|off");
+    }
+
     /** The unit that {@code disrupts} names. */
     Optional<String> declaredUnit() {
-        return declared.filter(name -> !name.equals(WHOLE_HOST)).map(UnitName::withType);
+        return interrupted(declared).filter(name -> !name.equals(WHOLE_HOST)).map(UnitName::withType);
     }
 
     /** The interrupted targets, in order. */
@@ -57,10 +79,10 @@ record CommandDisruptions(List<DisruptingCommand> found, Optional<String> declar
         Stream<Disruption.Target> recognized = found.stream()
                 .filter(DisruptingCommand::interrupts)
                 .filter(command -> declared.isEmpty()
-                        || command.unit().isPresent()
+                        || command.systemdUnit().isPresent()
                         || command.action() == DisruptingCommand.Action.SHUTDOWN)
-                .map(command -> target(command.unit()));
-        return Stream.concat(recognized, declared.stream().map(_ -> target(declaredUnit())))
+                .map(command -> target(command.systemdUnit()));
+        return Stream.concat(recognized, interrupted(declared).stream().map(_ -> target(declaredUnit())))
                 .distinct()
                 .toList();
     }
@@ -71,11 +93,7 @@ record CommandDisruptions(List<DisruptingCommand> found, Optional<String> declar
 
     /** Returns the effects of the command with this text. */
     List<Effect> effects(String text) {
-        boolean stopsOnly = declared.isEmpty()
-                && UNCONDITIONAL.matcher(text).matches()
-                && found.stream()
-                        .allMatch(command -> command.action() == DisruptingCommand.Action.STOP
-                                && command.unit().isPresent());
+        boolean stopsOnly = stopsOnly(text);
         List<Effect> effects = new ArrayList<>();
         for (Disruption.Target target : targets()) {
             effects.add(new Disruption(target, stopsOnly ? Disruption.Extent.LASTING : Disruption.Extent.UNKNOWN));
@@ -102,8 +120,50 @@ record CommandDisruptions(List<DisruptingCommand> found, Optional<String> declar
         return effects;
     }
 
+    /**
+     * Returns the effects of a native command besides the interruption that it declares. Only what the text names
+     * counts: a guess such as that for {@code kill} would block plays that are safe.
+     */
+    List<Effect> nativeEffects(String text) {
+        Disruption.Extent extent = stopsOnly(text) ? Disruption.Extent.LASTING : Disruption.Extent.UNKNOWN;
+        List<Effect> inferred = found.stream()
+                .flatMap(command -> switch (command.action()) {
+                    case START -> command.unit().<Effect>map(_ -> new ServiceStart(target(command.unit()))).stream();
+                    case STOP, RESTART ->
+                        command.unit().<Effect>map(_ -> new Disruption(target(command.unit()), extent)).stream();
+                    case CONTAINER ->
+                        command
+                                .unit()
+                                .<Effect>map(name -> new Disruption(new Disruption.Container(name), extent))
+                                .stream();
+                    case SHUTDOWN -> Stream.of(new Disruption(new Disruption.WholeHost(), extent));
+                    case RELOAD, KILL -> Stream.<Effect>empty();
+                })
+                .distinct()
+                .toList();
+        List<Effect> effects = new ArrayList<>();
+        if (!inferred.isEmpty() && !declared.equals(Optional.of(WHOLE_HOST))) {
+            effects.add(new InferredEffects(inferred, isDetached()));
+        }
+        if (declared.isEmpty()) {
+            effects.add(new UndeclaredDisruption());
+        }
+        if (mayReboot()) {
+            effects.add(new MayReboot());
+        }
+        return effects;
+    }
+
+    private boolean stopsOnly(String text) {
+        return interrupted(declared).isEmpty()
+                && UNCONDITIONAL.matcher(text).matches()
+                && found.stream()
+                        .allMatch(command -> command.action() == DisruptingCommand.Action.STOP
+                                && command.unit().isPresent());
+    }
+
     private boolean onlyReloads() {
-        return declared.isEmpty()
+        return interrupted(declared).isEmpty()
                 && !found.isEmpty()
                 && found.stream().allMatch(command -> command.action() == DisruptingCommand.Action.RELOAD);
     }
@@ -121,7 +181,8 @@ record CommandDisruptions(List<DisruptingCommand> found, Optional<String> declar
         return found.stream()
                 .anyMatch(command -> command.detached()
                         && command.interrupts()
-                        && command.action() != DisruptingCommand.Action.KILL);
+                        && command.action() != DisruptingCommand.Action.KILL
+                        && command.action() != DisruptingCommand.Action.CONTAINER);
     }
 
     /** Returns the plan's line about the interruptions, preceded by a line break; empty if there are none. */

@@ -55,9 +55,9 @@ public record CommandOptions(
         @DefaultValue("false")
         boolean readOnly,
 
-        @Doc(
-                "The unit that the command may stop or restart, or `host`. The command is then guarded like a restart."
-                        + " If a command with `host` reboots the host, the task waits up to `deadline` for the reboot to complete.")
+        @Doc("The unit that the command may stop or restart, or `host`. The command is then guarded like a restart."
+                + " If a command with `host` reboots the host, the task waits up to `deadline` for the reboot to complete."
+                + " With `none`, it does not take turns on the members of a cluster.")
         @ExampleValue("etcd")
         Optional<String> disrupts) {
     private static final Pattern EXPANSION = Pattern.compile("^~(?!/)|\\$\\{?[A-Za-z_]");
@@ -83,7 +83,7 @@ public record CommandOptions(
                     "`read_only` cannot be combined with `creates`, `removes` or `unless`: a read-only command always"
                             + " runs");
         }
-        if (readOnly && disrupts.isPresent()) {
+        if (readOnly && CommandDisruptions.interrupted(disrupts).isPresent()) {
             throw new IllegalArgumentException("`read_only` and `disrupts` are mutually exclusive");
         }
         CommandDisruptions.checkDeclared(disrupts);
@@ -101,14 +101,20 @@ public record CommandOptions(
         return creates.isPresent() || removes.isPresent() || unless.isPresent();
     }
 
+    /** The value of {@code disrupts}, unless it is {@code none}. */
+    Optional<String> interrupted() {
+        return CommandDisruptions.interrupted(disrupts);
+    }
+
     boolean disruptsHost() {
         return disrupts.equals(Optional.of(CommandDisruptions.WHOLE_HOST));
     }
 
     /** Returns the service or host interruption declared in {@code disrupts}, if any. */
     Optional<Disruption> disruption() {
-        return disrupts.map(name -> new Disruption(
-                disruptsHost() ? new Disruption.WholeHost() : new Disruption.Unit(UnitName.withType(name)),
-                Disruption.Extent.UNKNOWN));
+        return interrupted()
+                .map(name -> new Disruption(
+                        disruptsHost() ? new Disruption.WholeHost() : new Disruption.Unit(UnitName.withType(name)),
+                        Disruption.Extent.UNKNOWN));
     }
 }

@@ -2,6 +2,8 @@ package dev.rappel.modules.command;
 
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Change;
+import dev.rappel.engine.module.DisruptingCommand;
+import dev.rappel.engine.module.Effect;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.ObservationMethod;
@@ -15,6 +17,7 @@ import dev.rappel.modules.command.CommandState.Need;
 import dev.rappel.modules.command.CommandState.Ran;
 import dev.rappel.modules.systemd.UnitName;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -34,8 +37,8 @@ abstract class CommandOrShellModule<A extends Record & CommandOrShellArguments> 
         }
         Optional<Ran> ran = call.done().map(CommandResultFormat::read);
         boolean unconditional = !args.conditional() && args.chdir().isEmpty();
-        if (ran.isEmpty() && args.disrupts().isPresent() && !args.disruptsHost()) {
-            String unit = UnitName.withType(args.disrupts().get());
+        if (ran.isEmpty() && args.interrupted().isPresent() && !args.disruptsHost()) {
+            String unit = UnitName.withType(args.interrupted().get());
             return new ObservationMethod.Direct<>(host -> {
                 Need need =
                         unconditional ? new Need.Yes() : CommandScript.read(args, host.run(CommandScript.needed(call)));
@@ -135,7 +138,7 @@ abstract class CommandOrShellModule<A extends Record & CommandOrShellArguments> 
                         subject(call),
                         "runs "
                                 + shown(call)
-                                + args.disrupts()
+                                + args.interrupted()
                                         .map(name -> "\nmay interrupt "
                                                 + (args.disruptsHost() ? "the host" : UnitName.withType(name)))
                                         .orElse(""),
@@ -144,11 +147,20 @@ abstract class CommandOrShellModule<A extends Record & CommandOrShellArguments> 
                     act = act.withEffects(List.of(new PlannedPathCheck.PossibleRemoval()));
                 }
                 yield new Change.Some<>(
-                        List.of(act.withAddedEffects(args.disruption().stream().toList())),
+                        List.of(act.withAddedEffects(args.disruption().stream().toList())
+                                .withAddedEffects(textEffects(call.args()))),
                         new CommandState(new Need.No("it ran"), state.ran()),
                         RESULT);
             }
         };
+    }
+
+    private static List<Effect> textEffects(CommandOrShellArguments command) {
+        List<String> commandLine = command.commandLine();
+        CommandOptions options = command.options();
+        List<DisruptingCommand> found =
+                DisruptingCommand.inArguments(commandLine, options.stdin().orElse(""));
+        return new CommandDisruptions(found, options.disrupts()).nativeEffects(String.join(" ", commandLine));
     }
 
     /**
@@ -173,7 +185,7 @@ abstract class CommandOrShellModule<A extends Record & CommandOrShellArguments> 
         if (args.removes().isPresent()) {
             return Act.Kind.REMOVE;
         }
-        return args.disrupts().isPresent() ? Act.Kind.INTERRUPT : Act.Kind.CHANGE;
+        return args.interrupted().isPresent() ? Act.Kind.INTERRUPT : Act.Kind.CHANGE;
     }
 
     private static String subject(ModuleCall<? extends CommandOrShellArguments> call) {
@@ -208,8 +220,10 @@ abstract class CommandOrShellModule<A extends Record & CommandOrShellArguments> 
     public Value.MapValue act(HostAccess host, ModuleCall<A> call, Act act) throws Failure, InterruptedException {
         CommandOptions options = call.args().options();
         Script script = CommandScript.run(call);
+        boolean awaitsReboot = options.disruptsHost()
+                || (host.interruptsMembers() && act.effects().contains(new CommandDisruptions.MayReboot()));
         Ran ran = CommandResultFormat.trimmed(
-                options.disruptsHost()
+                awaitsReboot
                         ? CommandRunner.runAndAwaitReboot(
                                 host, script, options.ok().getFirst())
                         : CommandRunner.run(host, script));
@@ -220,8 +234,13 @@ abstract class CommandOrShellModule<A extends Record & CommandOrShellArguments> 
     }
 
     @Override
-    public boolean mayDisrupt(Set<String> argumentNames) {
-        return argumentNames.contains("disrupts");
+    public boolean mayDisrupt(Map<String, String> arguments) {
+        return CommandDisruptions.mayDeclare(arguments);
+    }
+
+    @Override
+    public boolean mayDisruptAnything(Map<String, String> arguments) {
+        return CommandDisruptions.declaresNothing(arguments);
     }
 
     @Override

@@ -4,6 +4,7 @@ import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Disruption;
 import dev.rappel.engine.module.GuardSettings;
 import dev.rappel.engine.module.HostAccess;
+import dev.rappel.engine.module.MembersOnHost;
 import dev.rappel.engine.module.ObservationMethod;
 import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.ScriptResult;
@@ -51,6 +52,15 @@ public final class KubernetesGuard implements ServiceGuard {
                 server.get(),
                 ReadinessProbe.of(host, server.get()).check(),
                 settings.fromVariables(KubernetesSettings.class, host.name())));
+    }
+
+    @Override
+    public MembersOnHost membersOn(HostAccess host, GuardSettings settings, ScriptResult detected)
+            throws Failure, InterruptedException {
+        return MembersOnHost.of(
+                affectedMembers(host, List.of(new Disruption.WholeHost()), settings, detected),
+                member -> member instanceof GuardedApiServer server
+                        && server.before().isUnready());
     }
 
     @Override

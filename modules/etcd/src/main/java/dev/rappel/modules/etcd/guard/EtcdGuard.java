@@ -4,6 +4,7 @@ import dev.rappel.engine.module.Disruption;
 import dev.rappel.engine.module.GuardSettings;
 import dev.rappel.engine.module.GuardVerdict;
 import dev.rappel.engine.module.HostAccess;
+import dev.rappel.engine.module.MembersOnHost;
 import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.ScriptResult;
 import dev.rappel.engine.module.ServiceGuard;
@@ -39,11 +40,35 @@ public final class EtcdGuard implements ServiceGuard {
             HostAccess host, List<Disruption.Target> targets, GuardSettings settings, ScriptResult detected)
             throws Failure, InterruptedException {
         HostMembers onHost = HostMembers.read(host.name(), detected);
+        return List.copyOf(query(host, onHost, onHost.affectedBy(targets), settings));
+    }
 
+    @Override
+    public MembersOnHost membersOn(HostAccess host, GuardSettings settings, ScriptResult detected)
+            throws Failure, InterruptedException {
+        HostMembers onHost = HostMembers.read(host.name(), detected);
+        // A process in a unit that is not running here belongs to a container with its own systemd.
+        List<HostMembers.Member> own = onHost.members().stream()
+                .filter(member -> member.state() != HostMembers.State.STOPPED || !member.hasProcess())
+                .toList();
+        List<HostMembers.Member> active = own.stream()
+                .filter(member -> member.state() == HostMembers.State.ACTIVE)
+                .toList();
+        List<ServiceMember> serving = query(host, onHost, active, settings).stream()
+                .filter(member -> !member.isKnownNotToServe())
+                .map(ServiceMember.class::cast)
+                .toList();
+        return new MembersOnHost(serving, serving.size() < own.size());
+    }
+
+    /** Queries running members, and omits those that are known not to be part of a quorum. */
+    private static List<GuardedMember> query(
+            HostAccess host, HostMembers onHost, List<HostMembers.Member> members, GuardSettings settings)
+            throws Failure, InterruptedException {
         boolean alone =
                 onHost.members().stream().filter(HostMembers.Member::isRunning).count() == 1;
-        List<ServiceMember> affected = new ArrayList<>();
-        for (HostMembers.Member member : onHost.affectedBy(targets)) {
+        List<GuardedMember> affected = new ArrayList<>();
+        for (HostMembers.Member member : members) {
             GuardedMember.find(
                             host,
                             member,

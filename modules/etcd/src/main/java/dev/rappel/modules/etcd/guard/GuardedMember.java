@@ -180,6 +180,16 @@ record GuardedMember(
     }
 
     @Override
+    public boolean isQueryable() {
+        return status.isPresent();
+    }
+
+    /** Whether the member had no leader when it was found, or did not respond although its peers did. */
+    boolean isKnownNotToServe() {
+        return status.map(reported -> reported.leader() == 0).orElse(refusal.isEmpty() && cluster.isPresent());
+    }
+
+    @Override
     public boolean isLeader(HostAccess host) throws InterruptedException {
         if (!mustServe && (status.isEmpty() || host.isPlanning())) {
             return status.filter(MemberStatus::isLeader).isPresent();

@@ -2,7 +2,9 @@ package dev.rappel.modules.patroni.guard;
 
 import dev.rappel.engine.module.Disruption;
 import dev.rappel.engine.module.GuardSettings;
+import dev.rappel.engine.module.GuardVerdict;
 import dev.rappel.engine.module.HostAccess;
+import dev.rappel.engine.module.MembersOnHost;
 import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.ScriptResult;
 import dev.rappel.engine.module.ServiceGuard;
@@ -73,6 +75,17 @@ public final class PatroniGuard implements ServiceGuard {
                             UnqueriedMember.down(Optional.of(unit), unit + " is not running on " + host.name())));
         }
         return members;
+    }
+
+    @Override
+    public MembersOnHost membersOn(HostAccess host, GuardSettings settings, ScriptResult detected)
+            throws Failure, InterruptedException {
+        return MembersOnHost.of(
+                affectedMembers(host, List.of(new Disruption.WholeHost()), settings, detected),
+                member -> member instanceof PatroniMember queried
+                        ? queried.before().isDown() || !queried.before().own().isRunning()
+                        : member instanceof UnqueriedMember unqueried
+                                && unqueried.verdict() instanceof GuardVerdict.Allowed);
     }
 
     @Override

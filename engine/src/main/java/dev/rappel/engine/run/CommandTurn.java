@@ -1,0 +1,217 @@
+package dev.rappel.engine.run;
+
+import dev.rappel.engine.event.Event;
+import dev.rappel.engine.ledger.Entry;
+import dev.rappel.engine.ledger.Interruption;
+import dev.rappel.engine.module.Act;
+import dev.rappel.engine.module.HostAccess;
+import dev.rappel.engine.plan.AffectedMember;
+import dev.rappel.engine.plan.CallResolution;
+import dev.rappel.engine.plan.CommandRules;
+import dev.rappel.engine.plan.CommandTurns;
+import dev.rappel.engine.plan.HostSurvey;
+import dev.rappel.engine.text.Failure;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Applies the {@link CommandRules} to one attempt at a change, and holds its turn on the serving members of its host.
+ *
+ * <ul>
+ *   <li>Within a run, one member of a cluster has the turn, until its act has ended and the member was seen to serve or
+ *       to be stopped. Hosts wait for the turn in place, so hosts without a serving member and retries run alongside.
+ *   <li>No turn begins while another member that went down during this task, or during any turn, is not back. The host is
+ *       deferred first, so that the host which has stopped the member can run ahead and start it.
+ * </ul>
+ */
+final class CommandTurn implements AutoCloseable {
+    private final RunContext context;
+    private final TaskGuards services;
+    private final Event.TaskPlace place;
+    private final CommandRules rules;
+    private final TurnOrder order;
+    private final List<DisruptionMutex.Held> locks = new ArrayList<>();
+    private HostSurvey survey = HostSurvey.EMPTY;
+    private boolean takesTurns;
+    private List<AffectedMember> members = List.of();
+
+    CommandTurn(TaskGuards services, CallResolution.Ready<?, ?> ready) {
+        this.context = services.play().context();
+        this.services = services;
+        this.place = services.place();
+        this.rules = new CommandRules(services.play().finder(), services.task(), ready.on(), ready.privileges());
+        this.order = services.batch().turns();
+    }
+
+    /** Surveys the host if a rule applies. Returns the acts with the inferred effects that the guards must allow. */
+    List<Act> prepare(List<Act> acts) throws Failure, InterruptedException {
+        if (!CommandRules.appliesTo(acts) || !CommandRules.appliesOn(rules.finder(), rules.on())) {
+            return acts;
+        }
+        long starts = context.ownChangesOn(rules.on()).stream()
+                .filter(Entry::loadsService)
+                .count();
+        if (context.surveys().hasNoMember(place, rules.on(), starts) || !rules.needsSurvey(acts)) {
+            return acts;
+        }
+        return context.stop().interruptibly(() -> {
+            if (services.isShared()) {
+                // During another host's turn on the same delegate, the member could be mistaken for one that is down.
+                lock(List.of("commands on", context.machines().of(rules.on())));
+            }
+            HostAccess host = services.play().host(place, rules.on(), rules.privileges());
+            if (!context.surveys().hasNoMember(place, rules.on(), starts)) {
+                survey = rules.survey(host);
+                requirePlannedMembersKnown();
+                context.surveys().record(place, rules.on(), starts, survey);
+            }
+            if (survey.serving().isEmpty()) {
+                return acts;
+            }
+            CommandRules.Decision decision = rules.decide(acts, host, survey);
+            takesTurns = decision.takesTurns();
+            return decision.acts();
+        });
+    }
+
+    /** A guard's failure stops the command only on a host where the plan has promised turns. */
+    private void requirePlannedMembersKnown() throws Failure {
+        for (CommandTurns cluster : services.play().plan().turns()) {
+            Failure failure = survey.failures().get(cluster.service());
+            if (failure != null
+                    && cluster.hosts().contains(rules.on())
+                    && !cluster.down().contains(rules.on())) {
+                throw failure;
+            }
+        }
+    }
+
+    /**
+     * Waits for the turn. Returns false if the host was queued.
+     *
+     * @param guarded the members that the acts declare to interrupt, and that need no turn
+     * @throws Failure if another member is not back
+     */
+    boolean take(List<AffectedMember> guarded) throws Failure, InterruptedException {
+        members = takesTurns ? survey.servingExcept(guarded) : List.of();
+        if (members.isEmpty()) {
+            unlock();
+            if (!order.isDown(place.host())) {
+                order.pass(place.host());
+            }
+            return true;
+        }
+        return context.stop().interruptibly(() -> {
+            // The host holds its machine, which one that is ahead of it may need under another name.
+            if (!context.machines().hasSeveralNames(rules.on())) {
+                order.await(
+                        place.host(),
+                        ahead -> report("waiting for " + ahead + ": commands run on one member at a time"));
+            }
+            // Sorted, to avoid deadlocks.
+            for (String cluster : members.stream()
+                    .map(AffectedMember::lockName)
+                    .distinct()
+                    .sorted()
+                    .toList()) {
+                lock(cluster);
+            }
+            return awaitPeers();
+        });
+    }
+
+    private boolean awaitPeers() throws Failure, InterruptedException {
+        Map<List<String>, Recorded> latest = latestInterruptions();
+        for (Recorded recorded : latest.values()) {
+            Interruption interruption = recorded.interruption();
+            if (interruption.undeclared() && interruption.down() && isPeer(interruption.member())) {
+                if (!services.batch().requestTurn(place.host(), members)) {
+                    return false;
+                }
+                requireBack(
+                        interruption.member(),
+                        () -> new RecordedChange(context, recorded.entry()).awaitBack(place, interruption));
+            }
+        }
+        // A member that this play has interrupted may be down on purpose, or may have been replaced.
+        List<AffectedMember> seen = context.surveys().seenServing(place).stream()
+                .filter(peer -> isPeer(peer.identity()))
+                .filter(peer -> Optional.ofNullable(latest.get(key(peer.identity())))
+                        .filter(recorded -> recorded.entry().place().play() == place.play()
+                                && !recorded.interruption().undeclared())
+                        .isEmpty())
+                .toList();
+        for (AffectedMember peer : seen) {
+            requireBack(peer.identity(), () -> services.play().awaitBack(place, peer));
+        }
+        return true;
+    }
+
+    private record Recorded(Entry entry, Interruption interruption) {}
+
+    private Map<List<String>, Recorded> latestInterruptions() {
+        Map<List<String>, Recorded> latest = new LinkedHashMap<>();
+        for (Entry entry : context.ledger().all()) {
+            entry.interruptions().forEach(one -> latest.put(key(one.member()), new Recorded(entry, one)));
+        }
+        return latest;
+    }
+
+    private static List<String> key(Interruption.Member member) {
+        return List.of(member.service(), member.host(), member.unit());
+    }
+
+    private boolean isPeer(Interruption.Member other) {
+        return !other.host().equals(rules.on())
+                && members.stream().anyMatch(member -> member.identity().mayShareClusterWith(other));
+    }
+
+    private void requireBack(Interruption.Member peer, StopRequest.Wait<Boolean, Failure> wait)
+            throws Failure, InterruptedException {
+        Failure notBack = Failure.of(
+                        Failure.Kind.FAILED, peer.service() + " went down on " + peer.host() + " and is not back")
+                .help("start " + peer.unit() + " on " + peer.host() + ". If the command interrupts no member, give it"
+                        + " `disrupts: none`; to accept an outage, set `allow_outage: true` on the play");
+        String consequence =
+                "\"" + place.title() + "\" could take down another member on " + rules.on() + ", and was not run there";
+        boolean back;
+        try {
+            back = wait.end();
+        } catch (Failure failure) {
+            throw notBack.why(failure.getMessage() + "; " + consequence);
+        }
+        if (!back) {
+            throw notBack.why(consequence);
+        }
+    }
+
+    /** The members whose turn it is. */
+    List<AffectedMember> members() {
+        return members;
+    }
+
+    private void lock(Object scope) throws InterruptedException {
+        locks.add(context.disruptionLocks().acquire(scope, rules.on(), this::report));
+    }
+
+    private void unlock() {
+        locks.reversed().forEach(DisruptionMutex.Held::close);
+        locks.clear();
+    }
+
+    private void report(String text) {
+        context.emit(new Event.Progress(context.now(), place, text));
+    }
+
+    /** A host whose member is down finishes its whole loop first, unless it retries and may be waiting for the others. */
+    @Override
+    public void close() {
+        unlock();
+        if (!order.isDown(place.host()) || services.task().retry().isPresent()) {
+            order.pass(place.host());
+        }
+    }
+}
