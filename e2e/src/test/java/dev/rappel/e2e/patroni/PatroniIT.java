@@ -11,6 +11,7 @@ import dev.rappel.lab.host.HostOptions;
 import dev.rappel.lab.host.LabHost;
 import dev.rappel.lab.patroni.RowCounter;
 import dev.rappel.lab.patroni.RowReport;
+import dev.rappel.lab.process.LocalCommand;
 import dev.rappel.lab.release.EtcdVersion;
 import dev.rappel.testkit.LabTest;
 import java.nio.file.Path;
@@ -257,6 +258,28 @@ final class PatroniIT {
         TestPatroni.exec(patroni.replicas().getLast(), "systemctl stop patroni");
 
         runCounted(1, systemd("patroni", "restarted"));
+    }
+
+    @Test
+    @Order(8)
+    void repair_a_run_that_is_killed_while_a_replica_is_down_waits_for_it_when_resumed() throws Exception {
+        List<String> before = patroni.startTimes();
+        Path playbook = patroni.roll().written("stop-start.yml", """
+            - hosts: patroni
+              become: true
+              serial: 1
+              tasks:
+                - systemd: {name: patroni, state: stopped}
+                - command: {cmd: sleep 2}
+                - systemd: {name: patroni, state: started}
+            """);
+        patroni.roll().killAt("act_started.*sleep 2", playbook);
+        patroni.awaitStreaming(1);
+
+        LocalCommand.Result resumed = patroni.roll().resume();
+
+        assertThat(resumed.status()).as(resumed.out() + resumed.err()).isZero();
+        assertThat(patroni.startTimes()).doesNotContainAnyElementsOf(before).doesNotContain("");
     }
 
     @Test
