@@ -69,7 +69,9 @@ public final class PatroniHealthModule implements ReadOnlyModule<PatroniHealthAr
         return new ResultBuilder()
                 .put(
                         "summary",
-                        members.stream().map(PatroniHealthModule::summary).collect(Collectors.joining("; ")))
+                        members.stream()
+                                .map(member -> summary(member) + caveat(member.view()))
+                                .collect(Collectors.joining("; ")))
                 .put(
                         "restart_reasons",
                         members.stream()
@@ -77,6 +79,16 @@ public final class PatroniHealthModule implements ReadOnlyModule<PatroniHealthAr
                                 .distinct()
                                 .collect(Collectors.joining(", ")))
                 .fields();
+    }
+
+    /** Names what the check could not verify. */
+    private static String caveat(ClusterView view) {
+        return view.leader()
+                .filter(leader ->
+                        view.isStandbyCluster() && leader.hasWalSource().isEmpty())
+                .map(leader -> " (warning: Patroni before 3.0.4 does not report whether the standby leader streams;"
+                        + " include the host of " + leader.name() + " in the play)")
+                .orElse("");
     }
 
     private static String summary(LocalMember member) {

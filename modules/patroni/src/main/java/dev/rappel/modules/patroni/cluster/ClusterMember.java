@@ -44,12 +44,14 @@ public record ClusterMember(JsonNode listing, Optional<PatroniStatus> status, Op
         return listing.path("role").asText().equals("standby_leader");
     }
 
-    /** Whether it is known to be a standby leader that neither streams nor restores from an archive. */
+    /** Whether it streams or restores from an archive; empty if that is unknown. */
+    public Optional<Boolean> hasWalSource() {
+        return status.flatMap(PatroniStatus::hasWalSource).or(() -> server.map(Postmaster::hasWalSource));
+    }
+
+    /** Whether it is known to be a standby leader that receives nothing. */
     boolean isCutOff() {
-        return isStandbyLeader()
-                && !status.flatMap(PatroniStatus::hasWalSource)
-                        .or(() -> server.map(Postmaster::hasWalSource))
-                        .orElse(true);
+        return isStandbyLeader() && !hasWalSource().orElse(true);
     }
 
     /**

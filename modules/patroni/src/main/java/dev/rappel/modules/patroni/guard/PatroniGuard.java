@@ -57,7 +57,11 @@ public final class PatroniGuard implements ServiceGuard {
         }
         for (HostInstances.Unreadable instance : instances.unreadable()) {
             if (instances.isAffected(instance.unit(), targets)) {
-                members.add(UnqueriedMember.unknown(instance.unit(), host.name(), instance.why(), instance.help()));
+                members.add(
+                        instance.mayServe()
+                                ? UnqueriedMember.unknown(instance.unit(), host.name(), instance.why(), instance.help())
+                                : UnqueriedMember.down(
+                                        instance.unit(), "Patroni on " + host.name() + " has no running PostgreSQL"));
             }
         }
         // A task that restarts a stopped unit merely starts it.

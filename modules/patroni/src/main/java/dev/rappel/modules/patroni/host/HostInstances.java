@@ -35,8 +35,30 @@ public record HostInstances(
     private static final String SCRIPT =
             ProcessSupervisors.SCRIPT + ScriptFactory.text(HostInstances.class, "discover.sh");
 
-    /** A running instance whose configuration is unknown. */
-    public record Unreadable(Optional<String> unit, String why, String help) {}
+    /**
+     * A running instance whose configuration is unknown.
+     *
+     * @param mayServe false if it is known to have no PostgreSQL, like one that systemd restarts because it cannot start
+     */
+    public record Unreadable(Optional<String> unit, String why, String help, boolean mayServe) {}
+
+    /**
+     * A running PostgreSQL of some member.
+     *
+     * @param scope empty if it was started by hand
+     */
+    private record Server(String unit, Optional<String> scope) {
+        static Server parse(String line) {
+            String[] fields = line.split(" ", 2);
+            return new Server(fields[0], Optional.of(fields[1]).filter(name -> !name.isEmpty()));
+        }
+
+        boolean hasScopeOf(List<PatroniProcess> processes) {
+            return scope.isPresent()
+                    && processes.stream()
+                            .anyMatch(process -> process.config().get("scope").equals(scope));
+        }
+    }
 
     /**
      * A member's PostgreSQL server whose Patroni is not running.
@@ -95,31 +117,44 @@ public record HostInstances(
                         processes.add(found);
                     }
                 } catch (Failure failure) {
-                    unreadable.add(new Unreadable(unit, failure.what(), failure.help()));
+                    unreadable.add(new Unreadable(unit, failure.what(), failure.help(), true));
                 }
             }
         }
         if (unitsWithProcess.isEmpty()) {
             unitsWithoutProcess.forEach(unit -> unreadable.add(new Unreadable(
-                    Optional.of(unit), unit + " is active, but its process is not visible", "set `become: true`")));
+                    Optional.of(unit),
+                    unit + " is active, but its process is not visible",
+                    "set `become: true`",
+                    true)));
+        }
+        List<Server> servers = lines.all("server").stream().map(Server::parse).toList();
+        if (lines.all("user").contains("0")) {
+            unreadable.replaceAll(instance -> new Unreadable(
+                    instance.unit(),
+                    instance.why(),
+                    instance.help(),
+                    servers.stream()
+                            .anyMatch(server -> !server.hasScopeOf(processes)
+                                    || instance.unit().orElse("-").equals(server.unit()))));
         }
         return new HostInstances(
-                processes, unreadable, stopped, orphans(lines, processes, stopped), Set.copyOf(lines.all("affected")));
+                processes,
+                unreadable,
+                stopped,
+                orphans(servers, processes, stopped),
+                Set.copyOf(lines.all("affected")));
     }
 
-    private static List<Orphan> orphans(KeywordLines lines, List<PatroniProcess> processes, List<String> stopped) {
+    private static List<Orphan> orphans(List<Server> servers, List<PatroniProcess> processes, List<String> stopped) {
         List<Orphan> orphans = new ArrayList<>();
-        for (String server : lines.all("server")) {
-            String[] fields = server.split(" ", 2);
-            String unit = fields[0];
-            Optional<String> scope = Optional.of(fields[1]).filter(name -> !name.isEmpty());
+        for (Server server : servers) {
             // A server that was started by hand may be a copy of a member's data, which no Patroni is meant to manage.
-            boolean unmanaged = scope.isPresent()
-                    ? processes.stream()
-                            .noneMatch(process -> process.config().get("scope").equals(scope))
+            boolean unmanaged = server.scope().isPresent()
+                    ? !server.hasScopeOf(processes)
                     : processes.isEmpty() && !stopped.isEmpty();
-            if (stopped.contains(unit)) {
-                orphans.add(new Orphan(Optional.of(unit)));
+            if (stopped.contains(server.unit())) {
+                orphans.add(new Orphan(Optional.of(server.unit())));
             } else if (unmanaged) {
                 orphans.add(new Orphan(stopped.stream().findFirst()));
             }

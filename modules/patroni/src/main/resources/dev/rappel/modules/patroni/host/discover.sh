@@ -8,6 +8,7 @@
 #   unreadable PATH
 #   server UNIT SCOPE  a running PostgreSQL of a member; SCOPE is empty unless Patroni started it
 #   enabled UNIT STATE a Patroni unit that starts at boot; STATE is the unit's ActiveState
+#   user UID           who ran this script; /proc may hide processes from all but root
 #   affected UNIT      a unit that goes down with the interrupted ones; printed only if Patroni was found
 found=
 
@@ -81,4 +82,5 @@ for link in /etc/systemd/system/*.wants/patroni.service /etc/systemd/system/*.wa
 done
 
 [ -n "$found" ] || exit 0
+echo "user $(id -u)"
 print_affected "$@"

@@ -8,8 +8,14 @@ import dev.rappel.engine.module.Disruption;
 import dev.rappel.engine.module.GuardSettings;
 import dev.rappel.engine.module.GuardVerdict;
 import dev.rappel.engine.module.HostAccess;
+import dev.rappel.engine.module.ModuleCall;
+import dev.rappel.engine.module.ObservationMethod;
+import dev.rappel.engine.module.ScriptResult;
 import dev.rappel.engine.module.ServiceCluster;
 import dev.rappel.engine.module.ServiceMember;
+import dev.rappel.modules.patroni.LocalMember;
+import dev.rappel.modules.patroni.PatroniHealthArguments;
+import dev.rappel.modules.patroni.PatroniHealthModule;
 import dev.rappel.modules.patroni.PostgresRestartArguments;
 import dev.rappel.modules.patroni.cluster.PatroniQuery;
 import dev.rappel.modules.patroni.cluster.PatroniSettings;
@@ -212,6 +218,40 @@ final class PatroniGuardTest {
         cluster.a.postmaster += postmaster;
 
         assertThat(problems(cluster.b)).hasSize(healthy ? 0 : 1);
+    }
+
+    @Test
+    void health_warns_if_the_source_of_a_standby_leader_is_unknown() throws Exception {
+        cluster.a.listing.put("role", "standby_leader");
+        cluster.a.status.put("role", "standby_leader").putObject("patroni").put("version", "3.0.2");
+        cluster.a.postmaster += "receiver 9";
+        assertThat(health(cluster.b)).doesNotContain("warning");
+
+        cluster.play.remove(cluster.a);
+        assertThat(health(cluster.b)).contains("warning");
+    }
+
+    private static String health(HostAccess host) throws Exception {
+        PatroniHealthModule module = new PatroniHealthModule();
+        var call = ModuleCall.of(new PatroniHealthArguments(Optional.empty(), SETTINGS));
+        var observation = (ObservationMethod.Direct<List<LocalMember>>) module.observe(call);
+        return module.result(observation.observer().at(host), call).toString();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        process 7 patroni.service;unreadable /etc/p.yml;user 0                   | true
+        enabled patroni.service active;user 0                                    | true
+        enabled patroni.service active;user 1000                                 | false
+        process 7 patroni.service;unreadable /etc/p.yml;user 0;server - pg       | false
+        """)
+    void an_unreadable_instance_can_be_repaired_if_it_has_no_server(String lines, boolean allowed) throws Exception {
+        ScriptResult detected = new ScriptResult(0, (lines + ";affected patroni.service").replace(';', '\n'), "");
+
+        assertThat(guard.affectedMembers(cluster.b, List.of(UNIT), settings, detected)
+                        .getFirst()
+                        .canSpare(cluster.b, PLAN))
+                .isInstanceOf(allowed ? GuardVerdict.Allowed.class : GuardVerdict.Denied.class);
     }
 
     @ParameterizedTest
