@@ -10,6 +10,7 @@ import dev.rappel.engine.module.Approval;
 import dev.rappel.engine.module.Disruption;
 import dev.rappel.engine.module.Effect;
 import dev.rappel.engine.module.FileContent;
+import dev.rappel.engine.module.HadProcesses;
 import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.ServiceStart;
 import dev.rappel.engine.module.Step;
@@ -79,6 +80,9 @@ public final class ActJson {
         if (act.effects().contains(new Disruption.Reload())) {
             node.put("reloads", true);
         }
+        act.effects(HadProcesses.class)
+                .forEach(running -> node.withArrayProperty("had_processes")
+                        .add(target(running.unit()).put("invocation", running.invocation())));
         return node;
     }
 
@@ -138,6 +142,9 @@ public final class ActJson {
         if (act.path("reloads").booleanValue()) {
             effects.add(new Disruption.Reload());
         }
+        act.path("had_processes")
+                .forEach(one ->
+                        effects.add(new HadProcesses(new Disruption.Unit(text(one, "unit")), text(one, "invocation"))));
         return effects;
     }
 

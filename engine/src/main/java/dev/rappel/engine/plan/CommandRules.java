@@ -97,7 +97,8 @@ public record CommandRules(MemberFinder finder, Task task, String on, RunAs priv
         return new Decision(decided, undeclared && isEnabled(), unqueried);
     }
 
-    static Act withInferredEffects(Act act) {
+    /** Returns an act with the effects that its text suggests, as if it had declared them. */
+    public static Act withInferredEffects(Act act) {
         return act.withAddedEffects(act.effects(InferredEffects.class)
                 .flatMap(inferred -> inferred.effects().stream())
                 .toList());

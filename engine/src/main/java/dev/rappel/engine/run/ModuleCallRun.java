@@ -55,6 +55,7 @@ final class ModuleCallRun<A extends Record, S> {
     private final CommandTurn turn;
     private final PlayGuardTasks guard;
     private final TaskGuards services;
+    private final RestartedUnitCheck<A, S> restartedUnits;
     private final ChangeId changeId;
     private ModuleCall<A> call;
     private boolean changed;
@@ -85,6 +86,7 @@ final class ModuleCallRun<A extends Record, S> {
         this.guardCheck = new GuardCheck(services, ready);
         this.turn = new CommandTurn(services, ready);
         this.call = ready.call();
+        this.restartedUnits = new RestartedUnitCheck<>(services, ready);
         this.changeId = ChangeId.create(context.settings().run());
     }
 
@@ -107,7 +109,7 @@ final class ModuleCallRun<A extends Record, S> {
         return switch (needed) {
             case Change.None<S>() -> {
                 adopt(ready.resumption().attempts().reversed().stream().findFirst(), state);
-                yield succeeded(state);
+                yield finished(state);
             }
             case Change.Blocked<S>(String why, String help, Change.Lifted lifted) ->
                 new AttemptResult.Failed(
@@ -138,18 +140,19 @@ final class ModuleCallRun<A extends Record, S> {
                         .map(act -> new PrecedingAct(
                                 entry.place().host(), entry.place().play(), act)))
                 .toList();
-        return ready.recall(
-                        preceding,
-                        done -> retryOnce(() ->
-                                context.stop().interruptibly(() -> HostObserver.at(this::host, module.observe(done)))))
-                .map(recalled -> switch (recalled) {
-                    case Resumption.Replayed<A, S>(TaskOutcome outcome) -> new AttemptResult.Replayed(outcome);
-                    case Resumption.Confirmed<A, S>(var confirmed, S state) -> {
-                        call = confirmed.call();
-                        adopt(ready.resumption().finished(), state);
-                        yield succeeded(state);
-                    }
-                });
+        Optional<Resumption.Recalled<A, S>> recalled = ready.recall(
+                preceding,
+                done -> retryOnce(
+                        () -> context.stop().interruptibly(() -> HostObserver.at(this::host, module.observe(done)))));
+        return switch (recalled.orElse(null)) {
+            case null -> Optional.empty();
+            case Resumption.Replayed<A, S>(TaskOutcome outcome) -> Optional.of(new AttemptResult.Replayed(outcome));
+            case Resumption.Confirmed<A, S>(var confirmed, S state) -> {
+                call = confirmed.call();
+                adopt(ready.resumption().finished(), state);
+                yield Optional.of(finished(state));
+            }
+        };
     }
 
     /** Takes over a change, so that its process is watched and a failed condition marks it as failed. */
@@ -212,6 +215,23 @@ final class ModuleCallRun<A extends Record, S> {
         }
     }
 
+    /** Returns the result of a call that has nothing left to do, unless a unit that it has started did not stay up. */
+    private AttemptResult finished(S state) throws InterruptedException {
+        // A killed run may have made the change without checking it.
+        if (change.isPresent() && (changed || ready.resumption().outcome().isEmpty())) {
+            try {
+                restartedUnits.verify(change.get(), call, state);
+            } catch (Failure failure) {
+                boolean exited = failure.kind() == Failure.Kind.FAILED;
+                if (exited && !changed) {
+                    context.markFailed(change.get());
+                }
+                return new AttemptResult.Failed(failure, exited, exited && !hasInterruptedMember());
+            }
+        }
+        return succeeded(state);
+    }
+
     private AttemptResult succeeded(S state) {
         SequencedMap<String, Value> names =
                 new LinkedHashMap<>(module.facts(state).fields());
@@ -232,12 +252,15 @@ final class ModuleCallRun<A extends Record, S> {
         Undo undo = changeId.bind(ImpliedDisruptions.withWaits(module.undo(before, call, some), some.acts()));
         List<Act> acts;
         Optional<Value.MapValue> checkpoint;
+        List<Act> journalled;
         try {
             acts = turn.prepare(some.acts());
             if (!guardCheck.requestTurn(acts) || !turn.take(guardedMembers(acts))) {
                 return new AttemptResult.Deferred();
             }
             checkpoint = services.checkpoint(ready, undo);
+            journalled = restartedUnits.withProcesses(
+                    acts, before, act -> !guardCheck.membersOf(act).isEmpty());
         } catch (Failure failure) {
             return failed(failure);
         }
@@ -247,7 +270,7 @@ final class ModuleCallRun<A extends Record, S> {
                 ready.on(),
                 module.spec().name(),
                 ready.privileges().user(),
-                acts,
+                journalled,
                 undo,
                 ready.changesAnything(acts),
                 checkpoint));
@@ -326,7 +349,9 @@ final class ModuleCallRun<A extends Record, S> {
                     return Optional.of(tolerable(failure));
                 }
             }
-            if (started().filter(entry -> entry.acts().contains(act)).isEmpty()
+            if (started()
+                            .filter(entry -> changes && entry.progress().started() > number)
+                            .isEmpty()
                     || failure.kind() != Failure.Kind.UNREACHABLE) {
                 return Optional.of(failed(failure));
             }
@@ -513,7 +538,7 @@ final class ModuleCallRun<A extends Record, S> {
         return switch (module.diff(after, call)) {
             case Change.None<S>() -> {
                 adopt(started(), after);
-                yield succeeded(after);
+                yield finished(after);
             }
             case Change.Some<S> some ->
                 notConverged(

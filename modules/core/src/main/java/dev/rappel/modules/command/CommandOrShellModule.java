@@ -11,6 +11,7 @@ import dev.rappel.engine.module.Remover;
 import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.Step;
 import dev.rappel.engine.module.Undo;
+import dev.rappel.engine.module.UnitController;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
 import dev.rappel.modules.command.CommandState.Need;
@@ -22,7 +23,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /** The common base of {@code command} and {@code shell}. */
-abstract class CommandOrShellModule<A extends Record & CommandOrShellArguments> implements Remover<A, CommandState> {
+abstract class CommandOrShellModule<A extends Record & CommandOrShellArguments>
+        implements Remover<A, CommandState>, UnitController<A, CommandState> {
     private static final Set<String> RESULT =
             Set.of("rc", "stdout", "stderr", "stdout_lines", "stderr_lines", "start", "seconds");
     private static final int MAX_OUTPUT_LINES = 20;

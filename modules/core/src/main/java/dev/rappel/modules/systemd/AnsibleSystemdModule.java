@@ -3,13 +3,13 @@ package dev.rappel.modules.systemd;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Change;
 import dev.rappel.engine.module.HostAccess;
-import dev.rappel.engine.module.Module;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.ModuleSpec;
 import dev.rappel.engine.module.ObservationMethod;
 import dev.rappel.engine.module.ScriptResult;
 import dev.rappel.engine.module.StepRunner;
 import dev.rappel.engine.module.Undo;
+import dev.rappel.engine.module.UnitController;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
 import dev.rappel.modules.Countdown;
@@ -23,7 +23,7 @@ import java.util.Set;
  * Ansible's {@code systemd_service}, {@code systemd} and {@code service}. Unlike {@link SystemdModule}, it never
  * restarts a unit or reloads systemd unasked, and a job has succeeded when systemctl says so.
  */
-public final class AnsibleSystemdModule implements Module<AnsibleSystemdArguments, AnsibleUnitState> {
+public final class AnsibleSystemdModule implements UnitController<AnsibleSystemdArguments, AnsibleUnitState> {
     public static final ModuleSpec<AnsibleSystemdArguments> SPEC = ModuleSpec.of(
             "ansible.builtin.systemd_service", AnsibleSystemdArguments.class, "Manages a systemd unit.", """
             - systemd_service:
@@ -110,6 +110,11 @@ public final class AnsibleSystemdModule implements Module<AnsibleSystemdArgument
     @Override
     public Duration settlingTime(AnsibleUnitState state, ModuleCall<AnsibleSystemdArguments> call) {
         return state.unit().underWay() ? UnitTimeouts.of(state.unit().properties()) : Duration.ZERO;
+    }
+
+    @Override
+    public Optional<String> runningInvocation(AnsibleUnitState state) {
+        return state.unit().runningInvocation();
     }
 
     @Override

@@ -3,13 +3,13 @@ package dev.rappel.modules.systemd;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Change;
 import dev.rappel.engine.module.HostAccess;
-import dev.rappel.engine.module.Module;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.ModuleSpec;
 import dev.rappel.engine.module.ObservationMethod;
 import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.StepRunner;
 import dev.rappel.engine.module.Undo;
+import dev.rappel.engine.module.UnitController;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
 import dev.rappel.modules.Countdown;
@@ -25,7 +25,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /** Brings a systemd unit into the desired state. */
-public final class SystemdModule implements Module<SystemdArguments, UnitState> {
+public final class SystemdModule implements UnitController<SystemdArguments, UnitState> {
     private static final Duration QUERY_TIMEOUT = Duration.ofMinutes(2);
 
     /** The number of InvocationID digits shown to distinguish invocations. */
@@ -217,6 +217,11 @@ public final class SystemdModule implements Module<SystemdArguments, UnitState> 
                         .filter(id -> id.length() > INVOCATION_ID_DIGITS)
                         .map(id ->
                                 state.unit() + " " + id.substring(0, INVOCATION_ID_DIGITS) + failedDependents(state)));
+    }
+
+    @Override
+    public Optional<String> runningInvocation(UnitState state) {
+        return state.runningInvocation();
     }
 
     /** Lists the unit's failed dependents. If a unit only groups other units, its dependents do the actual work. */

@@ -103,6 +103,12 @@ public record UnitState(
         return get("ActiveState").equals("activating") && get("Type").equals("oneshot");
     }
 
+    /** Returns the InvocationID if the unit is active and has a main PID. */
+    Optional<String> runningInvocation() {
+        return Optional.of(get("InvocationID"))
+                .filter(_ -> active() && get("MainPID").matches("[1-9][0-9]*"));
+    }
+
     /** Whether another unit, such as a socket or timer, starts this unit on demand. */
     boolean onDemand() {
         return !get("TriggeredBy").isEmpty();

@@ -1,0 +1,17 @@
+package dev.rappel.engine.module;
+
+import java.util.Optional;
+
+/**
+ * A module that may stop, start or restart any unit. If such a unit had processes and no guard waits for it, the engine
+ * requires it to have one again after its start.
+ */
+public interface UnitController<A extends Record, S> extends Module<A, S> {
+    /**
+     * Returns the InvocationID of the call's unit if the state shows a service that is active and has a main PID. The
+     * engine then does not query the host. Has no side effects.
+     */
+    default Optional<String> runningInvocation(S state) {
+        return Optional.empty();
+    }
+}
