@@ -39,12 +39,16 @@ public record DisruptingCommand(Action action, Optional<String> unit, boolean de
 
     /** Finds the commands in the YAML source of a command or an argument list, whose templates are not rendered. */
     public static List<DisruptingCommand> inSource(String source) {
+        return inScript(scriptOf(source));
+    }
+
+    /** Converts such a source to a script, in which each template is a shell variable. */
+    public static String scriptOf(String source) {
         String text = source.replaceAll("\\{\\{.*?}}", "\\$value");
         // Removes the YAML syntax of a list, or the quotes of a scalar.
-        return inScript(
-                text.matches("(?s)(\\[[^ ]|- ).*")
-                        ? text.replaceAll("(?m)^\\s*- |[\\[\\],\"'\\n]", " ")
-                        : text.replaceFirst("(?s)^([\"'])(.*)\\1$", "$2"));
+        return text.matches("(?s)(\\[[^ ]|- ).*")
+                ? text.replaceAll("(?m)^\\s*- |[\\[\\],\"'\\n]", " ")
+                : text.replaceFirst("(?s)^([\"'])(.*)\\1$", "$2");
     }
 
     /** Returns the systemd unit, if the command names one. */

@@ -69,6 +69,17 @@ public interface ServiceGuard {
             throws Failure, InterruptedException {}
 
     /**
+     * Describes the data of a running member. Called during planning if an Ansible play interrupts several members
+     * together, which the guard turns into a roll.
+     *
+     * @param unit the member's {@link ServiceMember#unit}
+     * @return empty if the guard cannot recognize a reset of this service
+     */
+    default Optional<MemberData> describeData(HostAccess host, String unit) throws Failure, InterruptedException {
+        return Optional.empty();
+    }
+
+    /**
      * Records what a rollback would return this service's members on the host to, such as their version and data
      * directory. Called before a play's first change on every host, so it must be cheap where the service is absent.
      *

@@ -66,6 +66,7 @@ public final class Planner {
     private final DisruptionPlanner disruptions;
     private final TurnPlanner turns;
     private final PredictedValues predicted;
+    private final LockstepReview lockstep;
     private final LocalWrites localWrites;
 
     /** The calls of the current play that interrupt or start something, by host. */
@@ -100,6 +101,7 @@ public final class Planner {
         this.forks = forks;
         this.parallel = new Parallel(forks);
         this.predicted = new PredictedValues(calls, values);
+        this.lockstep = new LockstepReview(parallel);
         this.machines = new Machines(hosts, parallel, unreachable);
         this.allowances = new AllowancePlanner(machines::of);
         this.disruptions = new DisruptionPlanner(parallel);
@@ -175,8 +177,9 @@ public final class Planner {
                 List.of(),
                 commandTurns.turns(),
                 commandTurns.warnings());
-        return disruptions.guard(
+        PlayPlan guarded = disruptions.guard(
                 plan, finder, partitions, paths, disruptingCalls, access, partition -> tiers(play, partition));
+        return lockstep.review(guarded, finder, partitions, access);
     }
 
     private void addDisruptingCall(String host, DisruptionPlanner.Call call) {
@@ -470,6 +473,14 @@ public final class Planner {
                             .add(new PrecedingAct(name, plays.size() - 1, UNKNOWN_CHANGE));
                 }
                 recordLocalWrites(evaluation, resolved, call.outcome());
+                if (call.outcome().mayChange() && mayChangeHost(task, resolved)) {
+                    lockstep.record(new PlannedStep(
+                            number,
+                            results.size(),
+                            evaluation,
+                            resolved,
+                            call.outcome().changingActs()));
+                }
             }
             recordResult(task, name, call);
             results.add(call);

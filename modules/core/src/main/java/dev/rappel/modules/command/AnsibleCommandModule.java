@@ -14,6 +14,7 @@ import dev.rappel.engine.module.ScriptResult;
 import dev.rappel.engine.module.Step;
 import dev.rappel.engine.module.UndeclaredDisruption;
 import dev.rappel.engine.module.Undo;
+import dev.rappel.engine.module.UserCommand;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
 import dev.rappel.modules.ScriptFactory;
@@ -28,7 +29,8 @@ import java.util.stream.Stream;
  * Ansible's {@code command}, {@code shell}, {@code raw} and {@code script}. A command that fails is a result, which
  * the task's conditions may accept. What the command line stops or restarts is guarded without being declared.
  */
-public final class AnsibleCommandModule<A extends Record & AnsibleCommand> implements Remover<A, AnsibleCommandState> {
+public final class AnsibleCommandModule<A extends Record & AnsibleCommand>
+        implements Remover<A, AnsibleCommandState>, UserCommand.Source<A, AnsibleCommandState> {
     public static final ModuleSpec<AnsibleCommandArguments> COMMAND = ModuleSpec.of(
             "ansible.builtin.command", AnsibleCommandArguments.class, "Runs a command without a shell.", """
             - command: appctl init
@@ -155,6 +157,26 @@ public final class AnsibleCommandModule<A extends Record & AnsibleCommand> imple
         return context.removes().isEmpty() || call.secret().contains("removes")
                 ? List.of()
                 : List.of(context.resolve(context.removes()));
+    }
+
+    @Override
+    public List<UserCommand> userCommands(ModuleCall<A> call) {
+        A args = call.args();
+        AnsibleCommand.Context context = args.context();
+        List<String> arguments =
+                args.style() == AnsibleCommand.Style.COMMAND ? args.commandLine() : List.of("sh", "-c", args.text());
+        List<UserCommand> commands = new ArrayList<>();
+        commands.add(new UserCommand(arguments, args.streams().stdin(), context.chdir(), context.environment()));
+        if (args instanceof AnsibleScriptArguments local) {
+            try {
+                LocalScript.read(local)
+                        .ifPresent(script -> commands.add(
+                                UserCommand.ofScript(script.text(), context.chdir(), context.environment())));
+            } catch (Failure unreadable) {
+                // The task's observation reports it.
+            }
+        }
+        return commands;
     }
 
     @Override

@@ -4,6 +4,7 @@ import dev.rappel.engine.module.Disruption;
 import dev.rappel.engine.module.GuardSettings;
 import dev.rappel.engine.module.GuardVerdict;
 import dev.rappel.engine.module.HostAccess;
+import dev.rappel.engine.module.MemberData;
 import dev.rappel.engine.module.MembersOnHost;
 import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.ScriptResult;
@@ -102,6 +103,11 @@ public final class EtcdGuard implements ServiceGuard {
                         .help(loss.get().help());
             }
         }
+    }
+
+    @Override
+    public Optional<MemberData> describeData(HostAccess host, String unit) throws Failure, InterruptedException {
+        return Optional.of(EtcdData.query(host, unit));
     }
 
     @Override

@@ -4,6 +4,7 @@ import dev.rappel.engine.module.Disruption;
 import dev.rappel.engine.module.GuardSettings;
 import dev.rappel.engine.module.GuardVerdict;
 import dev.rappel.engine.module.HostAccess;
+import dev.rappel.engine.module.MemberData;
 import dev.rappel.engine.module.MembersOnHost;
 import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.ScriptResult;
@@ -90,6 +91,11 @@ public final class PatroniGuard implements ServiceGuard {
                         ? queried.before().isDown() || !queried.before().own().isRunning()
                         : member instanceof UnqueriedMember unqueried
                                 && unqueried.verdict() instanceof GuardVerdict.Allowed);
+    }
+
+    @Override
+    public Optional<MemberData> describeData(HostAccess host, String unit) throws Failure, InterruptedException {
+        return Optional.of(PatroniData.query(host, unit));
     }
 
     @Override

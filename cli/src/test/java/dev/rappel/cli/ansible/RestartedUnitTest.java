@@ -1,0 +1,86 @@
+package dev.rappel.cli.ansible;
+
+import static dev.rappel.cli.ansible.FakeCluster.play;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A unit that had processes before its restart must have one afterwards. */
+final class RestartedUnitTest {
+    private static final String RESTART = "service: name=daemon state=restarted";
+
+    private final FakeCluster cluster;
+
+    RestartedUnitTest(@TempDir Path directory) {
+        cluster = new FakeCluster(directory);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                RESTART,
+                "systemd: name=daemon state=restarted",
+                "command: systemctl restart daemon",
+                "service: name=daemon state=stopped}, {service: name=daemon state=started",
+                "command: systemctl stop daemon}, {command: systemctl start daemon"
+            })
+    void a_daemon_that_exits_during_the_watch_stops_the_roll(String restart) throws Exception {
+        cluster.lifetime = Duration.ofSeconds(9);
+
+        assertThat(cluster.run(play("serial: 1", restart)).orElseThrow()).hasMessageContaining("has no process");
+        assertThat(cluster.log).allMatch(job -> job.startsWith("h1 "));
+    }
+
+    @Test
+    void a_main_process_that_has_exited_stops_the_roll() throws Exception {
+        cluster.lifetime = Duration.ZERO;
+
+        assertThat(cluster.run(play("serial: 1", "service: name=app state=restarted")))
+                .isPresent();
+        assertThat(cluster.log).containsExactly("h1 restart app");
+    }
+
+    @Test
+    void a_resumed_run_finishes_the_watch() throws Exception {
+        cluster.lifetime = Duration.ofSeconds(2);
+        assertThat(cluster.run(play("serial: 1", RESTART))).isPresent();
+
+        assertThat(cluster.resumeAfterFirstAct(play("serial: 1", RESTART))).isPresent();
+        assertThat(cluster.log).containsExactly("h1 restart daemon");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2s, 6", "0s, 0"})
+    void a_variable_sets_the_time(String watch, int seconds) throws Exception {
+        assertThat(cluster.run(play("serial: 1, vars: {rappel_restart_watch: " + watch + "}", RESTART)))
+                .isEmpty();
+        assertThat(cluster.monotonic()).hasSeconds(seconds);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "service: name=oneshot state=restarted",
+                "command: systemctl restart oneshot",
+                "command: systemctl restart app",
+                "service: name=daemon state=stopped",
+                "command: /opt/maybe-restart, args: {disrupts: daemon}"
+            })
+    void nothing_else_fails_or_waits(String task) throws Exception {
+        assertThat(cluster.run(play("serial: 1", task))).isEmpty();
+        assertThat(cluster.monotonic()).isZero();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"service: name=app state=restarted", "command: systemctl restart db"})
+    void a_known_main_pid_or_a_guard_saves_the_query(String task) throws Exception {
+        assertThat(cluster.run(play("serial: 1", task))).isEmpty();
+        assertThat(cluster.processQueries).hasValue(0);
+    }
+}
