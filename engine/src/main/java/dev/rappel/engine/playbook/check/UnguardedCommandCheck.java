@@ -12,8 +12,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Warns about commands that interrupt a service without declaring {@code disrupts}. Such commands bypass the guards,
- * which are the safety checks that run before a disruption.
+ * Warns about commands that interrupt a service without declaring {@code disrupts}. Such a command gets the full
+ * guard only if its text names a member that can be queried.
  */
 public final class UnguardedCommandCheck {
     private static final String DISRUPTS = "disrupts";
@@ -41,9 +41,9 @@ public final class UnguardedCommandCheck {
                                         PlaybookErrorCode.UNDECLARED_DISRUPTION,
                                         "this command interrupts "
                                                 + (target.equals("host") ? "the host" : "a service")
-                                                + " without a guard",
+                                                + " without declaring it",
                                         command.span())
-                                .label("cluster quorum is not checked before this command")
+                                .label("only guarded for a cluster member that can be queried")
                                 .help("add `disrupts: "
                                         + target
                                         + "`, or use the `"

@@ -7,6 +7,7 @@ import dev.rappel.engine.module.Change;
 import dev.rappel.engine.module.Disruption;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.ModuleSpec;
+import dev.rappel.engine.module.UndeclaredDisruption;
 import dev.rappel.engine.value.Value;
 import dev.rappel.modules.Arguments;
 import dev.rappel.testkit.LocalHost;
@@ -129,6 +130,20 @@ class AnsibleCommandsHereTest {
         Act act = plan(AnsibleCommandModule.SHELL, "{cmd: 'touch HERE/ran; exit; service a restart', read_only: true}");
         assertThat(act.disrupts()).isTrue();
         assertThat(directory.resolve("ran")).doesNotExist();
+    }
+
+    @Test
+    void a_command_that_declares_nothing_may_disrupt_anything() throws Exception {
+        assertThat(plan(AnsibleCommandModule.RAW, "cmd: service a restart; ./b").effects())
+                .contains(new UndeclaredDisruption());
+        assertThat(plan(AnsibleCommandModule.SHELL, "{cmd: pkill b, disrupts: none}")
+                        .effects())
+                .isEmpty();
+        assertThat(plan(AnsibleCommandModule.SHELL, "{cmd: service a restart, disrupts: none}")
+                        .disrupts())
+                .isTrue();
+        assertThat(plan(AnsibleCommandModule.SHELL, "cmd: docker restart a").effects(Disruption.class))
+                .containsExactly(new Disruption(new Disruption.WholeHost(), Disruption.Extent.UNKNOWN));
     }
 
     @Test

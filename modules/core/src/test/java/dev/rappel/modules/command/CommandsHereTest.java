@@ -6,10 +6,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Change;
 import dev.rappel.engine.module.Disruption;
+import dev.rappel.engine.module.Effect;
 import dev.rappel.engine.module.HostAccess;
+import dev.rappel.engine.module.InferredEffects;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.ScriptResult;
+import dev.rappel.engine.module.UndeclaredDisruption;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
 import dev.rappel.modules.Arguments;
@@ -185,9 +188,42 @@ class CommandsHereTest {
     }
 
     private List<Disruption> disruptions(String yaml) throws Exception {
-        Change.Some<CommandState> change =
-                (Change.Some<CommandState>) Rounds.diff(withSystemctl("return 1"), command, call(yaml));
-        return change.acts().getFirst().effects(Disruption.class).toList();
+        return act(yaml).effects(Disruption.class).toList();
+    }
+
+    private Act act(String yaml) throws Exception {
+        return ((Change.Some<CommandState>) Rounds.diff(withSystemctl("return 1"), command, call(yaml)))
+                .acts()
+                .getFirst();
+    }
+
+    @Test
+    void a_command_that_declares_nothing_may_disrupt_anything() throws Exception {
+        assertThat(act("{cmd: 'true'}").effects()).containsExactly(new UndeclaredDisruption());
+        assertThat(act("{cmd: 'true', disrupts: a}").effects()).doesNotContain(new UndeclaredDisruption());
+        Act harmless = act("{cmd: 'true', disrupts: none}");
+        assertThat(harmless.effects()).isEmpty();
+        assertThat(harmless.kind()).isEqualTo(Act.Kind.CHANGE);
+    }
+
+    @Test
+    void only_what_a_command_names_is_inferred_and_its_act_stays_the_same() throws Exception {
+        assertThat(inferred("systemctl stop a"))
+                .containsExactly(new Disruption(new Disruption.Unit("a.service"), Disruption.Extent.LASTING));
+        assertThat(inferred("docker restart a"))
+                .containsExactly(new Disruption(new Disruption.Container("a"), Disruption.Extent.UNKNOWN));
+        assertThat(inferred("systemctl reboot"))
+                .containsExactly(new Disruption(new Disruption.WholeHost(), Disruption.Extent.UNKNOWN));
+        assertThat(inferred("pkill a")).isEmpty();
+        assertThat(inferred("systemctl reload a")).isEmpty();
+    }
+
+    private List<Effect> inferred(String line) throws Exception {
+        Act act = act("{cmd: " + line + "}");
+        assertThat(act.disrupts()).isFalse();
+        return act.effects(InferredEffects.class)
+                .flatMap(found -> found.effects().stream())
+                .toList();
     }
 
     @Test

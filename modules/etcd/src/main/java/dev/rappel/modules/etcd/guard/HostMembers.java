@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -76,8 +77,18 @@ record HostMembers(List<Member> members, Set<String> affectedUnits) {
     static Script script(String configuredUnit, List<Disruption.Target> targets) {
         return ScriptFactory.reading(
                 SCRIPT,
-                Stream.concat(Stream.of(configuredUnit), ProcessSupervisors.unitNames(targets))
+                Stream.concat(
+                                Stream.of(configuredUnit),
+                                Stream.concat(
+                                        Stream.of(containerNames(targets)), ProcessSupervisors.unitNames(targets)))
                         .toArray(String[]::new));
+    }
+
+    private static String containerNames(List<Disruption.Target> targets) {
+        return targets.stream()
+                .flatMap(target ->
+                        target instanceof Disruption.Container(String name) ? Stream.of(name) : Stream.empty())
+                .collect(Collectors.joining(" "));
     }
 
     /** Parses the result of {@link #script}. */
@@ -114,7 +125,8 @@ record HostMembers(List<Member> members, Set<String> affectedUnits) {
                 .filter(Member::isRunning)
                 .filter(member -> targets.stream().anyMatch(target -> switch (target) {
                     case Disruption.WholeHost _ -> true;
-                    case Disruption.Container(String name) -> member.kind() == Kind.POD && name.equals("etcd");
+                    case Disruption.Container(String name) ->
+                        member.kind() == Kind.POD ? name.equals("etcd") : affectedUnits.contains(member.unit());
                     case Disruption.Unit _ ->
                         affectedUnits.contains(member.unit())
                                 || member.owner()

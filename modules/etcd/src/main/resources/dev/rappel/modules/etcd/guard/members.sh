@@ -1,6 +1,6 @@
 # shellcheck shell=sh disable=SC2154 # find_supervisor sets supervisor
 # Lists the etcd members of this host. Needs no privileges; the functions of ProcessFinder are loaded before it.
-# $1: the configured unit; $2…: units that are about to be interrupted.
+# $1: the configured unit; $2: containers that are about to be interrupted, separated by spaces; $3…: such units.
 # Output:
 #   member KIND UNIT STATE PIDS [OWNER]
 #     KIND: unit, embedded (part of the unit's own process), pod (a static pod) or other (a container, or a process
@@ -10,8 +10,8 @@
 #     OWNER: the unit of the Kubernetes distribution that contains or restarts the member
 #   affected UNIT
 #     a unit that goes down with the interrupted ones; printed only if there is a member
-configured=$1
-shift
+configured=$1 stopping_containers=$2
+shift 2
 nl='
 '
 servers='' proxies=' ' processes='' container_clients=' ' embedded=''
@@ -120,6 +120,17 @@ pids_in() {
   echo "${pids#,}"
 }
 
+# Succeeds if the container named $1 runs one of the servers with PIDs $2.
+runs_server() {
+  for runtime in docker podman; do
+    container_id=$(timeout 10 "$runtime" container inspect -f '{{.Id}}' "$1" 2>/dev/null) || continue
+    for pid in $(echo "$2" | tr , ' '); do
+      if [ -n "$container_id" ] && grep -qsF "$container_id" "/proc/$pid/cgroup"; then return 0; fi
+    done
+  done
+  return 1
+}
+
 # Prints the state of the static pod with PIDs $1. The kubelet takes a moment to react to a change of its manifest.
 pod_state() {
   manifest=$(manifest_of etcd)
@@ -171,6 +182,9 @@ esac
 affected=$(print_affected "$@")
 printf '%s\n' "$affected"
 [ -n "$container" ] || exit 0
+for name in $stopping_containers; do
+  if runs_server "$name" "$outside"; then echo "affected $container"; fi
+done
 for unit in $container_units; do
   case $nl$affected$nl in *"${nl}affected $unit$nl"*) echo "affected $container" ;; esac
 done

@@ -22,7 +22,11 @@ final class ContainerMemberTest {
     }
 
     private List<String> affectedBy(String unit) throws Exception {
-        List<Disruption.Target> targets = List.of(new Disruption.Unit(unit));
+        return affectedBy(new Disruption.Unit(unit));
+    }
+
+    private List<String> affectedBy(Disruption.Target target) throws Exception {
+        List<Disruption.Target> targets = List.of(target);
         return HostMembers.read(host.name(), host.run(HostMembers.script("etcd", targets))).affectedBy(targets).stream()
                 .map(HostMembers.Member::unit)
                 .toList();
@@ -35,6 +39,16 @@ final class ContainerMemberTest {
         assertThat(affectedBy("docker")).containsExactly("etcd.service");
         assertThat(affectedBy("containerd")).containsExactly("etcd.service");
         assertThat(affectedBy("etcd")).containsExactly("etcd.service");
+    }
+
+    @Test
+    void its_container_is_found_by_id_whatever_its_name() throws Exception {
+        host.define(
+                "timeout() { case $2/$7 in docker/kv) echo 0a1b ;; docker/etcd-backup) echo 9f9f ;; *) return 1 ;; esac; }");
+
+        assertThat(affectedBy(new Disruption.Container("kv"))).containsExactly("etcd.service");
+        assertThat(affectedBy(new Disruption.Container("etcd-backup"))).isEmpty();
+        assertThat(affectedBy(new Disruption.Container("missing"))).isEmpty();
     }
 
     @Test

@@ -8,6 +8,7 @@ import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.ServiceCluster;
 import dev.rappel.engine.module.ServiceMember;
 import dev.rappel.engine.text.Failure;
+import dev.rappel.modules.patroni.host.HostInstances;
 import java.util.List;
 import java.util.Optional;
 
@@ -90,6 +91,15 @@ record UnqueriedMember(
 
     @Override
     public boolean awaitBack(HostAccess host) throws Failure, InterruptedException {
-        return memberReturn.isEmpty() || memberReturn.get().await(host);
+        if (memberReturn.isPresent()) {
+            return memberReturn.get().await(host);
+        }
+        if (verdict instanceof GuardVerdict.Allowed) {
+            return true;
+        }
+        // Only a command that takes turns gets past a denial.
+        HostInstances instances = HostInstances.query(host);
+        return !instances.stoppedUnits().contains(unit)
+                || instances.orphans().stream().anyMatch(orphan -> orphan.unit().equals(Optional.of(unit)));
     }
 }
