@@ -8,7 +8,6 @@ import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.plan.AffectedMember;
 import dev.rappel.engine.plan.CallResolution;
 import dev.rappel.engine.plan.CommandRules;
-import dev.rappel.engine.plan.CommandTurns;
 import dev.rappel.engine.plan.HostSurvey;
 import dev.rappel.engine.text.Failure;
 import java.util.ArrayList;
@@ -64,7 +63,7 @@ final class CommandTurn implements AutoCloseable {
             }
             HostAccess host = services.play().host(place, rules.on(), rules.privileges());
             if (!context.surveys().hasNoMember(place, rules.on(), starts)) {
-                survey = rules.survey(host);
+                survey = confirmed(rules.survey(host), host);
                 requirePlannedMembersKnown();
                 context.surveys().record(place, rules.on(), starts, survey);
             }
@@ -77,14 +76,38 @@ final class CommandTurn implements AutoCloseable {
         });
     }
 
+    /**
+     * Surveys again, between the turns of the others, if a member that served during planning seems to be down. Another
+     * member's restart can leave it without a leader for a moment, and it must not skip its turn because of that.
+     */
+    private HostSurvey confirmed(HostSurvey first, HostAccess host) throws Failure, InterruptedException {
+        List<AffectedMember> others = context.surveys().seenServing(place).stream()
+                .filter(other -> first.down().contains(other.service()) && servedWhenPlanned(other.service()))
+                .toList();
+        if (others.isEmpty()) {
+            return first;
+        }
+        int held = locks.size();
+        lockClusters(others);
+        HostSurvey second = rules.survey(host);
+        while (locks.size() > held) {
+            locks.removeLast().close();
+        }
+        return second;
+    }
+
+    private boolean servedWhenPlanned(String service) {
+        return services.play().plan().turns().stream()
+                .anyMatch(cluster -> cluster.service().equals(service)
+                        && cluster.hosts().contains(rules.on())
+                        && !cluster.down().contains(rules.on()));
+    }
+
     /** A guard's failure stops the command only on a host where the plan has promised turns. */
     private void requirePlannedMembersKnown() throws Failure {
-        for (CommandTurns cluster : services.play().plan().turns()) {
-            Failure failure = survey.failures().get(cluster.service());
-            if (failure != null
-                    && cluster.hosts().contains(rules.on())
-                    && !cluster.down().contains(rules.on())) {
-                throw failure;
+        for (Map.Entry<String, Failure> failure : survey.failures().entrySet()) {
+            if (servedWhenPlanned(failure.getKey())) {
+                throw failure.getValue();
             }
         }
     }
@@ -111,14 +134,7 @@ final class CommandTurn implements AutoCloseable {
                         place.host(),
                         ahead -> report("waiting for " + ahead + ": commands run on one member at a time"));
             }
-            // Sorted, to avoid deadlocks.
-            for (String cluster : members.stream()
-                    .map(AffectedMember::lockName)
-                    .distinct()
-                    .sorted()
-                    .toList()) {
-                lock(cluster);
-            }
+            lockClusters(members);
             return awaitPeers();
         });
     }
@@ -191,6 +207,14 @@ final class CommandTurn implements AutoCloseable {
     /** The members whose turn it is. */
     List<AffectedMember> members() {
         return members;
+    }
+
+    private void lockClusters(List<AffectedMember> some) throws InterruptedException {
+        // Sorted, to avoid deadlocks.
+        for (String cluster :
+                some.stream().map(AffectedMember::lockName).distinct().sorted().toList()) {
+            lock(cluster);
+        }
     }
 
     private void lock(Object scope) throws InterruptedException {

@@ -121,6 +121,27 @@ final class CommandTurnTest {
     }
 
     @Test
+    void a_member_that_seems_down_for_a_moment_still_takes_its_turn() throws Exception {
+        trial.afterPlan = () -> trial.hosts.of("h2").put("electing", "yes");
+
+        assertThat(run("  serial: 1\n", STOP)).isPresent();
+
+        assertThat(puts("db")).containsExactly("h1 put db=down");
+    }
+
+    @Test
+    void a_guard_that_fails_stops_a_command_only_where_the_plan_has_promised_turns() throws Exception {
+        trial.hosts.of("h1").put("unreadable", "yes");
+        trial.afterPlan = () -> trial.hosts.of("h2").put("unreadable", "yes");
+
+        assertThat(run("  serial: 1\n", COMMAND)).isPresent();
+
+        assertThat(puts("ran")).containsExactly("h1 put ran=x");
+        assertThat(plan().warnings())
+                .containsExactly("h1: commands are unguarded, because the db guard failed: no access");
+    }
+
+    @Test
     void a_failed_command_can_be_rescued() throws Exception {
         assertThat(run("", """
                   - block: [{keep: {key: ran, value: x, mode: fails_secretly}}]

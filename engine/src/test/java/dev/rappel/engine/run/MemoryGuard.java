@@ -76,7 +76,13 @@ final class MemoryGuard implements ServiceGuard {
     }
 
     @Override
-    public MembersOnHost membersOn(HostAccess host, GuardSettings settings, ScriptResult detected) {
+    public MembersOnHost membersOn(HostAccess host, GuardSettings settings, ScriptResult detected) throws Failure {
+        if (hosts.of(host.name()).containsKey("unreadable")) {
+            throw Failure.of(Failure.Kind.FAILED, "cannot find the member").why("no access");
+        }
+        if (hosts.of(host.name()).remove("electing") != null) {
+            return new MembersOnHost(List.of(), true);
+        }
         return new MembersOnHost(
                 affectedMembers(host, List.of(new Disruption.WholeHost()), settings, detected), isDown(host.name()));
     }
