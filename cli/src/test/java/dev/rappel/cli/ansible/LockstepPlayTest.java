@@ -106,7 +106,13 @@ final class LockstepPlayTest {
 
     @Test
     void a_stop_of_all_members_is_announced_as_a_roll() throws Exception {
-        String playbook = play("", STOP, "command: cp -a /var/lib/db /srv/backup", START, RESTORE);
+        String playbook = play(
+                "",
+                STOP,
+                "command: cp -a /var/lib/db /srv/backup",
+                "copy: src=/srv/ca.pem dest=/var/lib/db remote_src=yes",
+                START,
+                RESTORE);
 
         assertThat(warnings(playbook)).singleElement().asString().contains("runs as a roll", "allow_outage");
         assertThat(blocks(playbook)).isEmpty();
@@ -117,6 +123,8 @@ final class LockstepPlayTest {
             strings = {
                 STOP + "}, {" + RESTORE + "}, {" + START,
                 STOP + "}, {file: path=/var/lib/db/data state=absent}, {" + START,
+                STOP + "}, {unarchive: src=/srv/db.tar.gz dest=/var/lib/db remote_src=yes}, {" + START,
+                STOP + "}, {copy: {src: /srv/data, dest: '/var/lib/db', remote_src: true}}, {" + START,
                 STOP + "}, {command: mv data data.old chdir=/var/lib/db}, {" + START,
                 PROBE + "}, {" + STOP + ", when: probe.rc == 0}, {" + RESTORE + ", when: probe.rc == 0}, {" + START,
                 PROBE + "}, {" + STOP + "}, {command: 'dbctl restore {{ probe.stdout }}'}, {" + START,

@@ -7,6 +7,8 @@ import dev.rappel.engine.module.FileContent;
 import dev.rappel.engine.module.Step;
 import dev.rappel.engine.module.UserCommand;
 import dev.rappel.engine.playbook.model.ResultRules;
+import dev.rappel.engine.playbook.model.TemplatedValueEvaluator;
+import dev.rappel.engine.value.EvaluationResult;
 import dev.rappel.engine.value.NameBindings;
 import dev.rappel.engine.value.Value;
 import java.util.ArrayList;
@@ -27,6 +29,8 @@ import java.util.stream.Stream;
  */
 record PlannedStep(int task, int iteration, TaskEvaluation evaluation, CallResolution resolution, List<Act> acts) {
     private static final Pattern TEMPLATE = Pattern.compile("\\{\\{\\s*(.*?)\\s*}}");
+
+    private static final Pattern ARCHIVE_OR_CONTENTS = Pattern.compile(".*(?:/|\\.(?:tar(?:\\.\\w+)?|tgz|zip))");
 
     /** The arguments that hold what a file module writes. */
     private static final List<String> CONTENT_ARGUMENTS = List.of("line", "block", "content", "replace");
@@ -74,11 +78,8 @@ record PlannedStep(int task, int iteration, TaskEvaluation evaluation, CallResol
             return commands(ready);
         }
         return Stream.of("cmd", "argv")
-                .flatMap(name -> source(name).stream())
-                .map(source -> UserCommand.ofScript(
-                        DisruptingCommand.scriptOf(source),
-                        source("chdir").map(DisruptingCommand::scriptOf).orElse(""),
-                        Map.of()))
+                .flatMap(name -> argument(name).stream())
+                .map(source -> UserCommand.ofScript(source, argument("chdir").orElse(""), Map.of()))
                 .toList();
     }
 
@@ -96,7 +97,7 @@ record PlannedStep(int task, int iteration, TaskEvaluation evaluation, CallResol
         }
         List<String> removed =
                 new ArrayList<>(call().map(CallResolution.Ready::removals).orElse(List.of()));
-        List<String> overwritten = new ArrayList<>();
+        List<String> overwritten = new ArrayList<>(copyTarget().stream().toList());
         List<String> written = new ArrayList<>();
         for (Act act : acts) {
             if (act.kind() == Act.Kind.REMOVE) {
@@ -107,10 +108,9 @@ record PlannedStep(int task, int iteration, TaskEvaluation evaluation, CallResol
             act.difference()
                     .ifPresent(change -> written.addAll(addedLines(text(change.before()), text(change.after()))));
         }
-        boolean absent =
-                source("state").filter(state -> state.contains("absent")).isPresent();
+        boolean absent = argument("state").filter("absent"::equals).isPresent();
         if (acts.isEmpty() && !absent) {
-            CONTENT_ARGUMENTS.forEach(name -> source(name).ifPresent(text -> written.addAll(addedLines("", text))));
+            CONTENT_ARGUMENTS.forEach(name -> argument(name).ifPresent(text -> written.addAll(addedLines("", text))));
             call().ifPresent(ready -> ready.call().contents().values().forEach(content -> {
                 if (content instanceof FileContent.Inline inline) {
                     written.addAll(addedLines("", text(inline.text())));
@@ -118,6 +118,16 @@ record PlannedStep(int task, int iteration, TaskEvaluation evaluation, CallResol
             }));
         }
         return new DataChanges(List.of(), written, removed, overwritten);
+    }
+
+    /** Returns where a module with {@code src} and {@code dest} puts its source. */
+    private Optional<String> copyTarget() {
+        return argument("dest")
+                .flatMap(directory -> argument("src")
+                        .map(from -> directory + "/"
+                                + (ARCHIVE_OR_CONTENTS.matcher(from).matches()
+                                        ? "*"
+                                        : from.substring(from.lastIndexOf('/') + 1))));
     }
 
     /** Installing a script does not run it, so its lines do not count. */
@@ -134,14 +144,21 @@ record PlannedStep(int task, int iteration, TaskEvaluation evaluation, CallResol
                 : "";
     }
 
-    /** Returns the source text of an argument, with the variables filled in that are known. */
-    private Optional<String> source(String argument) {
-        return Optional.ofNullable(evaluation.task().argumentSources().get(argument))
-                .map(source -> TEMPLATE.matcher(source)
-                        .replaceAll(template -> Matcher.quoteReplacement(
-                                evaluation.names().find(template.group(1))
-                                                instanceof NameBindings.Known(Value.Scalar value)
-                                        ? value.written()
-                                        : template.group())));
+    /** Returns an argument's value if it is a known scalar, and otherwise its source with the known variables filled in. */
+    private Optional<String> argument(String name) {
+        return Optional.ofNullable(evaluation.task().arguments().get(name))
+                .map(written -> TemplatedValueEvaluator.evaluate(written, evaluation.names())
+                                instanceof EvaluationResult.Known(Value.Scalar value)
+                        ? value.written()
+                        : DisruptingCommand.scriptOf(
+                                withKnownVariables(written.span().text())));
+    }
+
+    private String withKnownVariables(String source) {
+        return TEMPLATE.matcher(source)
+                .replaceAll(template -> Matcher.quoteReplacement(
+                        evaluation.names().find(template.group(1)) instanceof NameBindings.Known(Value.Scalar value)
+                                ? value.written()
+                                : template.group()));
     }
 }
