@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** The connection settings of each host, resolved from its variables in its play. */
@@ -34,6 +35,9 @@ final class ConnectionSettingsByHost {
     private final SequencedMap<String, ConnectionSettings> onDemand = new LinkedHashMap<>();
 
     private final Map<String, SshTarget.Local> local = new HashMap<>();
+
+    /** Resolves a host that no task runs on, but on which the run may reserve a cluster. */
+    private Function<String, Optional<ConnectionSettings>> others = _ -> Optional.empty();
 
     private ConnectionSettingsByHost() {}
 
@@ -65,6 +69,13 @@ final class ConnectionSettingsByHost {
         loaded.playbooks()
                 .forEach(playbook ->
                         playbook.plays().forEach(play -> settings.addExcluded(play, inventory, loaded, secrets)));
+        settings.others = name -> inventory
+                .host(name)
+                .flatMap(host -> loaded.playbooks().stream()
+                        .flatMap(playbook -> playbook.plays().stream())
+                        .filter(play -> !play.hosts().isEmpty())
+                        .findFirst()
+                        .flatMap(play -> ifValid(host, play, inventory, loaded, secrets)));
         settings.all().forEach((name, connection) -> {
             if (connection.local()) {
                 settings.local.put(name, LocalConnections.settings(name, loaded.playbooks(), inventory, problems));
@@ -113,12 +124,15 @@ final class ConnectionSettingsByHost {
 
     /** Adds a host that a task may connect to at run time, unless the host's connection settings are invalid. */
     private void addOnDemand(Host host, Play play, Inventory inventory, LoadedPlaybooks loaded, KnownSecrets secrets) {
+        ifValid(host, play, inventory, loaded, secrets).ifPresent(connection -> onDemand.put(host.name(), connection));
+    }
+
+    private static Optional<ConnectionSettings> ifValid(
+            Host host, Play play, Inventory inventory, LoadedPlaybooks loaded, KnownSecrets secrets) {
         DiagnosticCollector own = new DiagnosticCollector();
         ConnectionSettings connection = inPlay(host, play, inventory, loaded, secrets, own);
         // Partially resolved settings could point at the wrong machine.
-        if (!own.hasErrors()) {
-            onDemand.put(host.name(), connection);
-        }
+        return own.hasErrors() ? Optional.empty() : Optional.of(connection);
     }
 
     /** Resolves the connection settings of inventory hosts without a playbook. */
@@ -208,8 +222,20 @@ final class ConnectionSettingsByHost {
 
     /** Returns each host's address and credentials. */
     List<SshTarget> targets(EnteredPasswords entered) {
-        List<SshTarget> targets = new ArrayList<>();
-        all().forEach((name, c) -> targets.add(new SshTarget(
+        return all().entrySet().stream()
+                .map(host -> target(host.getKey(), host.getValue(), entered))
+                .toList();
+    }
+
+    /** Returns the address and credentials of a remote host that is not among the {@link #targets}. */
+    synchronized Optional<SshTarget> otherTarget(String name, EnteredPasswords entered) {
+        return others.apply(name)
+                .filter(connection -> !connection.local())
+                .map(connection -> target(name, connection, entered));
+    }
+
+    private SshTarget target(String name, ConnectionSettings c, EnteredPasswords entered) {
+        return new SshTarget(
                 name,
                 c.address(),
                 c.port(),
@@ -219,7 +245,6 @@ final class ConnectionSettingsByHost {
                 c.becomePassword().or(entered::become),
                 c.arguments(),
                 c.timeout(),
-                Optional.ofNullable(local.get(name)))));
-        return targets;
+                Optional.ofNullable(local.get(name)));
     }
 }

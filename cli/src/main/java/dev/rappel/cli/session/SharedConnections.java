@@ -25,7 +25,8 @@ public final class SharedConnections implements AutoCloseable {
             passwords = options.passwords(config);
             passwords.hide(secrets);
         }
-        return source.open(settings.targets(passwords));
+        EnteredPasswords entered = passwords;
+        return source.open(settings.targets(entered), name -> settings.otherTarget(name, entered));
     }
 
     @Override

@@ -1,6 +1,7 @@
 package dev.rappel.engine.plan;
 
 import dev.rappel.engine.ledger.Interruption;
+import dev.rappel.engine.module.HostClaim;
 import dev.rappel.engine.module.RunAs;
 import dev.rappel.engine.module.ServiceMember;
 import java.util.List;
@@ -19,6 +20,11 @@ public record AffectedMember(String service, ServiceMember member, String host, 
     /** Returns the data that identifies this member across runs. */
     public Interruption.Member identity() {
         return new Interruption.Member(service, host, member.unit(), member.clusterId());
+    }
+
+    /** Returns the cluster as a claim on a host names it. */
+    public HostClaim.Cluster claimed() {
+        return new HostClaim.Cluster(service, member.clusterId());
     }
 
     public ClusterKey cluster() {

@@ -87,12 +87,14 @@ final class DisruptionPlanner {
             Act act, List<AffectedMember> members, List<AffectedMember> leaders, Optional<Failure> failure) {}
 
     private final Parallel parallel;
+    private final ReservationOutlook reservations;
     private final Map<String, List<Stop>> stoppedByHost = new HashMap<>();
     private final Map<AffectedMember.ClusterKey, List<Stop>> stoppedByCluster = new HashMap<>();
     private final Map<Disruption.Target, Set<String>> startedOn = new HashMap<>();
 
-    DisruptionPlanner(Parallel parallel) {
+    DisruptionPlanner(Parallel parallel, ReservationOutlook reservations) {
         this.parallel = parallel;
+        this.reservations = reservations;
     }
 
     /**
@@ -307,18 +309,28 @@ final class DisruptionPlanner {
             forgetStops(on, stop -> finding.members().stream().anyMatch(stop.member::isSameMember));
             for (AffectedMember member : finding.members()) {
                 ClusterSummary summary = clusters.computeIfAbsent(member.cluster(), _ -> new ClusterSummary());
+                HostAccess host = access.to(on, member.privileges());
+                if (summary.hosts.isEmpty()) {
+                    reservations.warning(finder, member, host).ifPresent(summary.warnings::add);
+                }
                 summary.hosts.add(on);
                 if (finding.leaders().contains(member)) {
                     summary.leader = Optional.of(on);
                 }
-                HostAccess host = access.to(on, member.privileges());
                 List<Stop> stops = stoppedByCluster.getOrDefault(member.cluster(), List.of());
                 List<Stop> certain =
                         stops.stream().filter(stop -> !stop.assumedEnded).toList();
                 switch (member.member().canSpare(host, situation(member, finding.members(), certain, serial))) {
                     case GuardVerdict.Allowed allowed -> summary.warnings.addAll(allowed.warnings());
                     case GuardVerdict.Denied denied
-                    when denied.remedy().isEmpty() -> block(place, call, denied.why(), denied.help());
+                    when denied.remedy().isEmpty() -> {
+                        if (certain.isEmpty() && reservations.endsWithAnotherRun(finder, denied, member, host)) {
+                            summary.warnings.add(
+                                    "another run is interrupting a member now; this run waits for it, and then checks the guard again");
+                        } else {
+                            block(place, call, denied.why(), denied.help());
+                        }
+                    }
                     case GuardVerdict.Denied _ -> summary.handsOver(member, place.task(), serial);
                 }
                 if (certain.size() < stops.size()

@@ -104,7 +104,8 @@ public final class Planner {
         this.lockstep = new LockstepReview(parallel);
         this.machines = new Machines(hosts, parallel, unreachable);
         this.allowances = new AllowancePlanner(machines::of);
-        this.disruptions = new DisruptionPlanner(parallel);
+        this.disruptions =
+                new DisruptionPlanner(parallel, new ReservationOutlook(new MemberHosts(inventory, hosts), hosts));
         this.turns = new TurnPlanner(parallel);
     }
 

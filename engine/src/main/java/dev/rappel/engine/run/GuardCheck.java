@@ -67,6 +67,16 @@ final class GuardCheck implements AutoCloseable {
         return services.batch().requestTurn(place.host(), all);
     }
 
+    /** Waits until no other run is interrupting a cluster of the members that the act takes down. */
+    void reserve(Act act) throws Failure, InterruptedException {
+        if (!membersOf(act).isEmpty()) {
+            context.stop().interruptibly(() -> {
+                context.reservations().reserve(services.play(), place, membersOf(act));
+                return true;
+            });
+        }
+    }
+
     /**
      * Returns the refusal, or empty if the act may be performed.
      *
@@ -208,6 +218,10 @@ final class GuardCheck implements AutoCloseable {
 
     @Override
     public void close() {
+        // A member that is still down keeps its cluster reserved, for a later start or a rollback.
+        if (context.ledger().awaited(place.host()).isEmpty()) {
+            context.reservations().release(place.host());
+        }
         releaseClusters();
         releasePartition();
     }

@@ -113,6 +113,7 @@ record HostRollback(RunContext context, String host) {
             case Rollback.Stuck(Failure why) -> Optional.of(why);
             case Rollback.Refused(Failure why) -> Optional.of(restoreUnloaded(journal, scope, why));
         };
+        context.reservations().release(host);
         List<Failure> failures =
                 Stream.concat(failed.stream(), remaining.stream()).toList();
         Optional<Failure> stuck = failures.isEmpty()

@@ -425,6 +425,7 @@ final class ModuleCallRun<A extends Record, S> {
     private Optional<AttemptResult> guarded(TaskHostAccess host, int number, Act act)
             throws Failure, InterruptedException {
         for (int attempt = 1; ; attempt++) {
+            guardCheck.reserve(act);
             GuardVerdictExpiry expiry = GuardVerdictExpiry.from(host, attempt, act.steps());
             Optional<AttemptResult> denied = guardCheck.check(
                     number, act, () -> retryOnce(() -> guardVerdict(act)), remedy -> module.act(host(), call, remedy));

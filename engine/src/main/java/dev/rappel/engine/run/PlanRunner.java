@@ -65,6 +65,7 @@ public final class PlanRunner {
                 new BackgroundTasks(settings.time(), log::emit),
                 new SharedPrompts(prompt),
                 new DisruptionMutex(),
+                new ClusterReservations(inventory, hosts, settings.holder()),
                 new DelegatedTaskLocks(),
                 machines,
                 new ChangeHandles(),
@@ -191,7 +192,12 @@ public final class PlanRunner {
 
     private Optional<Failure> runAndCleanUp(Plan plan, List<Playbook> playbooks, List<Play> plays) {
         List<Play> startedPlays = new ArrayList<>();
-        Optional<Failure> failure = runPlays(plan, playbooks, plays, startedPlays);
+        Optional<Failure> failure;
+        try {
+            failure = runPlays(plan, playbooks, plays, startedPlays);
+        } finally {
+            context.reservations().releaseAll();
+        }
         try {
             new BackupRetention(context, plays).apply(closedChanges(plan));
         } catch (InterruptedException stopped) {

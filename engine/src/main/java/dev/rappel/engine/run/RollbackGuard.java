@@ -40,11 +40,10 @@ final class RollbackGuard implements AutoCloseable {
             return false;
         }
         RecordedChange first = affected.firstEntry().getKey();
-        first.guards()
-                .lockClusters(
-                        first.place(),
-                        affected.values().stream().flatMap(List::stream).toList(),
-                        locks);
+        List<AffectedMember> all =
+                affected.values().stream().flatMap(List::stream).toList();
+
+        first.guards().lockClusters(first.place(), all, locks);
         for (Map.Entry<RecordedChange, List<AffectedMember>> entry : affected.entrySet()) {
             check(entry.getKey(), entry.getValue());
         }
@@ -66,6 +65,7 @@ final class RollbackGuard implements AutoCloseable {
     private static void check(RecordedChange change, List<AffectedMember> members)
             throws Failure, InterruptedException {
         PlayGuards guards = change.guards();
+        guards.context().reservations().reserve(guards, change.place(), members);
         for (AffectedMember member : members) {
             GuardVerdict verdict = guards.canSpare(change.place(), member, members, ServiceMember.Purpose.ROLLBACK);
             if (verdict instanceof GuardVerdict.Denied denied && denied.remedy().isPresent()) {

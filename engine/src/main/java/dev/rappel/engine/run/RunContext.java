@@ -30,6 +30,7 @@ record RunContext(
         BackgroundTasks background,
         SharedPrompts prompts,
         DisruptionMutex disruptionLocks,
+        ClusterReservations reservations,
         DelegatedTaskLocks targetLocks,
         HostAliases machines,
         ChangeHandles handles,

@@ -83,7 +83,22 @@ final class TaskHostAccess extends HostAccessWithPeers {
     @Override
     public ScriptResult run(Script script) throws Failure, InterruptedException {
         GuardVerdictExpiry.Shell shell = checked -> super.run(binding.apply(checked));
-        return expiry.isPresent() ? expiry.get().run(shell, script) : shell.run(script);
+        return runWhileAllowed(shell, script);
+    }
+
+    /** Keeps a script from starting after the guard's verdict has expired, or running on after the reservation has. */
+    private ScriptResult runWhileAllowed(GuardVerdictExpiry.Shell shell, Script script)
+            throws Failure, InterruptedException {
+        if (expiry.isEmpty()) {
+            return shell.run(script);
+        }
+        return expiry.get()
+                .run(
+                        checked -> shell.run(
+                                checked.impact() instanceof Script.Impact.Any
+                                        ? context.reservations().fence(place, name(), checked)
+                                        : checked),
+                        script);
     }
 
     /** Passes the ID of a change to the scripts that ask for it. Derived views inherit this. */
@@ -111,7 +126,7 @@ final class TaskHostAccess extends HostAccessWithPeers {
                                 place,
                                 stderr,
                                 context.settings().secrets().mask(line)));
-        return expiry.isPresent() ? expiry.get().run(shell, script) : shell.run(script);
+        return runWhileAllowed(shell, script);
     }
 
     @Override

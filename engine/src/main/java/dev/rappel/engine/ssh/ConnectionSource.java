@@ -4,6 +4,8 @@ import dev.rappel.engine.ssh.config.SshTarget;
 import dev.rappel.engine.ssh.keys.KeyPassphraseSource;
 import dev.rappel.engine.ssh.transport.SshConnector;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * Opens the connections of several sessions. They share the loaded keys, the {@code known_hosts} files and the
@@ -16,9 +18,13 @@ public final class ConnectionSource implements AutoCloseable {
         this.connector = new SshConnector(passphrases);
     }
 
-    /** Creates a set of hosts without connecting to any. */
-    public HostConnections open(List<SshTarget> targets) {
-        return new HostConnections(targets, connector, () -> {});
+    /**
+     * Creates a set of hosts without connecting to any.
+     *
+     * @param others resolves a host that is not among the targets, when it is first needed
+     */
+    public HostConnections open(List<SshTarget> targets, Function<String, Optional<SshTarget>> others) {
+        return new HostConnections(targets, others, connector, () -> {});
     }
 
     @Override

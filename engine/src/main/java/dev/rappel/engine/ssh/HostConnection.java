@@ -1,6 +1,7 @@
 package dev.rappel.engine.ssh;
 
 import dev.rappel.engine.module.ConnectionCache;
+import dev.rappel.engine.module.HostClaim;
 import dev.rappel.engine.module.OutputListener;
 import dev.rappel.engine.module.RunAs;
 import dev.rappel.engine.module.Script;
@@ -49,6 +50,9 @@ final class HostConnection {
 
     /** The overall connect timeout, which allows for a chain of jump hosts. Each hop also has its own timeout. */
     static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(60);
+
+    /** The connect timeout for a claim, which a run can do without on a minority of the hosts. */
+    private static final Duration CLAIM_CONNECT_TIMEOUT = Duration.ofSeconds(5);
 
     /** Timeout for a test login to a host that is already connected. */
     private static final Duration TEST_LOGIN_TIMEOUT = Duration.ofSeconds(20);
@@ -493,6 +497,19 @@ final class HostConnection {
         } finally {
             unlock();
         }
+    }
+
+    HostClaim claim(HostClaim.Cluster cluster, HostClaim.Owner owner) throws Failure, InterruptedException {
+        Connection current;
+        boolean locked;
+        mutex.lockInterruptibly();
+        try {
+            current = connection(CLAIM_CONNECT_TIMEOUT);
+            locked = held != null && held.isHeld();
+        } finally {
+            unlock();
+        }
+        return RemoteClaim.write(current, cluster, owner, locked);
     }
 
     /** Tests that a new login works and can start a shell. */

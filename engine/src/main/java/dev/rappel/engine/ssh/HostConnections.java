@@ -1,6 +1,7 @@
 package dev.rappel.engine.ssh;
 
 import dev.rappel.engine.module.HostAccess;
+import dev.rappel.engine.module.HostClaim;
 import dev.rappel.engine.module.Hosts;
 import dev.rappel.engine.module.RunAs;
 import dev.rappel.engine.module.Threads;
@@ -12,10 +13,12 @@ import dev.rappel.engine.ssh.transport.SshConnector;
 import dev.rappel.engine.text.Failure;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
+import java.util.function.Function;
 
 /** The hosts of one run, each with one lazily opened connection. Thread-safe. */
 public final class HostConnections implements Hosts, AutoCloseable {
@@ -24,15 +27,27 @@ public final class HostConnections implements Hosts, AutoCloseable {
 
     private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(3);
 
-    private final Map<String, HostConnection> connections = new LinkedHashMap<>();
+    private final Map<String, HostConnection> connections = new ConcurrentHashMap<>();
+    private final Function<String, Optional<HostConnection>> onDemand;
 
     private final UploadPriority uploadPriority = new UploadPriority();
     private final Runnable onClose;
 
     HostConnections(List<SshTarget> targets, ConnectionFactory connector, Runnable onClose) {
+        this(targets, _ -> Optional.empty(), connector, onClose);
+    }
+
+    /** @param others resolves a host that is not among the targets, when it is first needed */
+    HostConnections(
+            List<SshTarget> targets,
+            Function<String, Optional<SshTarget>> others,
+            ConnectionFactory connector,
+            Runnable onClose) {
         this.onClose = onClose;
         Semaphore connecting = new Semaphore(MAX_CONCURRENT_CONNECTS);
         RunLocks locks = new RunLocks();
+        this.onDemand =
+                name -> others.apply(name).map(target -> new HostConnection(target, connector, connecting, locks));
         for (SshTarget target : targets) {
             connections.put(target.name(), new HostConnection(target, connector, connecting, locks));
         }
@@ -88,12 +103,25 @@ public final class HostConnections implements Hosts, AutoCloseable {
     }
 
     @Override
+    public HostClaim claim(String host, HostClaim.Cluster cluster, HostClaim.Owner owner)
+            throws Failure, InterruptedException {
+        return connection(host).claim(cluster, owner);
+    }
+
+    @Override
+    public List<HostClaim.Rival> claims(String host, HostClaim.Cluster cluster) throws Failure, InterruptedException {
+        return ClaimListing.parse(to(host, RunAs.LOGIN).run(ClaimListing.SCRIPT).out())
+                .unexpired(cluster, false);
+    }
+
+    @Override
     public void logIn(String host) throws Failure, InterruptedException {
         connection(host).logIn();
     }
 
     private HostConnection connection(String host) throws Failure {
-        HostConnection connection = connections.get(host);
+        HostConnection connection =
+                connections.computeIfAbsent(host, name -> onDemand.apply(name).orElse(null));
         if (connection == null) {
             throw Failure.of(Failure.Kind.USAGE, "unknown host " + host + " in this run")
                     .why("the host is not in the inventory, or has no connection settings")

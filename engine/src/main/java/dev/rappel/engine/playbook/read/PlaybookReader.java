@@ -2,6 +2,7 @@ package dev.rappel.engine.playbook.read;
 
 import dev.rappel.engine.inventory.ConnectionSettings;
 import dev.rappel.engine.inventory.InventoryVariable;
+import dev.rappel.engine.module.ReservationSettings;
 import dev.rappel.engine.module.RestartWatch;
 import dev.rappel.engine.module.RetentionPolicy;
 import dev.rappel.engine.module.TurnSettings;
@@ -117,7 +118,8 @@ public final class PlaybookReader {
             boolean builtIn = ConnectionSettings.VARIABLES.contains(variable.name())
                     || RetentionPolicy.VARIABLES.contains(variable.name())
                     || variable.name().equals(TurnSettings.VARIABLE)
-                    || variable.name().equals(RestartWatch.VARIABLE);
+                    || variable.name().equals(RestartWatch.VARIABLE)
+                    || variable.name().equals(ReservationSettings.TIMEOUT_VARIABLE);
             if (typed && !builtIn && !known.contains(variable.name())) {
                 DidYouMean.question(variable.name(), known)
                         .filter(_ -> !request.modules().isGuardVariable(variable.name()))

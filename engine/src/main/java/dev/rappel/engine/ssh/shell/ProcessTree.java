@@ -78,7 +78,7 @@ public final class ProcessTree {
         """;
 
     /** Kills the shell with PID $1, start time $2 and boot ID $3, and the script that it is running. */
-    static final String KILL = FUNCTIONS + """
+    public static final String KILL = FUNCTIONS + """
         top=$1 start=$2 boot=$3
         same() {
           read -r now </proc/sys/kernel/random/boot_id && [ "$now" = "$boot" ] || return 1

@@ -5,6 +5,7 @@ import dev.rappel.engine.module.Disruption;
 import dev.rappel.engine.module.GuardVerdict;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.Parallel;
+import dev.rappel.engine.module.ServiceCluster;
 import dev.rappel.engine.module.ServiceMember;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.Countdown;
@@ -13,6 +14,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -34,6 +37,14 @@ record GuardedApiServer(String hostName, ApiServerHost server, Readiness before,
     @Override
     public String unit() {
         return ApiServerHost.BINARY;
+    }
+
+    @Override
+    public Optional<ServiceCluster> cluster(HostAccess host) throws InterruptedException {
+        Set<String> others = OtherApiServers.find(host, server).servers().stream()
+                .map(other -> other.probe().name())
+                .collect(Collectors.toSet());
+        return Optional.of(new ServiceCluster(others.size() + 1, others, Optional.empty()));
     }
 
     @Override

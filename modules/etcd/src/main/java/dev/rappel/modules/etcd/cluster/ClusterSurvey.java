@@ -85,14 +85,18 @@ public final class ClusterSurvey {
                 return MemberConnector.open(own, connections);
             }
         }
-        String url = state.listed().stream()
+        HostAccess via = state.voterHost(host);
+        return MemberConnector.remote(via, connections.of(via), clientUrl(state, member));
+    }
+
+    /** Returns a URL at which other hosts reach a member. */
+    public static String clientUrl(ClusterState state, MemberReport.Answered member) throws Failure {
+        return state.listed().stream()
                 .filter(listed -> listed.id() == member.status().id())
                 .flatMap(listed -> listed.clientUrls().stream())
                 .filter(candidate -> !Endpoint.isLocalUrl(candidate))
                 .findFirst()
                 .orElseThrow(() -> Failure.of(Failure.Kind.FAILED, member.host() + " advertises no client URL"));
-        HostAccess via = state.voterHost(host);
-        return MemberConnector.remote(via, connections.of(via), url);
     }
 
     /**

@@ -116,7 +116,7 @@ final class DowngradeSwitch {
      */
     private static void nudge(EtcdClient rpc) throws InterruptedException {
         try {
-            rpc.nudge();
+            rpc.leases().nudge();
         } catch (Failure refused) {
             // The next status poll shows whether it worked.
         }

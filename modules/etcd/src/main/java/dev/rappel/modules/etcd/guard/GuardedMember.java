@@ -1,10 +1,12 @@
 package dev.rappel.modules.etcd.guard;
 
 import dev.rappel.engine.module.Act;
+import dev.rappel.engine.module.ClusterLease;
 import dev.rappel.engine.module.Disruption;
 import dev.rappel.engine.module.GuardVerdict;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.ModuleCall;
+import dev.rappel.engine.module.ServiceCluster;
 import dev.rappel.engine.module.ServiceMember;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.DurationText;
@@ -28,6 +30,7 @@ import dev.rappel.modules.etcd.rpc.ListedMember;
 import dev.rappel.modules.etcd.rpc.MemberStatus;
 import java.time.Duration;
 import java.util.EnumSet;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -187,6 +190,28 @@ record GuardedMember(
     /** Whether the member had no leader when it was found, or did not respond although its peers did. */
     boolean isKnownNotToServe() {
         return status.map(reported -> reported.leader() == 0).orElse(refusal.isEmpty() && cluster.isPresent());
+    }
+
+    @Override
+    public Optional<ServiceCluster> cluster(HostAccess host) throws Failure, InterruptedException {
+        ClusterState state = ClusterSurvey.of(host, connections);
+        if (state.listed().isEmpty()) {
+            return Optional.of(PeerCensus.take(host, connections, state))
+                    .filter(PeerCensus::identified)
+                    .map(census -> new ServiceCluster(census.size(), Set.of(), Optional.empty()));
+        }
+        Set<String> names = new HashSet<>();
+        for (ListedMember member : state.listed()) {
+            names.add(member.name());
+            for (String url : member.peerUrls()) {
+                if (url.startsWith("http") && !Endpoint.isLocalUrl(url)) {
+                    names.add(Endpoint.Url.parse(url).host());
+                }
+            }
+        }
+        Optional<ClusterLease> lease =
+                refusal.isEmpty() ? Optional.of(EtcdLease.of(host, connections, state)) : Optional.empty();
+        return Optional.of(new ServiceCluster(state.listed().size(), names, lease));
     }
 
     @Override

@@ -13,9 +13,6 @@ import io.etcd.jetcd.api.DefragmentRequest;
 import io.etcd.jetcd.api.HashKVRequest;
 import io.etcd.jetcd.api.HashKVResponse;
 import io.etcd.jetcd.api.KVGrpc;
-import io.etcd.jetcd.api.LeaseGrantRequest;
-import io.etcd.jetcd.api.LeaseGrpc;
-import io.etcd.jetcd.api.LeaseRevokeRequest;
 import io.etcd.jetcd.api.MaintenanceGrpc;
 import io.etcd.jetcd.api.MemberAddRequest;
 import io.etcd.jetcd.api.MemberListRequest;
@@ -152,11 +149,6 @@ public final class EtcdClient implements AutoCloseable {
         return connection.invoke(asked, MaintenanceGrpc::newBlockingStub, deadline, work);
     }
 
-    private <A> A callLease(String asked, Function<LeaseGrpc.LeaseBlockingStub, A> work)
-            throws Failure, InterruptedException {
-        return connection.invoke(asked, LeaseGrpc::newBlockingStub, CALL_TIMEOUT, work);
-    }
-
     public MemberStatus status() throws Failure, InterruptedException {
         return status(connection.answered() ? CALL_TIMEOUT : FIRST_CALL_TIMEOUT);
     }
@@ -288,12 +280,8 @@ public final class EtcdClient implements AutoCloseable {
                 .getRevision();
     }
 
-    /** Appends two Raft log entries without changing any key, by granting and revoking a lease. */
-    public void nudge() throws Failure, InterruptedException {
-        LeaseGrantRequest grant = LeaseGrantRequest.newBuilder().setTTL(60).build();
-        long lease = callLease("grant a lease", stub -> stub.leaseGrant(grant)).getID();
-        LeaseRevokeRequest revoke = LeaseRevokeRequest.newBuilder().setID(lease).build();
-        var _ = callLease("revoke a lease", stub -> stub.leaseRevoke(revoke));
+    public LeaseCalls leases() {
+        return new LeaseCalls(connection);
     }
 
     /** Lists the alarms of all members. */

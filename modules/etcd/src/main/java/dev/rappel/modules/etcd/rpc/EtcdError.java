@@ -27,6 +27,7 @@ public enum EtcdError implements Failure.Reason {
     AUTH_NOT_ENABLED("authentication is not enabled"),
     COMPACTED("revision has been compacted"),
     NO_SPACE("database space exceeded"),
+    LEASE_EXISTS("lease already exists"),
     INVALID_DOWNGRADE_TARGET("invalid downgrade target version"),
     DOWNGRADE_IN_PROGRESS("downgrade job in progress"),
     /** Any other error of the server. Must be last: the first match wins. */

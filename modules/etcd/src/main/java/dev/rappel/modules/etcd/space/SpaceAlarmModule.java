@@ -109,7 +109,7 @@ public final class SpaceAlarmModule implements Module<SpaceAlarmArguments, Space
      */
     private static boolean isFull(EtcdClient rpc) throws Failure, InterruptedException {
         try {
-            rpc.nudge();
+            rpc.leases().nudge();
         } catch (Failure refused) {
             if (refused.is(EtcdError.NO_SPACE)) {
                 return true;

@@ -349,7 +349,7 @@ public final class MemberRestartModule implements Module<MemberRestartArguments,
             throws Failure, InterruptedException {
         MemberAccessByHost connections = connections(call);
         try (EtcdClient rpc = MemberConnector.open(host, connections)) {
-            rpc.nudge();
+            rpc.leases().nudge();
             return; // etcd grants no lease while any alarm is active
         } catch (Failure refused) {
             // Look for an alarm below. Without one, this may be a learner, which rejects writes.

@@ -1,0 +1,184 @@
+package dev.rappel.engine.run;
+
+import dev.rappel.engine.event.Event;
+import dev.rappel.engine.inventory.Inventory;
+import dev.rappel.engine.module.HostClaim;
+import dev.rappel.engine.module.Hosts;
+import dev.rappel.engine.module.ReservationSettings;
+import dev.rappel.engine.module.Script;
+import dev.rappel.engine.module.ServiceCluster;
+import dev.rappel.engine.plan.AffectedMember;
+import dev.rappel.engine.plan.MemberHosts;
+import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.value.DurationText;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
+
+/**
+ * The {@link Reservation}s of one run. A host reserves a cluster before its guard is checked, and keeps it until its
+ * members are back. The run's own hosts share the reservation; {@link DisruptionMutex} orders them. Thread-safe.
+ */
+final class ClusterReservations {
+    /** The mean time between attempts. Each wait is random, so that two runs that gave way to each other separate. */
+    private static final Duration RETRY_INTERVAL = Duration.ofMillis(500);
+
+    private final Hosts hosts;
+    private final MemberHosts memberHosts;
+    private final HostClaim.Owner owner;
+    private final Map<String, Slot> slots = new ConcurrentHashMap<>();
+
+    /** The slots that each host of the run holds. */
+    private final Map<String, Set<Slot>> byHolder = new ConcurrentHashMap<>();
+
+    /** The state of one cluster, guarded by its lock. */
+    private static final class Slot {
+        private final Lock lock = new ReentrantLock();
+        private final Set<String> holders = new HashSet<>();
+        private volatile Optional<Reservation> reservation = Optional.empty();
+        private List<MemberHosts.Found> found = List.of();
+
+        void release() throws InterruptedException {
+            Optional<Reservation> held = reservation;
+            reservation = Optional.empty();
+            if (held.isPresent()) {
+                held.get().release();
+            }
+        }
+    }
+
+    /** @param description one line that identifies the run to others */
+    ClusterReservations(Inventory inventory, Hosts hosts, String description) {
+        this.hosts = hosts;
+        this.memberHosts = new MemberHosts(inventory, hosts);
+        this.owner = new HostClaim.Owner(UUID.randomUUID().toString(), description);
+    }
+
+    /**
+     * Reserves the members' clusters for the host of a task, or again if a reservation was lost.
+     *
+     * @throws Failure of kind LOCKED if another run keeps a cluster for too long
+     */
+    void reserve(PlayGuards play, Event.TaskPlace place, List<AffectedMember> members)
+            throws Failure, InterruptedException {
+        // All runs use the same order, so that they cannot deadlock.
+        for (AffectedMember member : members.stream()
+                .sorted(Comparator.comparing(ClusterReservations::key))
+                .toList()) {
+            Slot slot = slots.computeIfAbsent(key(member), _ -> new Slot());
+            slot.lock.lockInterruptibly();
+            try {
+                slot.holders.add(place.host());
+                byHolder.computeIfAbsent(place.host(), _ -> ConcurrentHashMap.newKeySet())
+                        .add(slot);
+                if (slot.reservation.filter(Reservation::isIntact).isPresent()) {
+                    slot.reservation.get().interrupting(member.host());
+                } else {
+                    slot.release();
+                    acquire(slot, play, place, member);
+                }
+            } finally {
+                slot.lock.unlock();
+            }
+        }
+    }
+
+    /** Members of unknown clusters share no reservation, because they may belong to different ones. */
+    private static String key(AffectedMember member) {
+        return member.service() + " " + member.member().clusterId().orElse("on " + member.host());
+    }
+
+    private void acquire(Slot slot, PlayGuards play, Event.TaskPlace place, AffectedMember member)
+            throws Failure, InterruptedException {
+        TaskHostAccess host = play.host(place, member.host(), member.privileges());
+        Optional<ServiceCluster> cluster = member.member().cluster(host);
+        if (cluster.filter(ServiceCluster::needsReservation).isEmpty()) {
+            return;
+        }
+        Duration timeout = play.finder()
+                .settings()
+                .fromVariables(ReservationSettings.class, member.host())
+                .timeout();
+        TimeSource time = play.context().time();
+        TimeSource.Stopwatch watch = time.stopwatch();
+        long reported = -1;
+        while (true) {
+            Reservation attempt = new Reservation(hosts, member.claimed(), owner, cluster.get(), time);
+            slot.reservation = Optional.of(attempt);
+            Reservation.Outcome outcome = attempt.acquire(member.host(), () -> {
+                if (!MemberHosts.Found.isMajority(slot.found, cluster.get())) {
+                    slot.found = memberHosts.find(play.finder(), member, cluster.get());
+                }
+                return slot.found;
+            });
+            if (!(outcome instanceof Reservation.Taken(Optional<String> holder))) {
+                if (!attempt.isIntact()) {
+                    host.reportProgress(name(member) + " cannot be reserved, so other runs are not excluded");
+                }
+                return;
+            }
+            slot.release();
+            String why = name(member) + " is reserved by " + holder.orElse("another run");
+            if (watch.elapsed().compareTo(timeout) >= 0) {
+                throw Failure.of(Failure.Kind.LOCKED, "another run is interrupting " + name(member))
+                        .why(why + "; waited " + DurationText.print(timeout))
+                        .help("wait for it to finish, or raise %s; a killed run's reservation expires after %s"
+                                .formatted(ReservationSettings.TIMEOUT_VARIABLE, DurationText.print(HostClaim.EXPIRY)));
+            }
+            if (watch.elapsed().toSeconds() > reported) {
+                reported = watch.elapsed().toSeconds();
+                host.reportProgress("waiting (%d/%ds): %s".formatted(reported, timeout.toSeconds(), why));
+            }
+            time.pause(Duration.ofMillis(ThreadLocalRandom.current().nextLong(2 * RETRY_INTERVAL.toMillis()) + 1));
+        }
+    }
+
+    private static String name(AffectedMember member) {
+        return member.member()
+                .clusterId()
+                .map(id -> member.service() + " cluster " + id)
+                .orElse("the " + member.service() + " cluster of " + member.host());
+    }
+
+    /** Returns a script that cannot outlast the reservations under which a task's host runs it. */
+    Script fence(Event.TaskPlace place, String on, Script script) {
+        return byHolder.getOrDefault(place.host(), Set.of()).stream()
+                .flatMap(slot -> slot.reservation.flatMap(held -> held.heldClaim(on)).stream())
+                .findFirst()
+                .map(claim -> claim.fence(script))
+                .orElse(script);
+    }
+
+    /** Gives up what a host has reserved. If that is interrupted, the reservations expire. */
+    void release(String host) {
+        try {
+            for (Slot slot : Objects.requireNonNullElse(byHolder.remove(host), Set.<Slot>of())) {
+                slot.lock.lockInterruptibly();
+                try {
+                    slot.holders.remove(host);
+                    if (slot.holders.isEmpty()) {
+                        slot.release();
+                    }
+                } finally {
+                    slot.lock.unlock();
+                }
+            }
+        } catch (InterruptedException stopped) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    void releaseAll() {
+        List.copyOf(byHolder.keySet()).forEach(this::release);
+    }
+}
