@@ -30,10 +30,8 @@ import java.util.concurrent.locks.ReentrantLock;
  * members are back. The run's own hosts share the reservation; {@link DisruptionMutex} orders them. Thread-safe.
  */
 final class ClusterReservations {
-    /** The mean time between attempts. Each wait is random, so that two runs that gave way to each other separate. */
-    private static final Duration RETRY_INTERVAL = Duration.ofMillis(500);
+    private static final Duration RETRY_INTERVAL = Duration.ofSeconds(1);
 
-    private final Hosts hosts;
     private final MemberHosts memberHosts;
     private final HostClaim.Owner owner;
     private final Map<String, Slot> slots = new ConcurrentHashMap<>();
@@ -59,7 +57,7 @@ final class ClusterReservations {
 
     /** @param description one line that identifies the run to others */
     ClusterReservations(Inventory inventory, Hosts hosts, String description) {
-        this.hosts = hosts;
+
         this.memberHosts = new MemberHosts(inventory, hosts);
         this.owner = new HostClaim.Owner(UUID.randomUUID().toString(), description);
     }
@@ -113,7 +111,8 @@ final class ClusterReservations {
         TimeSource.Stopwatch watch = time.stopwatch();
         long reported = -1;
         while (true) {
-            Reservation attempt = new Reservation(hosts, member.claimed(), owner, cluster.get(), time);
+            Reservation attempt = new Reservation(play.context(), member.claimed(), owner, cluster.get());
+            TimeSource.Stopwatch attempting = time.stopwatch();
             slot.reservation = Optional.of(attempt);
             Reservation.Outcome outcome = attempt.acquire(member.host(), () -> {
                 if (!MemberHosts.Found.isMajority(slot.found, cluster.get())) {
@@ -139,8 +138,14 @@ final class ClusterReservations {
                 reported = watch.elapsed().toSeconds();
                 host.reportProgress("waiting (%d/%ds): %s".formatted(reported, timeout.toSeconds(), why));
             }
-            time.pause(Duration.ofMillis(ThreadLocalRandom.current().nextLong(2 * RETRY_INTERVAL.toMillis()) + 1));
+            time.pause(backoff(attempting.elapsed()));
         }
+    }
+
+    /** Two runs that have given way to each other separate only if their waits are random and long next to an attempt. */
+    private static Duration backoff(Duration attempt) {
+        return Duration.ofMillis(ThreadLocalRandom.current()
+                .nextLong(1, RETRY_INTERVAL.plus(attempt.multipliedBy(4)).toMillis()));
     }
 
     private static String name(AffectedMember member) {

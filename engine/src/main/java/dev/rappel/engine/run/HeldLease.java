@@ -8,7 +8,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
@@ -82,7 +81,7 @@ final class HeldLease {
     void keep(Listener listener) {
         Threads.start("lease", () -> {
             try {
-                while (!released.await(HostClaim.RENEWAL.toMillis(), TimeUnit.MILLISECONDS)) {
+                while (!time.await(released, HostClaim.RENEWAL)) {
                     if (isHeld()) {
                         boolean _ = renew();
                     } else if (request() == Grant.GRANTED && released.getCount() == 0) {

@@ -45,6 +45,7 @@ final class Reservation {
     record Taken(Optional<String> holder) implements Outcome {}
 
     private final Hosts hosts;
+    private final Parallel parallel;
     private final HostClaim.Cluster id;
     private final HostClaim.Owner owner;
     private final ServiceCluster cluster;
@@ -56,12 +57,13 @@ final class Reservation {
 
     private List<MemberHosts.Found> found = List.of();
 
-    Reservation(Hosts hosts, HostClaim.Cluster id, HostClaim.Owner owner, ServiceCluster cluster, TimeSource time) {
-        this.hosts = hosts;
+    Reservation(RunContext context, HostClaim.Cluster id, HostClaim.Owner owner, ServiceCluster cluster) {
+        this.hosts = context.hosts();
+        this.parallel = context.parallel();
         this.id = id;
         this.owner = owner;
         this.cluster = cluster;
-        this.lease = cluster.lease().map(own -> new HeldLease(own, time));
+        this.lease = cluster.lease().map(own -> new HeldLease(own, context.time()));
     }
 
     /** Makes one attempt. The caller must release the reservation whatever the outcome. */
@@ -71,9 +73,10 @@ final class Reservation {
         Optional<HeldLease.Grant> grant = uncontested ? requestLease() : Optional.empty();
         if (!grant.equals(Optional.of(HeldLease.Grant.GRANTED))) {
             found = search.find();
-            for (MemberHosts.Found other : found) {
+            var _ = parallel.each(found, other -> {
                 claim(other.host());
-            }
+                return other;
+            });
             Optional<Taken> taken = contend(grant);
             if (taken.isPresent()) {
                 return taken.get();
@@ -174,7 +177,7 @@ final class Reservation {
 
     void release() throws InterruptedException {
         // The claims go first: one that says that the run holds the lease must not outlast it.
-        var _ = new Parallel(claims.size()).each(List.copyOf(claims.values()), claim -> {
+        var _ = parallel.each(List.copyOf(claims.values()), claim -> {
             claim.release();
             return claim;
         });

@@ -2,6 +2,8 @@ package dev.rappel.engine.run;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 
 /** The clocks and sleeps of a run; injected so that tests need not wait. */
 public interface TimeSource {
@@ -12,6 +14,11 @@ public interface TimeSource {
     Duration monotonic();
 
     void pause(Duration time) throws InterruptedException;
+
+    /** Pauses until the latch opens or the timeout has passed; returns whether it is open. */
+    default boolean await(CountDownLatch latch, Duration timeout) throws InterruptedException {
+        return latch.await(timeout.toNanos(), TimeUnit.NANOSECONDS);
+    }
 
     /** Starts a stopwatch. */
     default Stopwatch stopwatch() {

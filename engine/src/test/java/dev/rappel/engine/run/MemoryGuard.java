@@ -10,6 +10,7 @@ import dev.rappel.engine.module.MembersOnHost;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.ScriptResult;
+import dev.rappel.engine.module.ServiceCluster;
 import dev.rappel.engine.module.ServiceGuard;
 import dev.rappel.engine.module.ServiceMember;
 import dev.rappel.engine.text.Failure;
@@ -39,6 +40,7 @@ final class MemoryGuard implements ServiceGuard {
     private final MemoryHosts hosts;
 
     boolean survivesReload;
+    ServiceCluster shared = ServiceCluster.UNSHARED;
 
     MemoryGuard(MemoryHosts hosts) {
         this.hosts = hosts;
@@ -113,6 +115,11 @@ final class MemoryGuard implements ServiceGuard {
                     .filter(other -> !other.equals(host.name())
                             && cluster.equals(hosts.of(other).get("member")))
                     .toList();
+        }
+
+        @Override
+        public Optional<ServiceCluster> cluster(HostAccess host) {
+            return Optional.of(shared);
         }
 
         @Override

@@ -11,10 +11,12 @@ import dev.rappel.engine.inventory.Host;
 import dev.rappel.engine.inventory.Inventory;
 import dev.rappel.engine.inventory.InventoryReader;
 import dev.rappel.engine.ledger.Ledger;
+import dev.rappel.engine.module.Hosts;
 import dev.rappel.engine.module.Module;
 import dev.rappel.engine.module.ModuleSource;
 import dev.rappel.engine.module.Modules;
 import dev.rappel.engine.module.OnlyModule;
+import dev.rappel.engine.module.ServiceGuard;
 import dev.rappel.engine.plan.CallResolver;
 import dev.rappel.engine.plan.Plan;
 import dev.rappel.engine.plan.PlanRequest;
@@ -86,11 +88,16 @@ final class EngineAdapter {
 
     /** @param directory where journals are written */
     static EngineAdapter load(Scenario scenario, Path directory) throws InvalidPlaybookException {
+        return load(scenario, scenario.playbook(), directory);
+    }
+
+    /** Loads another playbook for the scenario's hosts. */
+    static EngineAdapter load(Scenario scenario, String yaml, Path directory) throws InvalidPlaybookException {
         DiagnosticCollector problems = new DiagnosticCollector();
         Inventory inventory = InventoryReader.read(
                 new SourceText("hosts.ini", "[all]\n" + String.join("\n", scenario.hosts())), problems);
         Playbook playbook = new PlaybookReader(PlaybookContext.of(MODULES).with(inventory), problems)
-                .read(new SourceText("p.yml", scenario.playbook()), Path.of("p.yml"));
+                .read(new SourceText("p.yml", yaml), Path.of("p.yml"));
         if (problems.hasErrors()) {
             throw new InvalidPlaybookException(scenario + "\n" + problems.sorted());
         }
@@ -123,28 +130,42 @@ final class EngineAdapter {
             }
             ledger = ledger.undoing(List.copyOf(ledger.undoable().keySet()));
         }
-        Files.deleteIfExists(journalFile);
+
         Recorder recorder = new Recorder();
         SimulatedCluster cluster = new SimulatedCluster(past.state(), scenario.retainsBackups(), faults, recorder);
-        Modules modules = MODULES.guardedBy(List.of(new SimulatedGuard(cluster)));
+        var _ = run(
+                cluster,
+                new SimulatedGuard(cluster),
+                new VirtualClock(),
+                ledger,
+                secrets,
+                "run-" + past.events(Event.RunStarted.class).count());
+        return Optional.of(past.followedBy(recorder.entries()));
+    }
+
+    /** Plans and runs the playbook once. */
+    Event.RunEnded run(
+            Hosts hosts, ServiceGuard guard, TimeSource time, Ledger ledger, KnownSecrets secrets, String name)
+            throws Failure, InterruptedException, IOException {
+        Files.deleteIfExists(journalFile);
+        Modules modules = MODULES.guardedBy(List.of(guard));
         CallResolver calls =
                 new CallResolver(modules, connections, false, secrets, playbooks, Optional.empty()).resuming(ledger);
-        Session session = new Session(inventory, calls, cluster, FORKS);
+        Session session = new Session(inventory, calls, hosts, FORKS);
         List<PlayPlan> plays = session.plan(playbooks).plays();
         Plan plan = new Plan("SIM", Instant.EPOCH, REQUEST, List.of(), plays, List.of(), calls.ledger(), false);
         RunSettings settings = new RunSettings(
-                "run-" + past.events(Event.RunStarted.class).count(),
+                name,
                 "the simulation",
                 FORKS,
-                new VirtualClock(),
+                time,
                 Prompter.NON_INTERACTIVE,
                 secrets,
                 Duration.ofSeconds(4),
                 scenario.rollsBack());
         try (Journal journal = Journal.create(journalFile, secrets)) {
-            var _ = session.runner(journal, _ -> {}, settings).run(plan, playbooks);
+            return session.runner(journal, _ -> {}, settings).run(plan, playbooks);
         }
-        return Optional.of(past.followedBy(recorder.entries()));
     }
 
     private static Ledger ledger(Trace trace, KnownSecrets secrets) throws Failure {

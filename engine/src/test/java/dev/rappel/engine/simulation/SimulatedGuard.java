@@ -9,6 +9,7 @@ import dev.rappel.engine.module.MembersOnHost;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.ScriptResult;
+import dev.rappel.engine.module.ServiceCluster;
 import dev.rappel.engine.module.ServiceGuard;
 import dev.rappel.engine.module.ServiceMember;
 import dev.rappel.engine.text.Failure;
@@ -19,7 +20,18 @@ import java.util.List;
 import java.util.Optional;
 
 /** Guards the members of a {@link SimulatedCluster} as etcd's guard does its own. */
-record SimulatedGuard(SimulatedCluster cluster) implements ServiceGuard {
+record SimulatedGuard(SimulatedCluster cluster, ServiceCluster shared, Interleaving interleaving)
+        implements ServiceGuard {
+    /** Lets other runs proceed before a query of the cluster. */
+    interface Interleaving {
+        void before(String query) throws Failure, InterruptedException;
+    }
+
+    /** Creates the guard of a run that is alone. */
+    SimulatedGuard(SimulatedCluster cluster) {
+        this(cluster, ServiceCluster.UNSHARED, _ -> {});
+    }
+
     static final Disruption.Unit UNIT = new Disruption.Unit("db");
 
     @Override
@@ -76,6 +88,11 @@ record SimulatedGuard(SimulatedCluster cluster) implements ServiceGuard {
         }
 
         @Override
+        public Optional<ServiceCluster> cluster(HostAccess host) {
+            return Optional.of(shared);
+        }
+
+        @Override
         public String unit() {
             return UNIT.name();
         }
@@ -91,7 +108,8 @@ record SimulatedGuard(SimulatedCluster cluster) implements ServiceGuard {
         }
 
         @Override
-        public GuardVerdict canSpare(HostAccess host, Situation situation) throws Failure {
+        public GuardVerdict canSpare(HostAccess host, Situation situation) throws Failure, InterruptedException {
+            interleaving.before("guard check");
             cluster.requireReachable(host.name());
             ClusterState state = cluster.state();
             long remaining = state.servingPeers(host.name()).count()
@@ -118,7 +136,8 @@ record SimulatedGuard(SimulatedCluster cluster) implements ServiceGuard {
         }
 
         @Override
-        public boolean awaitBack(HostAccess host) throws Failure {
+        public boolean awaitBack(HostAccess host) throws Failure, InterruptedException {
+            interleaving.before("wait for the member");
             HostState state = observe(host);
             if (!state.isRunning()) {
                 return false;
