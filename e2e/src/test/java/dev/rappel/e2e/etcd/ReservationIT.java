@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.rappel.engine.module.Parallel;
 import dev.rappel.lab.cluster.ClusterSpec;
 import dev.rappel.lab.cluster.ConfigStyle;
+import dev.rappel.lab.cluster.KeyFormat;
 import dev.rappel.lab.cluster.TlsMode;
 import dev.rappel.lab.load.LoadClient;
 import dev.rappel.lab.load.LoadReport;
@@ -39,8 +40,9 @@ final class ReservationIT {
         - hosts: etcd
           become: true
           tasks:
-            - shell: touch /run/holding; until [ -e /run/go ]; do sleep 0.05; done; systemctl restart etcd
-              disrupts: etcd
+            - shell:
+                cmd: touch /run/holding; until [ -e /run/go ]; do sleep 0.05; done; systemctl restart etcd
+                disrupts: etcd
         """;
 
     private static final String ALARM = """
@@ -79,7 +81,7 @@ final class ReservationIT {
     @Tag("slow")
     @Test
     void a_killed_runs_act_cannot_stop_its_member_after_the_reservation_has_expired(TestSite site) throws Exception {
-        TestRoll roll = cluster(site, ClusterSpec.of(3, TestSite.NEW).tls(TlsMode.MUTUAL));
+        TestRoll roll = cluster(site, ClusterSpec.of(3, TestSite.NEW).tls(TlsMode.mutual(KeyFormat.PKCS8)));
         List<String> hosts = roll.hosts();
         FaultedRun killed = hold(roll.withInventoryOf(hosts.get(1)), hosts.get(1));
         FaultedRun waiting = start(roll.withInventoryOf(hosts.get(2)), RESTART, hosts.get(2));
@@ -99,7 +101,7 @@ final class ReservationIT {
     @Tag("slow")
     @Test
     void twenty_pairs_of_restarts_under_load_never_overlap(TestSite site) throws Exception {
-        TestRoll roll = cluster(site, ClusterSpec.of(3, TestSite.NEW).tls(TlsMode.MUTUAL));
+        TestRoll roll = cluster(site, ClusterSpec.of(3, TestSite.NEW).tls(TlsMode.mutual(KeyFormat.PKCS8)));
         try (LoadClient client =
                 LoadClient.start(roll.load("pairs/").threads(2, 0).perSecond(20))) {
             for (int pair = 0; pair < 20; pair++) {

@@ -35,11 +35,6 @@ public record RunSettings(
         this(run, holder, forks, time, prompt, secrets, reconnect, true);
     }
 
-    /** Returns the settings for a run that stops at a failure and leaves everything for inspection. */
-    public RunSettings withoutRollback() {
-        return new RunSettings(run, holder, forks, time, prompt, secrets, reconnect, false);
-    }
-
     /** The default for {@code --forks}. Higher values do not speed up a run. */
     public static final int FORKS = 40;
 
