@@ -31,7 +31,6 @@ final class ReservationIT {
           become: true
           tasks:
             - shell: touch /run/at-gate; until [ -e /run/gate ]; do sleep 0.05; done; rm /run/gate /run/at-gate
-              read_only: true
             - systemd: {name: etcd, state: restarted}
         """;
 
