@@ -51,11 +51,21 @@ public final class UndoBlockers {
         UndoBlockers finder = new UndoBlockers(access, calls);
         Map<Entry, PlannedOutcome.Blocked> blockers = new LinkedHashMap<>();
         for (Entry entry : entries.reversed()) {
-            if (entry.undo() instanceof Undo.Steps && !entry.reversal().hasReached(Entry.Reversal.RESTORED)) {
+            if (entry.reversal().hasReached(Entry.Reversal.RESTORED)) {
+                finder.coverRestored(entry);
+            } else if (entry.undo() instanceof Undo.Steps) {
                 finder.check(entry, entries).ifPresent(blocker -> blockers.put(entry, blocker));
             }
         }
         return blockers;
+    }
+
+    /** What a killed undo has restored is not a later modification, even if it differs from what an older change wrote. */
+    private void coverRestored(Entry entry) throws Failure, InterruptedException {
+        for (Step inspection : entry.inspections()) {
+            subjects(UndoInspection.findings(StepRunner.run(access.to(entry), inspection)), Status.REVERTED)
+                    .forEach(newer.computeIfAbsent(entry.on(), _ -> new HashSet<>())::add);
+        }
     }
 
     private Optional<PlannedOutcome.Blocked> check(Entry entry, List<Entry> all) throws Failure, InterruptedException {

@@ -293,9 +293,14 @@ final class ModuleCallRun<A extends Record, S> {
         return acts.stream().flatMap(act -> guardCheck.membersOf(act).stream()).toList();
     }
 
-    /** Whether this attempt has declared to take down a member. Its failure can then be neither ignored nor rescued. */
+    /**
+     * Whether this attempt has declared to take down a member, or an unfinished attempt of a killed run has. Its failure
+     * can then be neither ignored nor rescued.
+     */
     private boolean hasInterruptedMember() {
-        return started().stream()
+        return Stream.concat(
+                        started().stream(),
+                        ready.resumption().attempts().stream().filter(Entry::leavesMemberDown))
                 .flatMap(entry -> entry.interruptions().stream())
                 .anyMatch(interruption -> !interruption.undeclared());
     }

@@ -10,6 +10,7 @@ import dev.rappel.engine.event.RecordedRun;
 import dev.rappel.engine.inventory.Inventory;
 import dev.rappel.engine.ledger.Entry;
 import dev.rappel.engine.ledger.Ledger;
+import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Hosts;
 import dev.rappel.engine.module.Parallel;
 import dev.rappel.engine.module.Threads;
@@ -29,8 +30,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Executes a plan. Each instance serves one run. */
@@ -206,20 +209,33 @@ public final class PlanRunner {
         return failure.map(f -> withAdvice(f, startedPlays));
     }
 
-    /** Returns the committed changes, except on hosts that need manual repair, which keep all their backups. */
+    /**
+     * Returns the committed changes whose backups are no longer needed. Hosts that need manual repair keep all of them, and
+     * a file that an open change has modified again keeps its earlier ones, so that an undo cannot end halfway.
+     */
     private List<BackupRetention.ClosedChange> closedChanges(Plan plan) {
         List<String> hosts = new ArrayList<>(hosts(plan));
         hosts.removeAll(context.state().hosts(Event.HostStatus.STUCK));
         hosts.removeAll(context.state().hosts(Event.HostStatus.UNREACHABLE));
         return hosts.stream()
-                .flatMap(host -> context.ledger().entries(host).stream())
-                .filter(entry -> !entry.isOpen() && entry.reversal() == Entry.Reversal.NONE)
+                .flatMap(this::closedEntries)
                 .map(entry -> new BackupRetention.ClosedChange(
                         Event.TaskPlace.of(entry.place()),
                         entry.on(),
                         entry.invocation().user(),
                         entry.undo()))
                 .toList();
+    }
+
+    private Stream<Entry> closedEntries(String host) {
+        Set<String> modifiedAgain = context.ledger().open(host).stream()
+                .filter(Entry::isInEffect)
+                .flatMap(entry -> entry.acts().stream())
+                .map(Act::subject)
+                .collect(Collectors.toSet());
+        return context.ledger().entries(host).stream()
+                .filter(entry -> !entry.isOpen() && entry.reversal() == Entry.Reversal.NONE)
+                .filter(entry -> entry.acts().stream().map(Act::subject).noneMatch(modifiedAgain::contains));
     }
 
     /**

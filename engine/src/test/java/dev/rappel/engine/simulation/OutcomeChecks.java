@@ -57,7 +57,8 @@ final class OutcomeChecks {
     private void checkVerdict(String host) {
         boolean isReported = trace.end().hosts().stream()
                 .anyMatch(summary -> summary.host().equals(host) && summary.standing() == Event.HostStatus.PUT_BACK);
-        if (!isReported && !(endedAs(Failure.Kind.PUT_BACK) && hasFailed(host))) {
+        // A host that had finished the play before a kill has nothing to roll back when it is refused afterwards.
+        if (!isReported && !(endedAs(Failure.Kind.PUT_BACK) && hasFailed(host) && !isFinished(host))) {
             return;
         }
         HostState before = play.initial().host(host);

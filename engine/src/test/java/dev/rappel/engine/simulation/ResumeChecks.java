@@ -29,7 +29,7 @@ record ResumeChecks(Trace reference, Trace killed, Trace resumed, Invariant.Repo
         if (externalEvents(killed).findAny().isPresent()
                 || Stream.concat(externalEvents(reference), externalEvents(resumed))
                         .anyMatch(kind -> kind != Operation.Kind.DISCONNECT)
-                || externalEvents(reference).count() != externalEvents(resumed).count()) {
+                || !statesAtDisconnect(reference).equals(statesAtDisconnect(resumed))) {
             return false;
         }
         // Its plan shows, and so approves, a command's side effect that the first plan could not foresee.
@@ -45,6 +45,14 @@ record ResumeChecks(Trace reference, Trace killed, Trace resumed, Invariant.Repo
         }
         // It orders the hosts that have not begun by its own plan, so a failure finds other hosts finished.
         return reference.failure().isEmpty() || hasSameOrder();
+    }
+
+    /** A fault strikes after a task's first step in a run, which after a kill may be that of a later loop item. */
+    private static List<String> statesAtDisconnect(Trace trace) {
+        return trace.operations()
+                .filter(operation -> operation.kind() == Operation.Kind.DISCONNECT)
+                .map(operation -> operation.host() + operation.after().summary())
+                .toList();
     }
 
     private static Stream<Operation.Kind> externalEvents(Trace trace) {

@@ -105,12 +105,20 @@ final class StepChecks {
         boolean losesEdit =
                 operation.before().holdsManualEdit() && !operation.after().holdsManualEdit();
         if ((operation.kind().isUndo() && losesEdit)
-                || (operation.kind() == Operation.Kind.MISSING_BACKUP && !trace.isUndo())) {
+                || (operation.kind() == Operation.Kind.MISSING_BACKUP && !trace.isUndo() && !wasRestored(operation))) {
             reporter.report(Invariant.NOTHING_IS_DESTROYED, operation.toString());
         }
         if (operation.kind().isUndo() && !state.canReadData(operation.after().file(HostState.BINARY))) {
             reporter.report(Invariant.DATA_STAYS_READABLE, operation.toString());
         }
+    }
+
+    /** Restoring a file uses up its backup, which a resumed rollback misses if the file was edited in between. */
+    private boolean wasRestored(Operation missing) {
+        return missing.before().file(missing.subject()).equals(HostState.EDITED)
+                && trace.operations(missing.host())
+                        .anyMatch(operation -> operation.kind() == Operation.Kind.RESTORE_FILE
+                                && operation.task().equals(missing.task()));
     }
 
     private void checkChange(Operation operation, Event.ActStarted started, Plan plan, Trace before) {

@@ -11,8 +11,10 @@ record UndoChecks(Trace trace, Invariant.Reporter reporter) {
                 .forEach(operation -> reporter.report(Invariant.PLAN_IS_WHAT_RUNS, "undo ran a task: " + operation));
         undo.operations()
                 .filter(operation -> operation.kind() == Operation.Kind.RESTORE_FILE)
-                .filter(operation ->
-                        operation.before().file(operation.subject()).equals(HostState.EDITED))
+                .filter(operation -> undo.initial()
+                        .host(operation.host())
+                        .file(operation.subject())
+                        .equals(HostState.EDITED))
                 .forEach(operation -> reporter.report(Invariant.UNDO_IS_BLOCKED_IN_TIME, operation.toString()));
         undo.operations()
                 .filter(operation -> operation.kind() == Operation.Kind.MISSING_BACKUP && !lookedReverted(operation))
