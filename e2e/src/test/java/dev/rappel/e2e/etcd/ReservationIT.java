@@ -25,8 +25,11 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(SharedLab.class)
 @Tag("maintenance")
 final class ReservationIT {
-    /** The gate lets the runs reach the restart together, or in the order that a test wants. */
-    private static final String RESTART = """
+    private static final String RESTART =
+            "[{hosts: etcd, become: true, tasks: [systemd: {name: etcd, state: restarted}]}]";
+
+    /** The gate lets two runs reach the restart together. */
+    private static final String GATED_RESTART = """
         - hosts: etcd
           become: true
           tasks:
@@ -65,7 +68,7 @@ final class ReservationIT {
         FaultedRun withClaims = hold(roll.withInventoryOf(hosts.toArray(String[]::new)), hosts.get(1));
         assertThat(withClaims.events()).noneMatch(ReservationIT::isWaiting);
         FaultedRun waiting = start(roll.withInventoryOf(hosts.get(2)), RESTART, hosts.get(2));
-        openGates(roll, List.of(hosts.get(2)));
+
         assertThat(waiting.await(ReservationIT::isWaiting, 1)).isPresent();
         assertThat(roll.cluster().etcdctl("alarm", "disarm").ok()).isTrue();
         exec(roll, hosts.get(1), "touch /run/go");
@@ -84,7 +87,7 @@ final class ReservationIT {
         List<String> hosts = roll.hosts();
         FaultedRun killed = hold(roll.withInventoryOf(hosts.get(1)), hosts.get(1));
         FaultedRun waiting = start(roll.withInventoryOf(hosts.get(2)), RESTART, hosts.get(2));
-        openGates(roll, List.of(hosts.get(2)));
+
         // A live run keeps its reservation for longer than one would last without renewal.
         assertThat(waiting.await(ReservationIT::isWaiting, 40)).isPresent();
         String process = roll.processes().get(hosts.get(1));
@@ -106,8 +109,8 @@ final class ReservationIT {
             for (int pair = 0; pair < 20; pair++) {
                 List<String> hosts =
                         List.of(roll.hosts().get(pair % 3), roll.hosts().get((pair + 1) % 3));
-                FaultedRun first = start(roll.withInventoryOf(hosts.get(0)), RESTART, hosts.get(0));
-                FaultedRun second = start(roll.withInventoryOf(hosts.get(1)), RESTART, hosts.get(1));
+                FaultedRun first = start(roll.withInventoryOf(hosts.get(0)), GATED_RESTART, hosts.get(0));
+                FaultedRun second = start(roll.withInventoryOf(hosts.get(1)), GATED_RESTART, hosts.get(1));
                 openGates(roll, hosts);
                 boolean kills = pair % 7 == 3;
                 if (kills) {
@@ -155,7 +158,7 @@ final class ReservationIT {
     private void assertRefused(TestRoll roll, String host) throws Exception {
         String process = roll.processes().get(host);
         FaultedRun run = start(roll, RESTART, host, "-e", "rappel_reservation_timeout=1s");
-        openGates(roll, List.of(host));
+
         assertThat(run.end()).as("%s", run.events()).isEqualTo(6);
         assertThat(roll.processes().get(host)).isEqualTo(process);
     }
