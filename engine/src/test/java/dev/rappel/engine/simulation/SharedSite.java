@@ -288,7 +288,7 @@ final class SharedSite {
 
         @Override
         public void evict(Owner dead) {
-            for (Claim claim : claims) {
+            for (Claim claim : List.copyOf(claims)) {
                 if (!run.isKilled() && claim.host.equals(host) && claim.owner.equals(dead)) {
                     if (!claim.run.isKilled()) {
                         overlaps.add(run.name + " evicts the live run " + claim.run.name);
