@@ -13,6 +13,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The registry of modules available to playbooks. */
 public final class Modules {
@@ -63,10 +64,15 @@ public final class Modules {
         return guards.get();
     }
 
-    /** Whether a service guard reads this variable. */
-    public boolean isGuardVariable(String name) {
-        return guards().stream()
-                .flatMap(guard -> guard.settingsTypes().stream())
+    /** Whether the engine or a service guard reads this variable. */
+    public boolean isSetting(String name) {
+        return Stream.concat(
+                        Stream.of(
+                                RetentionPolicy.class,
+                                ReservationSettings.class,
+                                TurnSettings.class,
+                                RestartWatch.class),
+                        guards().stream().flatMap(guard -> guard.settingsTypes().stream()))
                 .flatMap(type -> RecordSchema.of(type).components().stream())
                 .anyMatch(component -> component.variable().equals(Optional.of(name)));
     }

@@ -3,7 +3,6 @@ package dev.rappel.engine.module;
 import dev.rappel.engine.value.DataSize;
 import dev.rappel.engine.value.DefaultFromVariable;
 import dev.rappel.engine.value.DefaultValue;
-import java.util.Set;
 
 /**
  * How long a host keeps the backups of finished runs. Zero for any of the limits turns retention off.
@@ -21,8 +20,6 @@ public record RetentionPolicy(
 
         @DefaultFromVariable("rappel_undo_size") @DefaultValue("1GiB")
         DataSize size) {
-    /** The host variables that set the limits. */
-    public static final Set<String> VARIABLES = Set.of("rappel_undo_runs", "rappel_undo_days", "rappel_undo_size");
 
     public RetentionPolicy {
         if (runs < 0 || days < 0) {

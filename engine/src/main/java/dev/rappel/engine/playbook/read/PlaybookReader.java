@@ -2,10 +2,6 @@ package dev.rappel.engine.playbook.read;
 
 import dev.rappel.engine.inventory.ConnectionSettings;
 import dev.rappel.engine.inventory.InventoryVariable;
-import dev.rappel.engine.module.ReservationSettings;
-import dev.rappel.engine.module.RestartWatch;
-import dev.rappel.engine.module.RetentionPolicy;
-import dev.rappel.engine.module.TurnSettings;
 import dev.rappel.engine.playbook.check.KnownTagsAndVariables;
 import dev.rappel.engine.playbook.model.DiagnosticPhrases;
 import dev.rappel.engine.playbook.model.Play;
@@ -115,14 +111,10 @@ public final class PlaybookReader {
     private void checkExtra(Set<String> known, DiagnosticCollector found) {
         for (InventoryVariable variable : request.extra()) {
             boolean typed = variable.span().source().name().equals(ExtraVariables.COMMAND_LINE);
-            boolean builtIn = ConnectionSettings.VARIABLES.contains(variable.name())
-                    || RetentionPolicy.VARIABLES.contains(variable.name())
-                    || variable.name().equals(TurnSettings.VARIABLE)
-                    || variable.name().equals(RestartWatch.VARIABLE)
-                    || variable.name().equals(ReservationSettings.TIMEOUT_VARIABLE);
+            boolean builtIn = ConnectionSettings.VARIABLES.contains(variable.name());
             if (typed && !builtIn && !known.contains(variable.name())) {
                 DidYouMean.question(variable.name(), known)
-                        .filter(_ -> !request.modules().isGuardVariable(variable.name()))
+                        .filter(_ -> !request.modules().isSetting(variable.name()))
                         .ifPresent(guess -> found.add(Diagnostic.warning(
                                         PlaybookErrorCode.UNUSED_EXTRA,
                                         "unused variable `" + variable.name() + "`",
