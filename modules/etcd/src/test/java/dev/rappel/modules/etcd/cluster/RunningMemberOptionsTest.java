@@ -7,9 +7,12 @@ import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.ScriptResult;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.testkit.LocalHost;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
-/** Messages about a member that does not run. */
+/** Where a member's options come from, and the messages about a member that does not run. */
 final class RunningMemberOptionsTest {
     /** As 3.6.14 ended on the data of a 3.7. */
     private static final String TOO_OLD = """
@@ -25,6 +28,31 @@ final class RunningMemberOptionsTest {
         {"level":"fatal","msg":"discovery failed","error":"incompatible with current running cluster"}
         etcd.service: Main process exited, code=exited, status=1/FAILURE
         """;
+
+    @Test
+    void an_embedded_member_is_configured_by_the_file_in_its_data_directory(@TempDir Path data) throws Exception {
+        Path database = Files.createFile(
+                Files.createDirectories(data.resolve("member/snap")).resolve("db"));
+        Files.writeString(data.resolve("config"), "name: node1\nclient-transport-security:\n  cert-file: /tls/a.crt\n");
+        Process k3s = new ProcessBuilder("sleep", "600")
+                .redirectInput(database.toFile())
+                .start();
+        try {
+            LocalHost host = new LocalHost() {
+                @Override
+                public ScriptResult run(Script script) throws InterruptedException {
+                    String systemctl = "systemctl() { echo MainPID=" + k3s.pid() + "; }\n";
+                    return super.run(new Script(
+                            systemctl + script.text(), script.parameters(), script.environment(), script.deadline()));
+                }
+            };
+            assertThat(RunningMemberOptions.of(host, "k3s").options())
+                    .containsEntry("name", "node1")
+                    .containsEntry("cert-file", "/tls/a.crt");
+        } finally {
+            k3s.destroy();
+        }
+    }
 
     @Test
     void explains_a_member_that_cannot_join_during_a_downgrade() {
