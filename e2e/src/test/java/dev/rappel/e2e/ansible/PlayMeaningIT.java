@@ -25,7 +25,8 @@ final class PlayMeaningIT {
         - shell: |
             set -e; owner=$(stat -c %U: {{ etcd_data_dir }}); rm -rf {{ etcd_data_dir }}/member
             etcdutl snapshot restore /srv/restore.db --data-dir /srv/restored --name {{ inventory_hostname }} \\
-              --initial-cluster {{ peers[:-1] }} --initial-advertise-peer-urls {{ etcd_peer_url }}
+              --initial-cluster $(paste -sd, /srv/peers) \\
+              --initial-advertise-peer-urls $(sed -n 's/^{{ inventory_hostname }}=//p' /srv/peers)
             mv /srv/restored/member {{ etcd_data_dir }}; chown -R $owner {{ etcd_data_dir }}
         """;
 
@@ -58,8 +59,7 @@ final class PlayMeaningIT {
           become: true
           gather_facts: false
           allow_outage: %s
-          vars:
-            peers: "{%% for h in groups.etcd %%}{{ h }}={{ hostvars[h].etcd_peer_url }},{%% endfor %%}"
+          vars: {etcd_data_dir: /var/lib/etcd}
           tasks:
             - service: {name: etcd, state: stopped}
         %s
@@ -75,6 +75,9 @@ final class PlayMeaningIT {
                 "{ etcdctl put k good; etcdctl snapshot save /srv/s.db; etcdctl put k bad; } >&2; base64 /srv/s.db");
         Files.write(
                 roll.directory().resolve("snapshot.db"), Base64.getMimeDecoder().decode(snapshot));
+        for (String host : roll.hosts()) {
+            Operator.exec(roll, host, "etcdctl member list | cut -d, -f3,4 | sed 's/^ //; s/, /=/' >/srv/peers");
+        }
 
         assertThat(run(4, cold(false, RESTORE))).contains("restores a snapshot", "`allow_outage: true`");
         run(0, cold(true, RESTORE));
