@@ -37,9 +37,9 @@ public interface HostClaim {
      * The run behind a claim.
      *
      * @param token unique to the run; letters, digits and hyphens
-     * @param description one line for the operators of other runs
+     * @param name identifies the run to the operators of other runs, in one line
      */
-    record Owner(String token, String description) {}
+    record Owner(String token, String name) {}
 
     /** What the run does on the claimed host. */
     enum Role {

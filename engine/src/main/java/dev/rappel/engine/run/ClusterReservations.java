@@ -55,11 +55,11 @@ final class ClusterReservations {
         }
     }
 
-    /** @param description one line that identifies the run to others */
-    ClusterReservations(Inventory inventory, Hosts hosts, String description) {
+    /** @param runName one line that identifies the run to others */
+    ClusterReservations(Inventory inventory, Hosts hosts, String runName) {
 
         this.memberHosts = new MemberHosts(inventory, hosts);
-        this.owner = new HostClaim.Owner(UUID.randomUUID().toString(), description);
+        this.owner = new HostClaim.Owner(UUID.randomUUID().toString(), runName);
     }
 
     /**

@@ -41,7 +41,7 @@ final class Reservation {
     /** No other run was found; {@link #isIntact} tells whether none can follow. */
     record Reserved() implements Outcome {}
 
-    /** @param holder the description of the other run; empty if it is on none of the claimed hosts */
+    /** @param holder the name of the other run; empty if it is on none of the claimed hosts */
     record Taken(Optional<String> holder) implements Outcome {}
 
     private final Hosts hosts;
@@ -96,7 +96,7 @@ final class Reservation {
         Optional<HostClaim.Rival> live = rivals().filter(rival -> !dead.contains(rival.owner()))
                 .max(Comparator.comparing(HostClaim.Rival::role));
         if (live.isPresent()) {
-            return Optional.of(new Taken(Optional.of(live.get().owner().description())));
+            return Optional.of(new Taken(Optional.of(live.get().owner().name())));
         }
         // The claims go first, so that no later run adopts the lease a second time.
         for (HostClaim claim : claims.values()) {

@@ -32,7 +32,7 @@ import java.util.regex.Pattern;
 final class RemoteClaim implements HostClaim {
     private static final Duration TIMEOUT = Duration.ofSeconds(15);
     private static final Duration RELEASE_TIMEOUT = Duration.ofSeconds(3);
-    private static final int MAX_DESCRIPTION_LENGTH = 200;
+    private static final int MAX_NAME_LENGTH = 200;
     private static final String HOLD =
             ClaimListing.FUNCTIONS + ShellResource.compact(RemoteClaim.class, "hold-claim.sh");
     private static final String FENCE = ShellResource.compact(RemoteClaim.class, "fence.sh");
@@ -95,7 +95,7 @@ final class RemoteClaim implements HostClaim {
     }
 
     private static String startCommand(String nonce, Cluster cluster, Owner owner) throws Failure {
-        String description = owner.description().replaceAll("\\p{Cntrl}+", " ").strip();
+        String name = owner.name().replaceAll("\\p{Cntrl}+", " ").strip();
         return String.join(
                 " ",
                 "exec /bin/sh -c",
@@ -104,7 +104,7 @@ final class RemoteClaim implements HostClaim {
                 nonce,
                 ShellQuoting.quoted(ClaimListing.encode(cluster)),
                 ShellQuoting.quoted(owner.token()),
-                ShellQuoting.quoted(description.substring(0, Math.min(MAX_DESCRIPTION_LENGTH, description.length()))),
+                ShellQuoting.quoted(name.substring(0, Math.min(MAX_NAME_LENGTH, name.length()))),
                 Long.toString(EXPIRY.toSeconds()));
     }
 
