@@ -4,27 +4,29 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rappel.engine.module.Disruption;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 final class HostMembersTest {
-    private final HostMembers host = HostMembers.parse("""
-        member unit etcd-main.service active 70
-        member unit etcd-events.service changing 70
-        member unit etcd.service stopped -
-        member pod etcd.service active 70
-        affected data.mount
-        affected etcd-events.service
-        """);
+    private static final String MEMBERS = """
+            member unit etcd-main.service active 70
+            member unit etcd-events.service changing 70
+            member unit etcd.service stopped -
+            member pod etcd.service active 70
+            """;
 
-    private List<String> affectedBy(Disruption.Target target) {
-        return host.affectedBy(List.of(target)).stream()
+    /** @param units those that the host reports to go down with the target */
+    private static List<String> affectedBy(Disruption.Target target, String... units) {
+        String output = Stream.of(units).map(unit -> "affected " + unit + "\n").reduce(MEMBERS, String::concat);
+        return HostMembers.parse(output).affectedBy(List.of(target)).stream()
                 .map(member -> member.kind() + " " + member.unit())
                 .toList();
     }
 
     @Test
     void a_unit_takes_down_the_members_that_depend_on_it() {
-        assertThat(affectedBy(new Disruption.Unit("data.mount"))).containsExactly("UNIT etcd-events.service");
+        assertThat(affectedBy(new Disruption.Unit("data.mount"), "data.mount", "etcd-events.service"))
+                .containsExactly("UNIT etcd-events.service");
     }
 
     @Test
@@ -37,5 +39,11 @@ final class HostMembersTest {
     void only_its_own_container_takes_down_a_static_pod() {
         assertThat(affectedBy(new Disruption.Container("etcd"))).containsExactly("POD etcd.service");
         assertThat(affectedBy(new Disruption.Container("kube-apiserver"))).isEmpty();
+    }
+
+    @Test
+    void a_container_takes_down_the_member_that_runs_in_it() {
+        assertThat(affectedBy(new Disruption.Container("events"), "etcd-events.service"))
+                .containsExactly("UNIT etcd-events.service");
     }
 }
