@@ -154,7 +154,7 @@ public final class CallResolver {
     /** Returns the members that a killed run was restarting. The resumed run waits for them before it goes on. */
     List<Interruption.Member> restartingMembers(int play) {
         List<Entry> open = resumed.ledger().entries().stream()
-                .filter(entry -> entry.isOpen() && entry.place().play() == play)
+                .filter(entry -> entry.isOpen() && entry.place().play() <= play)
                 .toList();
         // The killed run may have been starting a member that a failed run before it had taken down.
         Set<String> hosts = open.stream()

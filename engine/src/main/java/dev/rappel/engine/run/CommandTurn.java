@@ -143,7 +143,9 @@ final class CommandTurn implements AutoCloseable {
         Map<List<String>, Recorded> latest = latestInterruptions();
         for (Recorded recorded : latest.values()) {
             Interruption interruption = recorded.interruption();
-            if (interruption.undeclared() && interruption.down() && isPeer(interruption.member())) {
+            if ((interruption.undeclared() || wasKilled(recorded.entry()))
+                    && interruption.down()
+                    && isPeer(interruption.member())) {
                 if (!services.batch().requestTurn(place.host(), members)) {
                     return false;
                 }
@@ -164,6 +166,12 @@ final class CommandTurn implements AutoCloseable {
             requireBack(peer.identity(), () -> services.play().awaitBack(place, peer));
         }
         return true;
+    }
+
+    /** Whether a killed run has left the change's host in the middle of its play, with a member down. */
+    private boolean wasKilled(Entry entry) {
+        return !context.ledger().isOwn(entry)
+                && context.ledger().awaited(entry.place().host()).contains(entry);
     }
 
     private record Recorded(Entry entry, Interruption interruption) {}
