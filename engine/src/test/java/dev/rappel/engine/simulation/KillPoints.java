@@ -76,7 +76,7 @@ final class KillPoints {
         }
     }
 
-    /** Returns the segments in which no member is started or stopped. */
+    /** Returns the segments in which no member is started or stopped, and no command takes a turn. */
     private static List<Segment> segments(Trace trace) {
         List<Segment> segments = new ArrayList<>();
         int runStart = trace.size() - trace.lastRun().size();
@@ -95,17 +95,20 @@ final class KillPoints {
                     && segments.getLast().place().play() == current.play();
             segments.add(new Segment(current, continues ? segments.removeLast().start() : i, i + 1));
         }
-        segments.removeIf(segment -> !isIndependent(trace.entries().subList(segment.start(), segment.end())));
+        segments.removeIf(segment -> !isIndependent(
+                trace.entries().subList(segment.start(), segment.end()),
+                trace.takesTurns(segment.place().play())));
         return segments;
     }
 
-    private static boolean isIndependent(List<Trace.Entry> entries) {
+    private static boolean isIndependent(List<Trace.Entry> entries, boolean takesTurns) {
         return entries.stream().anyMatch(Operation.class::isInstance)
                 && entries.stream()
                         .noneMatch(entry -> entry instanceof Operation operation
                                 && (operation.kind().isStart()
                                         || operation.kind().isUndo()
                                         || operation.kind().isExternal()
+                                        || (takesTurns && operation.kind() == Operation.Kind.COMMAND)
                                         || operation.kind() == Operation.Kind.STOP));
     }
 }

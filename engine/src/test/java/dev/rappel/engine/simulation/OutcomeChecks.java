@@ -186,6 +186,7 @@ final class OutcomeChecks {
         return has(host, Operation.Kind.DISCONNECT)
                 || play.operations(host)
                         .anyMatch(
-                                operation -> operation.kind() == Operation.Kind.RESTORE_FILE && !operation.succeeded());
+                                operation -> operation.kind() == Operation.Kind.RESTORE_FILE && !operation.succeeded())
+                || has(host, Operation.Kind.MISSING_BACKUP);
     }
 }

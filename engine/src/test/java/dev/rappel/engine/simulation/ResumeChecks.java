@@ -19,8 +19,17 @@ record ResumeChecks(Trace reference, Trace killed, Trace resumed, Invariant.Repo
             compare(
                     Invariant.RESUME_HAS_SAME_STATE,
                     trace -> host + " " + trace.state().host(host).summary());
-            compare(Invariant.RESUME_HAS_SAME_WORK, trace -> work(trace, host));
+            boolean withStarts = !savesRestart(host);
+            compare(Invariant.RESUME_HAS_SAME_WORK, trace -> work(trace, host, withStarts));
         }
+    }
+
+    /** A plan that finds a member down repeats its finished restarts. One that is made after the repair need not. */
+    private boolean savesRestart(String host) {
+        return !reference.lastRun().initial().host(host).isRunning()
+                && killed.state().host(host).isRunning()
+                && work(resumed, host, true).size()
+                        < work(reference, host, true).size();
     }
 
     /** A resumed run observes the hosts again and has a plan of its own. In four cases it may rightly end otherwise. */
@@ -73,6 +82,13 @@ record ResumeChecks(Trace reference, Trace killed, Trace resumed, Invariant.Repo
     }
 
     private boolean hasSameOrder() {
+        boolean hasOtherTurns = reference
+                        .events(Event.PlayStarted.class)
+                        .anyMatch(started -> reference.takesTurns(started.play()))
+                && !reference.lastRun().initial().leader().equals(killed.state().leader());
+        if (hasOtherTurns) {
+            return false;
+        }
         List<?> expected = batches(reference);
         List<?> actual = batches(resumed);
         int common = Math.min(expected.size(), actual.size());
@@ -100,7 +116,7 @@ record ResumeChecks(Trace reference, Trace killed, Trace resumed, Invariant.Repo
      * Lists the commands, starts and restarts on a host, each with the state that it left. One whose end a kill kept
      * out of the journal may be repeated at once; such a repetition is not listed.
      */
-    private static List<String> work(Trace trace, String host) {
+    private static List<String> work(Trace trace, String host, boolean withStarts) {
         List<String> work = new ArrayList<>();
         boolean isOpen = false;
         String task = "";
@@ -108,7 +124,7 @@ record ResumeChecks(Trace reference, Trace killed, Trace resumed, Invariant.Repo
             if (entry instanceof Operation operation
                     && operation.host().equals(host)
                     && (operation.kind() == Operation.Kind.COMMAND
-                            || operation.kind().isStart())) {
+                            || (withStarts && operation.kind().isStart()))) {
                 String line = String.join(
                         " ",
                         host,

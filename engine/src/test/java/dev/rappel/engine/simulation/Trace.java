@@ -55,6 +55,13 @@ record Trace(ClusterState initial, List<Entry> entries) {
         return operations().filter(operation -> operation.host().equals(host));
     }
 
+    /** Whether the latest run's plan has the commands of a play take turns. */
+    boolean takesTurns(int play) {
+        return lastRun()
+                .events(Event.RunStarted.class)
+                .anyMatch(started -> !started.plan().plays().get(play).turns().isEmpty());
+    }
+
     /** Whether the latest run has done nothing because its plan was blocked. */
     boolean wasRefused() {
         return lastRun()
