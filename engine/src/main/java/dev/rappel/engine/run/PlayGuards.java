@@ -107,8 +107,7 @@ record PlayGuards(
     void lockClusters(Event.TaskPlace place, List<AffectedMember> members, List<DisruptionMutex.Held> locks)
             throws InterruptedException {
         SortedMap<String, String> hostByCluster = new TreeMap<>(); // Lock in sorted order to avoid deadlocks.
-        members.forEach(member -> hostByCluster.put(
-                member.service() + " " + member.member().clusterId().orElse(""), member.host()));
+        members.forEach(member -> hostByCluster.put(member.lockName(), member.host()));
         for (Map.Entry<String, String> cluster : hostByCluster.entrySet()) {
             locks.add(context.disruptionLocks()
                     .acquire(

@@ -3,6 +3,7 @@ package dev.rappel.engine.run;
 import dev.rappel.engine.module.BackupIndex;
 import dev.rappel.engine.module.ConnectionCache;
 import dev.rappel.engine.module.HostAccess;
+import dev.rappel.engine.module.HostClaim;
 import dev.rappel.engine.module.Hosts;
 import dev.rappel.engine.module.RunAs;
 import dev.rappel.engine.module.Script;
@@ -55,6 +56,9 @@ final class MemoryHosts implements Hosts {
 
     /** Runs during such a delay. */
     Runnable whileAsleep = () -> {};
+
+    /** The claims of other runs, which every host lists. */
+    List<HostClaim.Rival> rivals = List.of();
 
     CyclicBarrier meeting = new CyclicBarrier(1);
     BiConsumer<String, String> onPut = (host, key) -> {};
@@ -112,6 +116,11 @@ final class MemoryHosts implements Hosts {
 
     private static Failure unreachable(String host) {
         return Failure.of(Failure.Kind.UNREACHABLE, host + " does not answer");
+    }
+
+    @Override
+    public List<HostClaim.Rival> claims(String host, HostClaim.Cluster cluster) {
+        return rivals;
     }
 
     @Override

@@ -6,17 +6,22 @@ import static org.assertj.core.api.Assertions.tuple;
 import dev.rappel.engine.event.Event;
 import dev.rappel.engine.event.JournalReader;
 import dev.rappel.engine.module.Handover;
+import dev.rappel.engine.module.HostClaim;
+import dev.rappel.engine.module.ServiceCluster;
 import dev.rappel.engine.plan.GuardedCluster;
 import dev.rappel.engine.plan.PlannedOutcome;
 import dev.rappel.engine.plan.PlayPlan;
 import dev.rappel.engine.text.Failure;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What the engine guarantees for any service that has a guard. */
@@ -341,6 +346,33 @@ final class ServiceGuardTest {
         assertThat(trial.kindOf(play("  serial: 1\n", STOP + EDIT + START + FAIL)))
                 .isEqualTo(Failure.Kind.PUT_BACK);
         assertThat(trial.hosts.of("h2")).doesNotContainKeys("db", "conf");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"5, false", "7, true"})
+    void the_plan_warns_if_most_members_are_outside_the_inventory(int size, boolean warns) throws Exception {
+        guard.shared = new ServiceCluster(size, Set.of(), Optional.empty());
+
+        trial.run(play("", RESTART));
+
+        assertThat(plan().clusters().getFirst().warnings())
+                .filteredOn(warning -> warning.contains("cannot be reserved"))
+                .hasSize(warns ? 1 : 0);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, false", "25, true"})
+    void a_member_that_is_down_blocks_the_plan_unless_a_live_run_has_claimed_the_cluster(int age, boolean blocks)
+            throws Exception {
+        trial.hosts.of("h3").put("db", "down");
+        trial.hosts.rivals = List.of(new HostClaim.Rival(
+                new HostClaim.Owner("other", "another run"), HostClaim.Role.PEER, Duration.ofSeconds(age), false));
+
+        Event.RunEnded end = trial.run("- hosts: h2\n  tasks:\n" + RESTART);
+
+        assertThat(trial.plans.getFirst().blocked()).isEqualTo(blocks);
+        assertThat(end.failure()).isPresent();
+        assertThat(trial.hosts.done()).isEmpty();
     }
 
     private List<PlannedOutcome.Blocked> blocked() {
