@@ -67,6 +67,7 @@ final class BundleCapture {
     }
 
     void write(Path file, ProgressListener progress) throws Failure, InterruptedException {
+        BundleWriter.deleteAbandoned(file.toAbsolutePath().resolveSibling(""));
         List<InspectedMember> members;
         try (ProgressListener.Step step = progress.start("capture: inspecting the members")) {
             members = cluster.inspect();
@@ -74,12 +75,16 @@ final class BundleCapture {
             step.done(QuantityText.count(members.size(), "member"));
         }
         try (BundleWriter bundle = BundleWriter.create(file)) {
-            List<CapturedMember> captured = new ArrayList<>();
+            Map<String, Map<HostEntry, Blob>> contents = new HashMap<>();
             for (InspectedMember member : members) {
-                Map<HostEntry, Blob> contents = copyFiles(member, bundle, progress);
-                captured.add(describe(member, members, entry -> Objects.requireNonNull(contents.get(entry))));
+                contents.put(member.host(), copyFiles(member, bundle, progress));
             }
             ClusterCapture.SnapshotOrigin origin = cluster.origin();
+            List<CapturedMember> captured = new ArrayList<>();
+            for (InspectedMember member : members) {
+                Map<HostEntry, Blob> own = Objects.requireNonNull(contents.get(member.host()));
+                captured.add(describe(member, members, origin, entry -> Objects.requireNonNull(own.get(entry))));
+            }
             Blob snapshot;
             try (ProgressListener.Step step = progress.start("capture: snapshot")) {
                 snapshot = bundle.add(out ->
@@ -98,11 +103,12 @@ final class BundleCapture {
                     .why(String.join("\n", blockers))
                     .help("no snapshot was taken, and nothing was changed");
         }
+        ClusterCapture.SnapshotOrigin origin = cluster.origin();
         List<CapturedMember> described = new ArrayList<>();
         for (InspectedMember member : members) {
-            described.add(describe(member, members, _ -> NO_CONTENT));
+            described.add(describe(member, members, origin, _ -> NO_CONTENT));
         }
-        TwinBuilder.checkManifest(manifest(members, described, NO_CONTENT, cluster.origin()));
+        TwinBuilder.checkManifest(manifest(members, described, NO_CONTENT, origin));
     }
 
     private Optional<String> spaceProblem(List<InspectedMember> members, Path file) {
@@ -145,10 +151,15 @@ final class BundleCapture {
     }
 
     private CapturedMember describe(
-            InspectedMember member, List<InspectedMember> members, Function<HostEntry, Blob> contents) throws Failure {
+            InspectedMember member,
+            List<InspectedMember> members,
+            ClusterCapture.SnapshotOrigin origin,
+            Function<HostEntry, Blob> contents)
+            throws Failure {
         Host host = inventory.host(member.host()).orElseThrow();
         try {
-            return new MemberDescription(member, members).describe(host.groups(), portable.scalars(host), contents);
+            return new MemberDescription(member, members, origin.clientCertificate())
+                    .describe(host.groups(), portable.scalars(host), contents);
         } catch (IllegalArgumentException | CertificateParsingException e) {
             throw Failure.of(Failure.Kind.REFUSED, "cannot capture the member on " + member.host())
                     .why(String.valueOf(e.getMessage()))

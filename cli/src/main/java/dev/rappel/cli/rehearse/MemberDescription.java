@@ -1,5 +1,7 @@
 package dev.rappel.cli.rehearse;
 
+import dev.rappel.lab.cluster.CertificateTerms;
+import dev.rappel.lab.cluster.CrlTerms;
 import dev.rappel.lab.twin.Account;
 import dev.rappel.lab.twin.Blob;
 import dev.rappel.lab.twin.CapturedFile;
@@ -8,17 +10,23 @@ import dev.rappel.lab.twin.CapturedKeyPair;
 import dev.rappel.lab.twin.CapturedMember;
 import dev.rappel.lab.twin.CapturedService;
 import dev.rappel.lab.twin.CapturedTls;
+import dev.rappel.lab.twin.CapturedTls.Encoding;
 import dev.rappel.lab.twin.CertificateProfile;
 import dev.rappel.lab.twin.FileAttributes;
 import dev.rappel.modules.etcd.capture.HostEntry;
 import dev.rappel.modules.etcd.capture.InspectedMember;
 import dev.rappel.modules.etcd.capture.KeyMaterial;
+import dev.rappel.modules.etcd.capture.RevocationList;
 import dev.rappel.modules.etcd.host.member.DiscoveredMember;
 import dev.rappel.modules.etcd.rpc.ListedMember;
 import dev.rappel.modules.etcd.rpc.MemberStatus;
+import java.math.BigInteger;
 import java.net.InetAddress;
 import java.security.cert.CertificateParsingException;
+import java.security.cert.X509Certificate;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -31,8 +39,9 @@ import java.util.stream.Stream;
  * Converts an inspected member to its description in a bundle. Performs no I/O.
  *
  * @param cluster all members, including this one
+ * @param client the certificate that Rappel presents
  */
-record MemberDescription(InspectedMember member, List<InspectedMember> cluster) {
+record MemberDescription(InspectedMember member, List<InspectedMember> cluster, Optional<X509Certificate> client) {
     /** @param contents the content of each of the member's files */
     CapturedMember describe(List<String> groups, Map<String, Object> variables, Function<HostEntry, Blob> contents)
             throws CertificateParsingException {
@@ -53,7 +62,8 @@ record MemberDescription(InspectedMember member, List<InspectedMember> cluster) 
                         binary.version().orElseThrow().written(),
                         attributes(member.dataDirectory()),
                         member.walDirectory().map(this::attributes),
-                        member.runtime().memoryBytes()),
+                        member.runtime().memoryBytes(),
+                        found.hasPendingRestart()),
                 files(contents),
                 tls());
     }
@@ -127,9 +137,9 @@ record MemberDescription(InspectedMember member, List<InspectedMember> cluster) 
                 name -> Optional.ofNullable(material.jwt().get(name));
         return new CapturedTls(
                 pairs,
-                material.caFiles().stream().map(this::attributes).distinct().toList(),
+                material.caFiles().stream().map(this::caFile).distinct().toList(),
                 material.revocationLists().stream()
-                        .map(this::attributes)
+                        .map(this::crlFile)
                         .distinct()
                         .toList(),
                 jwt.apply("sign-method")
@@ -137,6 +147,35 @@ record MemberDescription(InspectedMember member, List<InspectedMember> cluster) 
                                 method,
                                 jwt.apply("priv-key").map(this::attributes),
                                 jwt.apply("pub-key").map(this::attributes))));
+    }
+
+    private CapturedTls.CaFile caFile(String path) {
+        HostEntry file = member.paths().find(path).orElseThrow();
+        Optional<CertificateTerms> terms = member.paths().certificates(path).stream()
+                .map(CertificateTerms::of)
+                .max(Comparator.comparing((CertificateTerms ca) -> ca.isValidAt(Instant.now()))
+                        .thenComparing(CertificateTerms::notAfter));
+        Encoding otherwise = file.kind() == HostEntry.Kind.OPAQUE ? Encoding.DER : Encoding.INVALID;
+        return new CapturedTls.CaFile(attributes(file), terms.isPresent() ? Encoding.PEM : otherwise, terms);
+    }
+
+    private CapturedTls.CrlFile crlFile(String path) {
+        Optional<RevocationList> list =
+                Optional.ofNullable(member.revocationLists().get(path));
+        return new CapturedTls.CrlFile(
+                attributes(path),
+                list.map(found -> found.isDer() ? Encoding.DER : Encoding.PEM).orElse(Encoding.INVALID),
+                list.map(found -> CrlTerms.of(found.content(), copiedSerials())));
+    }
+
+    /** Returns the serial numbers of the certificates that the twin has copies of. */
+    private List<BigInteger> copiedSerials() {
+        Stream<X509Certificate> ofMembers = cluster.stream()
+                .flatMap(other -> other.keyMaterial().keyPairs().stream()
+                        .flatMap(pair -> other.paths().certificate(pair.certificate()).stream()));
+        return Stream.concat(ofMembers, client.stream())
+                .map(X509Certificate::getSerialNumber)
+                .toList();
     }
 
     private FileAttributes attributes(String path) {

@@ -3,6 +3,7 @@ package dev.rappel.lab.cluster;
 import dev.rappel.engine.text.Failure;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -22,7 +23,13 @@ import java.util.Base64;
 import java.util.Date;
 import java.util.List;
 import javax.security.auth.x500.X500Principal;
+import org.bouncycastle.asn1.ASN1Encodable;
+import org.bouncycastle.asn1.ASN1EncodableVector;
+import org.bouncycastle.asn1.ASN1Integer;
 import org.bouncycastle.asn1.ASN1ObjectIdentifier;
+import org.bouncycastle.asn1.DERBitString;
+import org.bouncycastle.asn1.DERSequence;
+import org.bouncycastle.asn1.x500.X500Name;
 import org.bouncycastle.asn1.x509.BasicConstraints;
 import org.bouncycastle.asn1.x509.ExtendedKeyUsage;
 import org.bouncycastle.asn1.x509.Extension;
@@ -30,11 +37,12 @@ import org.bouncycastle.asn1.x509.GeneralName;
 import org.bouncycastle.asn1.x509.GeneralNames;
 import org.bouncycastle.asn1.x509.KeyPurposeId;
 import org.bouncycastle.asn1.x509.KeyUsage;
+import org.bouncycastle.asn1.x509.Time;
 import org.bouncycastle.cert.CertIOException;
 import org.bouncycastle.cert.jcajce.JcaX509CertificateConverter;
 import org.bouncycastle.cert.jcajce.JcaX509ExtensionUtils;
-import org.bouncycastle.cert.jcajce.JcaX509v2CRLBuilder;
 import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
+import org.bouncycastle.operator.ContentSigner;
 import org.bouncycastle.operator.OperatorCreationException;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 
@@ -47,7 +55,8 @@ import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 public final class CertificateAuthority {
     private static final String SERVER_AUTH = KeyPurposeId.id_kp_serverAuth.getId();
     private static final String CLIENT_AUTH = KeyPurposeId.id_kp_clientAuth.getId();
-    private static final Duration VALIDITY = Duration.ofDays(3650);
+    static final Duration VALIDITY = Duration.ofDays(3650);
+    private static final int CA_USAGE = KeyUsage.keyCertSign | KeyUsage.cRLSign;
     private static final X500Principal NAME = new X500Principal("CN=etcd-ca");
 
     private final Path directory;
@@ -76,8 +85,8 @@ public final class CertificateAuthority {
     /** Generates a new CA and this machine's client certificate, replacing any in the directory. */
     public static CertificateAuthority create(Path directory, KeyFormat format, Clock clock) throws Failure {
         KeyPair key = KeyPem.newKeyFor(format);
-        CertificateAuthority pki =
-                new CertificateAuthority(directory, format, key, caCertificate(format, key, clock), clock);
+        CertificateAuthority pki = new CertificateAuthority(
+                directory, format, key, caCertificate(format, key, newTerms(CA_USAGE, clock)), clock);
         Identity client = pki.issue("rappel-lab", List.of(), pki.newKey());
         // The CA key never leaves this machine, so it is always stored as PKCS#8.
         AtomicFile.writeSecret(directory.resolve("ca-key.pem"), KeyPem.of(KeyFormat.PKCS8, key));
@@ -127,6 +136,23 @@ public final class CertificateAuthority {
         return pem(certificate);
     }
 
+    /** Returns this CA's certificate in DER, with the validity period and key usage of another CA. */
+    public byte[] caLike(CertificateTerms other) throws Failure {
+        // The certificates that it has issued refer to its serial number.
+        var terms = new CertificateTerms(
+                certificate.getSerialNumber(), other.notBefore(), other.notAfter(), other.keyUsage());
+        try {
+            return caCertificate(format, key, terms).getEncoded();
+        } catch (GeneralSecurityException e) {
+            throw generationFailure(e);
+        }
+    }
+
+    /** Returns the terms of this CA's certificate. */
+    public CertificateTerms caTerms() {
+        return CertificateTerms.of(certificate);
+    }
+
     /** Returns the CA key as PEM, for tools that issue their own certificates. */
     String keyText() {
         return KeyPem.of(KeyFormat.PKCS8, key);
@@ -147,7 +173,14 @@ public final class CertificateAuthority {
      */
     public Identity issue(String commonName, List<String> names, KeyPair keyPair) throws Failure {
         List<String> usages = names.isEmpty() ? List.of(CLIENT_AUTH) : List.of(SERVER_AUTH, CLIENT_AUTH);
-        return issue(new X500Principal("CN=" + commonName), names, usages, keyPair);
+        return issue(new X500Principal("CN=" + commonName), names, usages, newTerms(keyPair), keyPair);
+    }
+
+    /** Returns a new serial number, the default validity period and the key usage that TLS needs for this key. */
+    public CertificateTerms newTerms(KeyPair keyPair) {
+        return newTerms(
+                KeyUsage.digitalSignature | (keyPair.getPublic() instanceof RSAKey ? KeyUsage.keyEncipherment : 0),
+                clock);
     }
 
     /**
@@ -155,18 +188,12 @@ public final class CertificateAuthority {
      *
      * @param usages the OIDs of the extended key usages; empty for no restriction
      */
-    public Identity issue(X500Principal subject, List<String> names, List<String> usages, KeyPair keyPair)
+    public Identity issue(
+            X500Principal subject, List<String> names, List<String> usages, CertificateTerms terms, KeyPair keyPair)
             throws Failure {
         try {
             var ids = new JcaX509ExtensionUtils();
-            JcaX509v3CertificateBuilder builder = builder(subject, keyPair, clock);
-            builder.addExtension(
-                    Extension.keyUsage,
-                    true,
-                    new KeyUsage(
-                            keyPair.getPublic() instanceof RSAKey
-                                    ? KeyUsage.digitalSignature | KeyUsage.keyEncipherment
-                                    : KeyUsage.digitalSignature));
+            JcaX509v3CertificateBuilder builder = builder(subject, keyPair, terms);
             if (!usages.isEmpty()) {
                 builder.addExtension(Extension.extendedKeyUsage, false, purposes(usages));
             }
@@ -184,12 +211,29 @@ public final class CertificateAuthority {
         }
     }
 
-    /** Returns a revocation list without entries, in DER, which every etcd version reads. */
-    public byte[] emptyRevocationList() throws Failure {
+    /** Returns a revocation list in DER. It is assembled here because BouncyCastle's builder only writes version 2. */
+    public byte[] revocationList(CrlTerms terms) throws Failure {
         try {
-            return new JcaX509v2CRLBuilder(NAME, Date.from(clock.instant()))
-                    .setNextUpdate(Date.from(clock.instant().plus(VALIDITY)))
-                    .build(new JcaContentSignerBuilder(KeyPem.signature(format)).build(key.getPrivate()))
+            ContentSigner signer = new JcaContentSignerBuilder(KeyPem.signature(format)).build(key.getPrivate());
+            Time issued = new Time(Date.from(terms.thisUpdate()));
+            ASN1EncodableVector fields = new ASN1EncodableVector();
+            if (terms.version() > 1) {
+                fields.add(new ASN1Integer(1));
+            }
+            fields.add(signer.getAlgorithmIdentifier());
+            fields.add(X500Name.getInstance(NAME.getEncoded()));
+            fields.add(issued);
+            terms.nextUpdate().ifPresent(next -> fields.add(new Time(Date.from(next))));
+            if (!terms.revoked().isEmpty()) {
+                fields.add(sequence(terms.revoked().stream()
+                        .map(serial -> sequence(new ASN1Integer(serial), issued))
+                        .toArray(ASN1Encodable[]::new)));
+            }
+            DERSequence list = new DERSequence(fields);
+            try (OutputStream out = signer.getOutputStream()) {
+                out.write(list.getEncoded());
+            }
+            return sequence(list, signer.getAlgorithmIdentifier(), new DERBitString(signer.getSignature()))
                     .getEncoded();
         } catch (IOException | OperatorCreationException e) {
             throw generationFailure(e);
@@ -209,11 +253,14 @@ public final class CertificateAuthority {
         }
     }
 
-    private static X509Certificate caCertificate(KeyFormat format, KeyPair key, Clock clock) throws Failure {
+    private static DERSequence sequence(ASN1Encodable... elements) {
+        return new DERSequence(elements);
+    }
+
+    private static X509Certificate caCertificate(KeyFormat format, KeyPair key, CertificateTerms terms) throws Failure {
         try {
-            JcaX509v3CertificateBuilder builder = builder(NAME, key, clock);
+            JcaX509v3CertificateBuilder builder = builder(NAME, key, terms);
             builder.addExtension(Extension.basicConstraints, true, new BasicConstraints(true));
-            builder.addExtension(Extension.keyUsage, true, new KeyUsage(KeyUsage.keyCertSign | KeyUsage.cRLSign));
             builder.addExtension(
                     Extension.subjectKeyIdentifier,
                     false,
@@ -224,16 +271,29 @@ public final class CertificateAuthority {
         }
     }
 
-    private static JcaX509v3CertificateBuilder builder(X500Principal subject, KeyPair keyPair, Clock clock) {
+    private static CertificateTerms newTerms(int keyUsage, Clock clock) {
         Instant now = clock.instant();
-        return new JcaX509v3CertificateBuilder(
-                NAME,
+        return new CertificateTerms(
                 new BigInteger(120, new SecureRandom()).setBit(120),
                 // Backdated by an hour to tolerate clock skew.
-                Date.from(now.minus(Duration.ofHours(1))),
-                Date.from(now.plus(VALIDITY)),
+                now.minus(Duration.ofHours(1)),
+                now.plus(VALIDITY),
+                keyUsage);
+    }
+
+    private static JcaX509v3CertificateBuilder builder(X500Principal subject, KeyPair keyPair, CertificateTerms terms)
+            throws CertIOException {
+        var builder = new JcaX509v3CertificateBuilder(
+                NAME,
+                terms.serial(),
+                Date.from(terms.notBefore()),
+                Date.from(terms.notAfter()),
                 subject,
                 keyPair.getPublic());
+        if (terms.keyUsage() != 0) {
+            builder.addExtension(Extension.keyUsage, true, new KeyUsage(terms.keyUsage()));
+        }
+        return builder;
     }
 
     private static X509Certificate signed(JcaX509v3CertificateBuilder builder, KeyFormat format, KeyPair signingKey)

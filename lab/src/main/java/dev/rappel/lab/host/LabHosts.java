@@ -119,6 +119,11 @@ public final class LabHosts {
         }
     }
 
+    /** @throws Failure USAGE if no lab can have this name */
+    public static void checkName(String lab) throws Failure {
+        HostSpecCheck.checkLab(lab);
+    }
+
     /** Returns the sorted names of all labs that have containers or networks in Docker. */
     public static List<String> labs(DockerCli docker) throws Failure, InterruptedException {
         TreeSet<String> names = new TreeSet<>();

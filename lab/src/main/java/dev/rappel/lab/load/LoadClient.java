@@ -37,6 +37,7 @@ public final class LoadClient implements AutoCloseable {
     private final ClusterChannel cluster;
     private final List<EndpointChannel> channels;
     private final EndpointDowntime downtime = new EndpointDowntime();
+    private final QuorumWatch quorum;
     private final CountDownLatch stop = new CountDownLatch(1);
     private final List<Thread> workers = new ArrayList<>();
     private final List<Thread> watchers = new ArrayList<>();
@@ -47,6 +48,7 @@ public final class LoadClient implements AutoCloseable {
         this.run = run;
         this.cluster = cluster;
         this.channels = channels;
+        this.quorum = new QuorumWatch(channels.size());
     }
 
     /**
@@ -126,11 +128,13 @@ public final class LoadClient implements AutoCloseable {
         try {
             EndpointStatus status = channel.status(POLL_TIMEOUT);
             downtime.answered(channel.endpoint(), run.clock().now());
+            quorum.answered(channel.endpoint());
             run.leaders()
                     .status(channel.endpoint().toString(), status, run.clock().now());
         } catch (StatusRuntimeException e) {
             // The member is unavailable; the writers' calls measure the impact.
             downtime.failed(channel.endpoint(), asked);
+            quorum.failed(channel.endpoint(), run.clock().now(), run.recorder().waiting(CallRecorder.Side.READS));
             channel.resetBackoff();
         }
     }
@@ -157,6 +161,14 @@ public final class LoadClient implements AutoCloseable {
     /** Returns how long endpoints have not answered since the previous call, to within the poll interval. */
     public Map<URI, Duration> takeDowntime() {
         return downtime.take(run.clock().now());
+    }
+
+    /**
+     * Returns the longest time without a quorum since the previous call, provided that the endpoints are the cluster's
+     * voters. It is a lower bound, to within the poll interval.
+     */
+    public Duration takeQuorumLoss() {
+        return quorum.take(run.clock().now());
     }
 
     /** Starts a new phase, for which calls and gaps are also counted separately. */

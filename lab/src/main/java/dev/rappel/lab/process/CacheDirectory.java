@@ -21,6 +21,11 @@ public record CacheDirectory(Path root) {
         return root.resolve("images");
     }
 
+    /** Returns the directory of the lock files of running rehearsals. */
+    public Path twinLocks() {
+        return root.resolve("twin-locks");
+    }
+
     /** Returns the parent directory of all lab directories. */
     public Path labs() {
         return root.resolve("lab");

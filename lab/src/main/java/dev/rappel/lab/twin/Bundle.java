@@ -1,17 +1,19 @@
 package dev.rappel.lab.twin;
 
+import dev.rappel.engine.plan.PlanRequest;
 import dev.rappel.engine.text.Failure;
 import java.io.ByteArrayOutputStream;
 import java.io.EOFException;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.RandomAccessFile;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
-import java.util.Arrays;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarConstants;
@@ -36,18 +38,30 @@ public final class Bundle {
     /**
      * Reads the manifest and checks that all content is present.
      *
-     * @throws Failure USAGE if the file is not a complete bundle of a supported version
+     * @throws Failure USAGE if the file is not a bundle of a supported version, INVALID if it is truncated or damaged
      */
     public static Bundle open(Path path) throws Failure {
         if (!Files.isRegularFile(path)) {
             throw Failure.of(Failure.Kind.USAGE, "there is no bundle at " + path)
-                    .help("create one with rappel rehearse --capture FILE");
+                    .help("create one with rappel rehearse --capture FILE -i INVENTORY");
         }
         try (RandomAccessFile file = new RandomAccessFile(path.toFile(), "r")) {
             checkVersion(path, file);
             return index(path, file);
         } catch (IOException | IllegalArgumentException e) {
             throw damaged(path, e);
+        }
+    }
+
+    /** Whether the file is a bundle, even a truncated or damaged one, or one of another format version. */
+    public static boolean isBundle(Path path) {
+        if (!Files.isRegularFile(path)) {
+            return false;
+        }
+        try (InputStream in = Files.newInputStream(path)) {
+            return BundleFormat.isStartOfBundle(in.readNBytes(BLOCK));
+        } catch (IOException _) {
+            return false;
         }
     }
 
@@ -91,16 +105,16 @@ public final class Bundle {
     }
 
     private static void checkVersion(Path path, RandomAccessFile file) throws IOException, Failure {
-        byte[] expected = (BundleFormat.VERSION_ENTRY + "\0").getBytes(StandardCharsets.US_ASCII);
-        byte[] start = new byte[2 * BLOCK];
-        if (file.read(start) < start.length || !Arrays.equals(expected, Arrays.copyOf(start, expected.length))) {
+        if (!isBundle(path)) {
             throw Failure.of(Failure.Kind.USAGE, path + " is not a bundle")
-                    .help("create one with rappel rehearse --capture FILE");
+                    .help("create one with rappel rehearse --capture FILE -i INVENTORY");
         }
+        byte[] start = new byte[2 * BLOCK];
+        file.readFully(start);
         String version = new String(start, BLOCK, 8, StandardCharsets.US_ASCII).replaceAll("\\P{Graph}", "");
-        if (!version.equals(BundleFormat.VERSION)) {
+        if (!version.equals(BundleFormat.VERSION) && !version.equals(FirstBundleFormat.VERSION)) {
             throw Failure.of(Failure.Kind.USAGE, "the bundle %s has format version %s".formatted(path, version))
-                    .why("this Rappel reads version " + BundleFormat.VERSION)
+                    .why("this Rappel reads versions up to " + BundleFormat.VERSION)
                     .help("use the same version of Rappel to capture and to rehearse");
         }
     }
@@ -142,9 +156,10 @@ public final class Bundle {
 
     private static Failure damaged(Path path, Exception e) {
         Throwable cause = e.getCause() instanceof IllegalArgumentException invalid ? invalid : e;
-        return Failure.of(Failure.Kind.USAGE, "cannot read the bundle " + path)
+        return Failure.of(Failure.Kind.INVALID, "cannot read the bundle " + path)
                 .why(e instanceof EOFException ? "it is truncated" : String.valueOf(cause.getMessage()))
-                .help("copy it again, or capture it again with rappel rehearse --capture FILE")
+                .help("copy it again, or replace it: rappel rehearse --capture %s -i INVENTORY"
+                        .formatted(PlanRequest.quote(List.of(path.toString()))))
                 .cause(e);
     }
 }

@@ -5,10 +5,16 @@ import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.RandomAccessFile;
+import java.nio.channels.FileChannel;
+import java.nio.channels.OverlappingFileLockException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.DirectoryIteratorException;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.security.DigestOutputStream;
 import java.security.MessageDigest;
@@ -20,10 +26,13 @@ import org.apache.commons.compress.archivers.tar.TarConstants;
 import org.apache.commons.compress.archivers.zip.ZipEncodingHelper;
 
 /**
- * Streams a bundle to a file with mode 0600. The file appears only when {@link #finish} succeeds. Not thread-safe.
+ * Streams a bundle to a file with mode 0600. The file appears only when {@link #finish} succeeds. Until then it
+ * is a hidden partial file, which is locked for as long as its writer lives. Not thread-safe.
  */
 public final class BundleWriter implements AutoCloseable {
     private static final int BLOCK = TarConstants.DEFAULT_RCDSIZE;
+
+    private static final String PARTIAL_SUFFIX = ".part";
 
     private final Path target;
     private final Path partial;
@@ -43,6 +52,12 @@ public final class BundleWriter implements AutoCloseable {
         this.target = target;
         this.partial = partial;
         this.file = new RandomAccessFile(partial.toFile(), "rw");
+        try {
+            // Before the header, which marks the file as one that may be removed if it is not locked.
+            var _ = file.getChannel().tryLock();
+        } catch (IOException _) {
+            // On a file system without locks, no partial file is taken for abandoned either.
+        }
         byte[] version = BundleFormat.VERSION.getBytes(StandardCharsets.US_ASCII);
         file.seek(BLOCK);
         file.write(version);
@@ -57,10 +72,34 @@ public final class BundleWriter implements AutoCloseable {
                     Files.createTempFile(
                             absolute.resolveSibling("."),
                             "." + absolute.getFileName(),
-                            ".part",
+                            PARTIAL_SUFFIX,
                             PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"))));
         } catch (IOException e) {
             throw unwritable(absolute, e);
+        }
+    }
+
+    /** Deletes the partial bundles that killed captures have left in a directory, as far as this user may. */
+    public static void deleteAbandoned(Path directory) {
+        try (DirectoryStream<Path> partials = Files.newDirectoryStream(directory, ".*[0-9]" + PARTIAL_SUFFIX)) {
+            partials.forEach(BundleWriter::deleteIfAbandoned);
+        } catch (IOException | DirectoryIteratorException _) {
+            // The capture reports a directory that it cannot use.
+        }
+    }
+
+    private static void deleteIfAbandoned(Path partial) {
+        try {
+            if (Files.size(partial) >= BLOCK && Bundle.isBundle(partial)) {
+                try (FileChannel channel =
+                        FileChannel.open(partial, StandardOpenOption.WRITE, LinkOption.NOFOLLOW_LINKS)) {
+                    if (channel.tryLock() != null) {
+                        Files.delete(partial);
+                    }
+                }
+            }
+        } catch (IOException | OverlappingFileLockException _) {
+            // It is in use, gone, or another user's.
         }
     }
 

@@ -10,6 +10,7 @@ import java.util.Optional;
  * @param binary the path of the etcd binary, which must be among the member's files
  * @param version the version of that binary
  * @param memoryBytes the resident memory of the process; 0 if unknown
+ * @param pendingRestart whether the binary or the configuration has changed since the process started
  */
 public record CapturedService(
         Optional<String> unit,
@@ -18,7 +19,8 @@ public record CapturedService(
         String version,
         FileAttributes dataDirectory,
         Optional<FileAttributes> walDirectory,
-        long memoryBytes) {
+        long memoryBytes,
+        boolean pendingRestart) {
     public CapturedService {
         unit.ifPresent(name -> BundleSyntax.name("unit", name));
         BundleSyntax.path("binary", binary);

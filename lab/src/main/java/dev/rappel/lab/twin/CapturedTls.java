@@ -1,19 +1,15 @@
 package dev.rappel.lab.twin;
 
+import dev.rappel.lab.cluster.CertificateTerms;
+import dev.rappel.lab.cluster.CrlTerms;
 import java.util.List;
 import java.util.Optional;
 
 /**
- * The key material that a member's configuration refers to. None of it is captured; the twin generates its own.
- *
- * @param caFiles the trusted CA files, each of which receives the twin's CA
- * @param revocationLists the CRL files, each of which receives an empty list
+ * The key material that a member's configuration refers to. It is only described; the twin generates its own to match.
  */
 public record CapturedTls(
-        List<CapturedKeyPair> keyPairs,
-        List<FileAttributes> caFiles,
-        List<FileAttributes> revocationLists,
-        Optional<JwtKey> jwtKey) {
+        List<CapturedKeyPair> keyPairs, List<CaFile> caFiles, List<CrlFile> revocationLists, Optional<JwtKey> jwtKey) {
     public static final CapturedTls NONE = new CapturedTls(List.of(), List.of(), List.of(), Optional.empty());
 
     public CapturedTls {
@@ -21,6 +17,28 @@ public record CapturedTls(
         caFiles = List.copyOf(caFiles);
         revocationLists = List.copyOf(revocationLists);
     }
+
+    /** How the content of a file is encoded. */
+    public enum Encoding {
+        PEM,
+        DER,
+        /** The file holds nothing that can be parsed. */
+        INVALID
+    }
+
+    /**
+     * A file of trusted CAs, which receives the twin's CA.
+     *
+     * @param terms those of the CA that expires last; empty if they are unknown
+     */
+    public record CaFile(FileAttributes file, Encoding encoding, Optional<CertificateTerms> terms) {}
+
+    /**
+     * A certificate revocation list.
+     *
+     * @param terms empty if they are unknown
+     */
+    public record CrlFile(FileAttributes file, Encoding encoding, Optional<CrlTerms> terms) {}
 
     /**
      * The key files of {@code --auth-token=jwt}.

@@ -1,5 +1,6 @@
 package dev.rappel.lab.twin;
 
+import dev.rappel.lab.cluster.CertificateTerms;
 import java.net.InetAddress;
 import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
@@ -7,6 +8,7 @@ import java.security.interfaces.RSAKey;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import javax.security.auth.x500.X500Principal;
 
 /**
@@ -15,13 +17,15 @@ import javax.security.auth.x500.X500Principal;
  * @param subject the distinguished name in RFC 2253 format
  * @param extendedKeyUsages the OIDs; empty if the certificate does not restrict its usage
  * @param rsaKey whether the key is RSA, which decides the cipher suites that can be used
+ * @param terms empty if the bundle does not record them
  */
 public record CertificateProfile(
         String subject,
         List<String> dnsNames,
         List<String> ipAddresses,
         List<String> extendedKeyUsages,
-        boolean rsaKey) {
+        boolean rsaKey,
+        Optional<CertificateTerms> terms) {
     private static final Integer DNS_NAME = 2;
     private static final Integer IP_ADDRESS = 7;
 
@@ -41,7 +45,8 @@ public record CertificateProfile(
                 alternativeNames(certificate, DNS_NAME),
                 alternativeNames(certificate, IP_ADDRESS),
                 Objects.requireNonNullElse(certificate.getExtendedKeyUsage(), List.of()),
-                certificate.getPublicKey() instanceof RSAKey);
+                certificate.getPublicKey() instanceof RSAKey,
+                Optional.of(CertificateTerms.of(certificate)));
     }
 
     private static List<String> alternativeNames(X509Certificate certificate, Integer type)

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.DeserializationContext;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.JsonDeserializer;
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.JsonSerializer;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializerProvider;
@@ -37,7 +38,9 @@ final class ManifestJson {
     }
 
     static <T extends Record> T read(byte[] json, Class<T> type) throws IOException {
-        T value = JSON.readValue(json, type);
+        JsonNode tree = JSON.readTree(json);
+        FirstBundleFormat.upgrade(type == Manifest.class ? tree : tree.path("manifest"));
+        T value = JSON.treeToValue(tree, type);
         if (value == null) {
             throw new IOException("the manifest is empty");
         }
@@ -50,7 +53,7 @@ final class ManifestJson {
             try {
                 return Instant.parse(parser.getText());
             } catch (DateTimeParseException e) {
-                throw new IOException("invalid time of capture", e);
+                throw new IOException("invalid time", e);
             }
         }
     }

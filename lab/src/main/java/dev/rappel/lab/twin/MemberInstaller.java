@@ -1,5 +1,6 @@
 package dev.rappel.lab.twin;
 
+import dev.rappel.engine.module.Sha256;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.lab.process.LocalCommand;
 import java.io.FilterOutputStream;
@@ -9,6 +10,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.function.LongConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -20,8 +23,8 @@ record MemberInstaller(Bundle bundle, EtcdTools tools, TwinPki pki, Duration tim
         List<FileAttributes> all = new ArrayList<>();
         member.files().forEach(file -> all.add(file.attributes()));
         member.tls().keyPairs().forEach(pair -> all.addAll(List.of(pair.certificate(), pair.key())));
-        all.addAll(member.tls().caFiles());
-        all.addAll(member.tls().revocationLists());
+        member.tls().caFiles().forEach(ca -> all.add(ca.file()));
+        member.tls().revocationLists().forEach(crl -> all.add(crl.file()));
         member.tls().jwtKey().ifPresent(jwt -> {
             jwt.privateKey().ifPresent(all::add);
             jwt.publicKey().ifPresent(all::add);
@@ -36,7 +39,7 @@ record MemberInstaller(Bundle bundle, EtcdTools tools, TwinPki pki, Duration tim
      *
      * @return the paths at which the lab's image already has a file, which is kept
      */
-    List<String> install(TwinMember member) throws Failure, InterruptedException {
+    List<String> install(TwinMember member, TwinPki.KeyFiles keys) throws Failure, InterruptedException {
         CapturedMember captured = member.captured();
         FileArchive archive = new FileArchive();
         tools.addTo(archive);
@@ -48,7 +51,7 @@ record MemberInstaller(Bundle bundle, EtcdTools tools, TwinPki pki, Duration tim
                         .thenComparing(file -> file.linkTarget().isPresent())
                         .thenComparing(CapturedFile::path))
                 .forEach(file -> archive.add(file, bundle));
-        pki.issue(captured.tls(), member.host().address()).forEach(archive::add);
+        keys.initial().forEach(archive::add);
 
         List<String> arguments = new ArrayList<>();
         arguments.add(captured.service().account().user());
@@ -62,6 +65,23 @@ record MemberInstaller(Bundle bundle, EtcdTools tools, TwinPki pki, Duration tim
         return TwinScripts.expect(
                 member.script("install", arguments).input(archive).within(timeout),
                 "cannot install production's files on the twin of " + member.name());
+    }
+
+    /**
+     * Replaces the substitutes that the member has started with.
+     *
+     * @return the paths of the replaced files
+     */
+    List<String> installDefects(TwinMember member, TwinPki.KeyFiles keys) throws Failure, InterruptedException {
+        List<String> replaced = new ArrayList<>();
+        for (Map.Entry<FileAttributes, byte[]> file : keys.defective().entrySet()) {
+            String substitute = Sha256.of(Objects.requireNonNull(keys.initial().get(file.getKey())));
+            String path = file.getKey().path();
+            replaced.addAll(TwinScripts.expect(
+                    member.script("replace", List.of(path, substitute)).input(out -> out.write(file.getValue())),
+                    "cannot install " + path + " on the twin of " + member.name()));
+        }
+        return replaced;
     }
 
     /**

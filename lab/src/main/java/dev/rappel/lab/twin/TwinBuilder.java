@@ -47,6 +47,15 @@ public final class TwinBuilder {
         refuse(TwinBlockers.of(manifest), "this cluster cannot be rehearsed; try the playbook in a lab: rappel lab up");
     }
 
+    /**
+     * Reserves the lab's name until the lock is closed.
+     *
+     * @throws Failure REFUSED if another rehearsal has it
+     */
+    public TwinNameLock reserve(String lab) throws Failure {
+        return TwinNameLock.acquire(cache, lab);
+    }
+
     /** Checks what needs no bundle: that Docker is usable and the lab's name is free. */
     public void checkMachine(String lab, ProgressListener progress) throws Failure, InterruptedException {
         DockerCli docker = DockerCli.ready(cache, progress);

@@ -3,9 +3,12 @@ package dev.rappel.lab.twin;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.lab.cluster.AtomicFile;
 import dev.rappel.lab.cluster.CertificateAuthority;
+import dev.rappel.lab.cluster.CertificateTerms;
+import dev.rappel.lab.cluster.CrlTerms;
 import dev.rappel.lab.cluster.KeyFormat;
 import dev.rappel.lab.cluster.KeyPem;
 import dev.rappel.lab.load.ClientPemFiles;
+import dev.rappel.lab.twin.CapturedTls.Encoding;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -14,12 +17,12 @@ import java.security.KeyPairGenerator;
 import java.security.SecureRandom;
 import java.security.spec.ECGenParameterSpec;
 import java.time.Clock;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -45,8 +48,16 @@ final class TwinPki {
         var authority = CertificateAuthority.create(labDirectory.resolve("pki"), KeyFormat.PKCS8, Clock.systemUTC());
         if (manifest.clientCertificate().isPresent()) {
             CertificateProfile profile = manifest.clientCertificate().get();
+            KeyPair key = newKey(profile);
             var client = authority.issue(
-                    new X500Principal(profile.subject()), names(profile), profile.extendedKeyUsages(), newKey(profile));
+                    new X500Principal(profile.subject()),
+                    names(profile),
+                    profile.extendedKeyUsages(),
+                    // Production's may be short-lived, and have been renewed since the capture.
+                    profile.terms()
+                            .filter(terms -> terms.isValidAt(Instant.now()))
+                            .orElse(authority.newTerms(key)),
+                    key);
             AtomicFile.writePublic(authority.client(), client.certificate());
             AtomicFile.writeSecret(authority.clientKey(), client.key());
         }
@@ -67,49 +78,102 @@ final class TwinPki {
     }
 
     /**
+     * A member's key material. Production's members can outlive a defect, such as an expired peer certificate, on the
+     * connections that they already have. A new cluster cannot form with it, so it starts with a sound substitute.
+     *
+     * @param initial the files to start with
+     * @param defective the files that have a substitute among those, with production's defect
+     */
+    record KeyFiles(Map<FileAttributes, byte[]> initial, Map<FileAttributes, byte[]> defective) {}
+
+    /**
      * Generates a member's key material. Parts that share a file in production share it here.
      *
      * @param address the twin host's address, which is added to the SANs so that this machine can verify the member
      */
-    synchronized Map<FileAttributes, byte[]> issue(CapturedTls tls, String address) throws Failure {
-        Map<FileAttributes, Set<String>> parts = new LinkedHashMap<>();
+    synchronized KeyFiles issue(CapturedTls tls, String address) throws Failure {
+        Instant now = Instant.now();
+        Parts parts = new Parts();
         Map<String, KeyPair> keys = new HashMap<>();
         Set<String> issued = new HashSet<>();
         for (CapturedKeyPair pair : tls.keyPairs()) {
-            CertificateProfile profile = pair.profile();
             if (issued.add(pair.certificate().path())) {
-                List<String> names = new ArrayList<>(names(profile));
-                if (!names.isEmpty()) {
-                    names.add(address);
-                }
-                var identity = authority.issue(
-                        new X500Principal(profile.subject()),
-                        names,
-                        profile.extendedKeyUsages(),
-                        keys.computeIfAbsent(pair.key().path(), _ -> newKey(profile)));
-                add(parts, pair.certificate(), identity.certificate());
-                add(parts, pair.key(), identity.key());
+                KeyPair key = keys.computeIfAbsent(pair.key().path(), _ -> newKey(pair.profile()));
+                CertificateTerms terms = pair.profile().terms().orElse(authority.newTerms(key));
+                var copy = issue(pair.profile(), address, terms, key);
+                var sound = terms.isValidAt(now) ? copy : issue(pair.profile(), address, authority.newTerms(key), key);
+                parts.add(pair.certificate(), copy.certificate(), sound.certificate());
+                parts.add(pair.key(), copy.key());
             }
         }
-        for (FileAttributes file : tls.caFiles()) {
-            add(parts, file, authority.caText());
+        for (CapturedTls.CaFile ca : tls.caFiles()) {
+            CertificateTerms terms = ca.terms().orElse(authority.caTerms());
+            String copy = encode(ca.encoding(), "CERTIFICATE", authority.caLike(terms));
+            boolean isSound = ca.encoding() == Encoding.PEM && terms.isValidAt(now);
+            parts.add(ca.file(), copy, isSound ? copy : authority.caText());
+        }
+        for (CapturedTls.CrlFile crl : tls.revocationLists()) {
+            CrlTerms terms = crl.terms().orElse(CrlTerms.empty(now));
+            String copy = encode(crl.encoding(), "X509 CRL", authority.revocationList(terms));
+            boolean isSound = crl.encoding() == Encoding.DER
+                    && terms.version() > 1
+                    && terms.revoked().isEmpty();
+            parts.add(crl.file(), copy, isSound ? copy : binary(authority.revocationList(CrlTerms.empty(now))));
         }
         tls.jwtKey().ifPresent(jwt -> {
             // All members share one key, so that each accepts the others' tokens.
             JwtKeyText key = jwtKeys.computeIfAbsent(jwt.signMethod(), TwinPki::newJwtKey);
-            jwt.privateKey().ifPresent(file -> add(parts, file, key.privateKey()));
-            jwt.publicKey().ifPresent(file -> add(parts, file, key.publicKey()));
+            jwt.privateKey().ifPresent(file -> parts.add(file, key.privateKey()));
+            jwt.publicKey().ifPresent(file -> parts.add(file, key.publicKey()));
         });
-        Map<FileAttributes, byte[]> files = new LinkedHashMap<>();
-        parts.forEach((file, texts) -> files.put(file, String.join("", texts).getBytes(StandardCharsets.US_ASCII)));
-        for (FileAttributes file : tls.revocationLists()) {
-            files.put(file, authority.emptyRevocationList());
-        }
-        return files;
+        return parts.files();
     }
 
-    private static void add(Map<FileAttributes, Set<String>> parts, FileAttributes file, String text) {
-        parts.computeIfAbsent(file, _ -> new LinkedHashSet<>()).add(text);
+    private CertificateAuthority.Identity issue(
+            CertificateProfile profile, String address, CertificateTerms terms, KeyPair key) throws Failure {
+        List<String> names = new ArrayList<>(names(profile));
+        if (!names.isEmpty()) {
+            names.add(address);
+        }
+        return authority.issue(new X500Principal(profile.subject()), names, profile.extendedKeyUsages(), terms, key);
+    }
+
+    private static String encode(Encoding encoding, String label, byte[] der) {
+        return switch (encoding) {
+            case PEM -> KeyPem.pem(label, der);
+            case DER -> binary(der);
+            case INVALID -> "Production's file cannot be parsed.\n";
+        };
+    }
+
+    private static String binary(byte[] bytes) {
+        return new String(bytes, StandardCharsets.ISO_8859_1);
+    }
+
+    /** The distinct parts of each file, in order, with one character per byte. */
+    private static final class Parts {
+        private final Map<FileAttributes, Map<String, String>> substitutes = new LinkedHashMap<>();
+
+        void add(FileAttributes file, String part) {
+            add(file, part, part);
+        }
+
+        void add(FileAttributes file, String part, String substitute) {
+            substitutes.computeIfAbsent(file, _ -> new LinkedHashMap<>()).put(part, substitute);
+        }
+
+        KeyFiles files() {
+            KeyFiles files = new KeyFiles(new LinkedHashMap<>(), new LinkedHashMap<>());
+            substitutes.forEach((file, parts) -> {
+                String copy = String.join("", parts.keySet());
+                String sound = String.join("", parts.values());
+                files.initial().put(file, sound.getBytes(StandardCharsets.ISO_8859_1));
+                if (!copy.equals(sound)) {
+                    files.defective().put(file, copy.getBytes(StandardCharsets.ISO_8859_1));
+                }
+            });
+            return files;
+        }
     }
 
     private static List<String> names(CertificateProfile profile) {

@@ -8,12 +8,15 @@ import dev.rappel.lab.load.EtcdLogin;
 import dev.rappel.lab.process.ProgressListener;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
 
 /** Turns booted, empty hosts into a twin. */
 final class TwinStartup {
@@ -41,11 +44,22 @@ final class TwinStartup {
             isolation.verify(hosts, members);
             step.done();
         }
-        var installer = new MemberInstaller(
-                bundle, tools, TwinPki.create(hosts.directory().path(), manifest), timeout);
+        TwinPki pki = TwinPki.create(hosts.directory().path(), manifest);
+        var installer = new MemberInstaller(bundle, tools, pki, timeout);
+        Map<String, TwinPki.KeyFiles> keys = new HashMap<>();
+        for (TwinMember member : members) {
+            keys.put(
+                    member.name(),
+                    pki.issue(member.captured().tls(), member.host().address()));
+        }
+        Function<TwinMember, TwinPki.KeyFiles> keysOf = member -> Objects.requireNonNull(keys.get(member.name()));
         try (var step = progress.start("installing production's files")) {
             Parallel.untilFailure(
-                    members, member -> note(member.name(), "%s is the lab's own file", installer.install(member)));
+                    members,
+                    member -> note(
+                            member.name(),
+                            "%s is the lab's own file",
+                            installer.install(member, keysOf.apply(member))));
             step.done();
         }
         restore(installer);
@@ -65,13 +79,20 @@ final class TwinStartup {
                                     "cannot read the limits on the twin of " + member.name())));
             step.done();
         }
-        List<String> all = new ArrayList<>(TwinBlockers.byHosts(differences));
         Optional<EtcdLogin> ownLogin = Optional.empty();
         if (login.isPresent()) {
             ownLogin = Optional.of(starter.createUser(
                     "rappel-twin-" + UUID.randomUUID().toString().substring(0, 8)));
-            all.add("the twin has the additional etcd user " + ownLogin.get().user() + ", for the lab's clients");
         }
+        Parallel.untilFailure(
+                members,
+                member -> note(
+                        member.name(),
+                        "production's %s could keep a new cluster from forming, so the twin got it after its start",
+                        installer.installDefects(member, keysOf.apply(member))));
+        List<String> all = new ArrayList<>(TwinBlockers.byHosts(differences));
+        ownLogin.ifPresent(
+                user -> all.add("the twin has the additional etcd user " + user.user() + ", for the lab's clients"));
         TwinMetadata metadata = new TwinMetadata(manifest, ownLogin, List.copyOf(all));
         Twin twin = new Twin(hosts.directory(), members, metadata);
         TwinInventory.write(hosts.directory(), members, twin.clientFiles());

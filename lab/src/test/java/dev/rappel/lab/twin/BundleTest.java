@@ -7,6 +7,7 @@ import dev.rappel.engine.text.Failure;
 import dev.rappel.lab.process.LocalCommand;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.RandomAccessFile;
 import java.nio.charset.StandardCharsets;
@@ -59,6 +60,54 @@ final class BundleTest {
     }
 
     @Test
+    void only_abandoned_partial_bundles_are_deleted() throws Exception {
+        write();
+        Path abandoned = Files.copy(file(), directory.resolve(".monday.bundle123.part"));
+        Path download = Files.write(directory.resolve(".download123.part"), SNAPSHOT);
+
+        try (BundleWriter running = BundleWriter.create(file())) {
+            Blob snapshot = running.add(SNAPSHOT);
+            BundleWriter.deleteAbandoned(directory);
+            CapturedMember member = TestManifests.member("m", "198.51.100.1");
+            running.finish(TestManifests.manifest(
+                    snapshot, false, List.of(TestManifests.with(member, member.service(), List.of()))));
+        }
+
+        assertThat(abandoned).doesNotExist();
+        assertThat(download).exists();
+    }
+
+    /** The sample was captured by the release that wrote format 1. Its three binaries are replaced by short texts. */
+    @Test
+    void a_bundle_of_format_1_opens_whole() throws Exception {
+        try (InputStream sample = BundleTest.class.getResourceAsStream("format-1.bundle")) {
+            Files.copy(sample, file());
+        }
+
+        Bundle bundle = Bundle.open(file());
+
+        Manifest manifest = bundle.manifest();
+        assertThat(manifest.blobs()).hasSize(6);
+        for (Blob blob : manifest.blobs()) {
+            bundle.copy(blob, OutputStream.nullOutputStream());
+        }
+        CapturedMember member = manifest.members().getFirst();
+        assertThat(member.service().pendingRestart()).isTrue();
+        assertThat(member.tls().keyPairs())
+                .extracting(pair -> pair.profile().subject())
+                .containsExactly("CN=etcd1", "CN=etcd1");
+        assertThat(member.tls().caFiles()).extracting(ca -> ca.file().path()).containsExactly("/etc/etcd/pki/ca.pem");
+        assertThat(member.tls().revocationLists())
+                .extracting(crl -> crl.file().path())
+                .containsExactly("/etc/etcd/pki/crl.pem");
+        assertThat(manifest.inventory()).contains("etcd_member_name");
+        assertThat(manifest.notes()).hasSize(2).last().asString().contains("format 1", "CRLs");
+        assertThat(ManifestJson.read(ManifestJson.write(manifest), Manifest.class))
+                .isEqualTo(manifest);
+        TwinBuilder.checkManifest(manifest);
+    }
+
+    @Test
     void changed_content_fails_its_checksum() throws Exception {
         Manifest manifest = write();
         replace("snapshotsnapshot", "snapshotSNAPSHOT");
@@ -88,9 +137,9 @@ final class BundleTest {
         write();
         try (RandomAccessFile file = new RandomAccessFile(file().toFile(), "rw")) {
             file.seek(TarConstants.DEFAULT_RCDSIZE);
-            file.write('2');
+            file.write('3');
         }
-        assertUnreadable("reads version 1");
+        assertUnreadable("reads versions up to 2");
     }
 
     @Test

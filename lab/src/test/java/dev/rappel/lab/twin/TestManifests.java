@@ -32,7 +32,14 @@ final class TestManifests {
 
     static CapturedService service(Optional<String> unit) {
         return new CapturedService(
-                unit, ETCD, BINARY, "3.6.14", new FileAttributes("/var/lib/etcd", 0700, ETCD), Optional.empty(), 0);
+                unit,
+                ETCD,
+                BINARY,
+                "3.6.14",
+                new FileAttributes("/var/lib/etcd", 0700, ETCD),
+                Optional.empty(),
+                0,
+                false);
     }
 
     static CapturedMember with(CapturedMember member, CapturedService service, List<CapturedFile> files) {

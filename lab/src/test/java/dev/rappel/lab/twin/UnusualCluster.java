@@ -84,8 +84,8 @@ final class UnusualCluster {
             """.formatted(listenUrl, clientUrl, name);
         List<String> certificateAddresses = new ArrayList<>(addresses);
         certificateAddresses.add("127.0.0.1");
-        var profile =
-                new CertificateProfile("CN=member,O=Example", List.of(name), certificateAddresses, List.of(), true);
+        var profile = new CertificateProfile(
+                "CN=member,O=Example", List.of(name), certificateAddresses, List.of(), true, Optional.empty());
         return new CapturedMember(
                 "db" + number,
                 "a" + number,
@@ -107,7 +107,8 @@ final class UnusualCluster {
                         release.version().toString(),
                         new FileAttributes("/srv/etcd-disk/data", 0700, TestManifests.ETCD),
                         Optional.of(new FileAttributes("/srv/log/wal", 0700, TestManifests.ETCD)),
-                        0),
+                        0,
+                        false),
                 List.of(
                         TestManifests.executable(
                                 "/opt/etcd/v1/etcd", writer.add(out -> Files.copy(release.etcd(), out))),
@@ -121,8 +122,8 @@ final class UnusualCluster {
                         List.of(
                                 new CapturedKeyPair("client", key("both.pem"), key("both.pem"), profile),
                                 new CapturedKeyPair("peer", key("both.pem"), key("both.pem"), profile)),
-                        List.of(key("ca.pem")),
-                        List.of(key("crl")),
+                        List.of(new CapturedTls.CaFile(key("ca.pem"), CapturedTls.Encoding.PEM, Optional.empty())),
+                        List.of(new CapturedTls.CrlFile(key("crl"), CapturedTls.Encoding.DER, Optional.empty())),
                         Optional.of(new CapturedTls.JwtKey(
                                 "ES256", Optional.of(key("jwt.key")), Optional.of(key("jwt.pub"))))));
     }

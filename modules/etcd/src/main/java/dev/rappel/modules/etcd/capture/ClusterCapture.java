@@ -86,7 +86,9 @@ public final class ClusterCapture {
                     .findFirst()
                     .orElseThrow();
             return new MemberInspection(
-                            host, discovery.on(host, connections.of(host).unit()))
+                            host,
+                            connections,
+                            discovery.on(host, connections.of(host).unit()))
                     .inspect(listed, state.listed());
         });
     }

@@ -4,6 +4,7 @@ import java.io.ByteArrayInputStream;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
+import java.util.ArrayList;
 import java.util.Base64;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -19,7 +20,7 @@ public final class HostPaths {
     private final SequencedMap<String, HostEntry> entries = new LinkedHashMap<>();
     private final SequencedMap<String, String> links = new LinkedHashMap<>();
     private final Map<String, String> realPaths = new HashMap<>();
-    private final Map<String, String> certificates = new HashMap<>();
+    private final Map<String, List<String>> certificates = new HashMap<>();
     private final Set<String> withPassword = new HashSet<>();
 
     HostPaths(String output) {
@@ -27,7 +28,10 @@ public final class HostPaths {
             switch (fields[0]) {
                 case "link" -> links.put(fields[1], fields[2]);
                 case "real" -> realPaths.put(fields[1], fields[2]);
-                case "certificate" -> certificates.put(fields[1], fields[2]);
+                case "certificate" ->
+                    certificates
+                            .computeIfAbsent(fields[1], _ -> new ArrayList<>())
+                            .add(fields[2]);
                 case "password" -> withPassword.add(fields[1]);
                 case "entry" ->
                     entries.put(
@@ -68,14 +72,25 @@ public final class HostPaths {
 
     /** Returns the first certificate in a queried file; empty if it has no valid one. */
     public Optional<X509Certificate> certificate(String path) {
-        Optional<String> encoded = find(path).map(entry -> certificates.get(entry.path()));
-        if (encoded.isEmpty()) {
-            return Optional.empty();
-        }
+        return encodedCertificates(path).stream().findFirst().flatMap(HostPaths::parse);
+    }
+
+    /** Returns the valid certificates in a queried file, in order. */
+    public List<X509Certificate> certificates(String path) {
+        return encodedCertificates(path).stream()
+                .flatMap(encoded -> parse(encoded).stream())
+                .toList();
+    }
+
+    private List<String> encodedCertificates(String path) {
+        return find(path).map(entry -> certificates.get(entry.path())).orElse(List.of());
+    }
+
+    private static Optional<X509Certificate> parse(String encoded) {
         try {
             return Optional.of((X509Certificate) CertificateFactory.getInstance("X.509")
                     .generateCertificate(
-                            new ByteArrayInputStream(Base64.getDecoder().decode(encoded.get()))));
+                            new ByteArrayInputStream(Base64.getDecoder().decode(encoded))));
         } catch (CertificateException | IllegalArgumentException _) {
             return Optional.empty();
         }

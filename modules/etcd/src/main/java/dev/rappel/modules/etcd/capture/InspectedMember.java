@@ -5,6 +5,7 @@ import dev.rappel.modules.etcd.host.member.DiscoveredMember;
 import dev.rappel.modules.etcd.rpc.ListedMember;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -13,6 +14,7 @@ import java.util.stream.Stream;
 /**
  * A running member and the files on its host.
  *
+ * @param revocationLists the CRLs that can be parsed, by their path in {@code keyMaterial}
  * @param blockers why it cannot be copied; if there is none, every path in {@code keyMaterial} exists
  * @param notes what a copy will lack, or the operator should know about it
  */
@@ -25,6 +27,7 @@ public record InspectedMember(
         HostPaths paths,
         List<HostEntry> files,
         KeyMaterial keyMaterial,
+        Map<String, RevocationList> revocationLists,
         String dataDirectory,
         Optional<String> walDirectory,
         List<String> blockers,
@@ -33,6 +36,7 @@ public record InspectedMember(
 
     public InspectedMember {
         files = List.copyOf(files);
+        revocationLists = Map.copyOf(revocationLists);
         blockers = List.copyOf(blockers);
         notes = List.copyOf(notes);
     }

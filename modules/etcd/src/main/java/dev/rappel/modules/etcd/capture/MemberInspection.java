@@ -4,28 +4,38 @@ import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.ScriptResult;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.ScriptFactory;
+import dev.rappel.modules.etcd.cluster.MemberAccessByHost;
 import dev.rappel.modules.etcd.config.MemberConfig;
 import dev.rappel.modules.etcd.host.member.DiscoveredMember;
 import dev.rappel.modules.etcd.host.member.MemberScripts;
+import dev.rappel.modules.etcd.host.restart.RevocationListCheck;
+import dev.rappel.modules.etcd.host.restart.StartupFilesCheck;
 import dev.rappel.modules.etcd.membership.ReferencedFiles;
 import dev.rappel.modules.etcd.rpc.ListedMember;
 import dev.rappel.modules.etcd.version.MinorVersion;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Inspects the member on one host, in three round trips. */
+/** Inspects the member on one host. */
 final class MemberInspection {
     private static final String RUNTIME = ScriptFactory.text(MemberInspection.class, "runtime.sh");
     private static final String PATHS = ScriptFactory.text(MemberInspection.class, "paths.sh");
 
+    private static final long MAX_CRL_BYTES = 64 << 20;
+
     private final HostAccess host;
+    private final MemberAccessByHost connections;
     private final DiscoveredMember member;
 
-    MemberInspection(HostAccess host, DiscoveredMember member) {
+    MemberInspection(HostAccess host, MemberAccessByHost connections, DiscoveredMember member) {
         this.host = host;
+        this.connections = connections;
         this.member = member;
     }
 
@@ -36,8 +46,9 @@ final class MemberInspection {
         }
         DiscoveredMember.RunningMember process =
                 member.process().orElseThrow(() -> refusal(member.unit() + " has no etcd process"));
-        MemberConfig config = member.config(MinorVersion.of(member.installed()
-                .orElseThrow(() -> refusal("the etcd binary of " + member.unit() + " was not found"))));
+        MinorVersion minor = MinorVersion.of(member.installed()
+                .orElseThrow(() -> refusal("the etcd binary of " + member.unit() + " was not found")));
+        MemberConfig config = member.config(minor);
         if (config.parseError().isPresent()) {
             throw refusal(config.parseError().get());
         }
@@ -66,6 +77,14 @@ final class MemberInspection {
                         .flatMap(Function.identity())
                         .distinct()));
         FileSelection selection = FileSelection.of(wanted, keyMaterial.keys(), paths);
+        List<String> blockers = Stream.concat(selection.blockers().stream(), missing(described, keyMaterial, paths))
+                .toList();
+        List<String> notes = new ArrayList<>(selection.notes());
+        pendingRestart().ifPresent(notes::add);
+        if (blockers.isEmpty()) {
+            notes.addAll(tlsProblems(minor));
+            notes.addAll(TrustDifferences.of(keyMaterial, paths));
+        }
         return new InspectedMember(
                 host.name(),
                 listed,
@@ -75,12 +94,34 @@ final class MemberInspection {
                 paths,
                 selection.files(),
                 keyMaterial,
+                revocationLists(keyMaterial, paths),
                 data,
                 wal,
-                Stream.concat(selection.blockers().stream(), missing(described, keyMaterial, paths))
-                        .toList(),
-                Stream.concat(selection.notes().stream(), pendingRestart().stream())
-                        .toList());
+                blockers,
+                notes);
+    }
+
+    /** A file that holds a private key is not read. */
+    private Map<String, RevocationList> revocationLists(KeyMaterial keyMaterial, HostPaths paths)
+            throws Failure, InterruptedException {
+        Map<String, RevocationList> lists = new HashMap<>();
+        for (String path : keyMaterial.revocationLists()) {
+            if (paths.find(path)
+                    .filter(file -> file.kind() == HostEntry.Kind.TEXT || file.kind() == HostEntry.Kind.OPAQUE)
+                    .isPresent()) {
+                host.read(path, MAX_CRL_BYTES).flatMap(RevocationList::parse).ifPresent(list -> lists.put(path, list));
+            }
+        }
+        return lists;
+    }
+
+    /** Reports what would block a restart. A copy lacks some of it, such as a key that does not match. */
+    private List<String> tlsProblems(MinorVersion minor) throws Failure, InterruptedException {
+        return Stream.concat(
+                        StartupFilesCheck.findings(host, member, connections).stream(),
+                        RevocationListCheck.findings(host, member, minor).stream())
+                .map(problem -> "in production, " + problem.what().lines().collect(Collectors.joining(": ")))
+                .toList();
     }
 
     private static Stream<String> missing(List<String> described, KeyMaterial keyMaterial, HostPaths paths) {
@@ -96,7 +137,7 @@ final class MemberInspection {
     }
 
     private Optional<String> pendingRestart() {
-        return member.runsOldBinary() || member.runsOldConfig()
+        return member.hasPendingRestart()
                 ? Optional.of(
                         "the binary or configuration has changed since etcd started; the files on disk were copied")
                 : Optional.empty();

@@ -70,7 +70,7 @@ final class LaterSteps {
         try {
             DiscoveredMember member = discovery.on(host, connections.of(host).unit());
             // In the middle of a step, the files may already be written for the next minor.
-            if (member.runsOldConfig() || member.runsOldBinary()) {
+            if (member.hasPendingRestart()) {
                 return List.of();
             }
             Optional<MinorVersion> running = member.process()

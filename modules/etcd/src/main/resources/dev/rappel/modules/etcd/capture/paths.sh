@@ -3,7 +3,7 @@
 #   link PATH TARGET
 #   entry PATH KIND MODE USER UID GROUP GID SIZE
 #   real GIVEN PATH
-#   certificate PATH BASE64    the first certificate in the file
+#   certificate PATH BASE64    each certificate in the file, in order
 #   password PATH
 # Content is classified here, so that a private key never leaves the host.
 tab=$(printf '\t')
@@ -26,8 +26,9 @@ describe() {
   printf 'entry\t%s\t%s\t%s\n' "$1" "$kind" "$(stat -c "%a$tab%U$tab%u$tab%G$tab%g$tab%s" -- "$1")"
   case $kind in TEXT | PRIVATE_KEY) ;; *) return ;; esac
   if grep -aqiE -e "$password" < "$1"; then printf 'password\t%s\n' "$1"; fi
-  certificate=$(sed -n '/^-----BEGIN CERTIFICATE-----/,/^-----END /{p;/^-----END /q;}' < "$1" | grep -v '^-' | tr -d '\r\n')
-  [ -z "$certificate" ] || printf 'certificate\t%s\t%s\n' "$1" "$certificate"
+  # The dot ends a certificate; it is not a character of base64.
+  sed -n '/^-----BEGIN CERTIFICATE-----/,/^-----END /{s/^-----END .*/./;/^-/!p;}' < "$1" | tr -d '\r\n' | tr . '\n' |
+    while IFS= read -r certificate; do printf 'certificate\t%s\t%s\n' "$1" "$certificate"; done
 }
 
 seen=$tab

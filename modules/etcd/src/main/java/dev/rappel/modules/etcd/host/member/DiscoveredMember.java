@@ -411,6 +411,11 @@ public record DiscoveredMember(
                 .findFirst();
     }
 
+    /** Whether the binary or the configuration has changed since the process started. */
+    public boolean hasPendingRestart() {
+        return runsOldBinary() || runsOldConfig();
+    }
+
     /** Whether the running binary differs from the installed one. */
     public boolean runsOldBinary() {
         Binary disk = binaries.get("etcd");
