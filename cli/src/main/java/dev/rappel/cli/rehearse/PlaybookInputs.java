@@ -4,6 +4,7 @@ import dev.rappel.cli.session.LoadedPlaybooks;
 import dev.rappel.cli.session.PlaybookOptions;
 import dev.rappel.cli.terminal.CommandOutput;
 import dev.rappel.engine.plan.MissingLocalFileCheck;
+import dev.rappel.engine.playbook.model.Task;
 import dev.rappel.engine.text.Failure;
 import java.nio.file.Path;
 import java.util.List;
@@ -42,6 +43,14 @@ record PlaybookInputs(List<Path> playbooks, Optional<Path> rollback, PlaybookOpt
                 .flatMap(playbook -> playbook.plays().stream())
                 .flatMap(play -> play.names().secrets().stream())
                 .collect(Collectors.toSet());
+    }
+
+    /** Returns the tasks of the playbooks, without those of the rollback. */
+    List<Task> tasks() throws Failure, InterruptedException {
+        return LoadedPlaybooks.of(playbooks, options).playbooks().stream()
+                .flatMap(playbook -> playbook.plays().stream())
+                .flatMap(play -> play.tasks().stream())
+                .toList();
     }
 
     /** Reports missing local files, such as a release archive. A capture does not need them. */

@@ -2,11 +2,14 @@ package dev.rappel.cli.rehearse;
 
 import dev.rappel.cli.progress.CommandProgress;
 import dev.rappel.cli.session.ConnectingCommandOptions;
+import dev.rappel.cli.session.HostScope;
 import dev.rappel.cli.session.PlanCreation;
 import dev.rappel.cli.terminal.CommandOutput;
 import dev.rappel.cli.terminal.ExitCode;
 import dev.rappel.engine.inventory.Inventory;
+import dev.rappel.engine.report.BlockedPlanText;
 import dev.rappel.engine.text.Failure;
+import dev.rappel.lab.process.ProgressListener;
 import java.nio.file.Path;
 
 /** The cluster to copy, as the command line describes it. */
@@ -31,6 +34,37 @@ record Production(
         }
         Inventory inventory = members.loaded().request().inventory().orElseThrow();
         return new Production(members, new PortableInventory(inventory, inputs.check()), connectionOptions, output);
+    }
+
+    /**
+     * Plans the playbooks on the members, which only reads them. The tasks that the twin skips are skipped here too.
+     *
+     * @param outputDirectory stands in for the directories that tasks write to on this machine
+     */
+    ProductionPlan plan(PlaybookInputs inputs, Path outputDirectory) throws InterruptedException {
+        HostScope scope = new HostScope(members.names(), outputDirectory);
+        try (CommandProgress progress = CommandProgress.open(output.err());
+                ProgressListener.Step step = progress.progress().start("planning the playbook on production");
+                PlanCreation planning = PlanCreation.within(scope, output.silent(), connectionOptions)) {
+            PlanCreation.Result result = planning.plan(inputs.playbooks(), inputs.options());
+            step.done();
+            return switch (result) {
+                case PlanCreation.Result.Created made ->
+                    made.plan().blocked()
+                            ? unplannable(new BlockedPlanText(made.plan()).refusalWithCauses())
+                            : new ProductionPlan.Planned(made.plan());
+                case PlanCreation.Result.Failed failed ->
+                    unplannable(failed.unreachable().values().stream()
+                            .findFirst()
+                            .orElseGet(() -> Failure.of(Failure.Kind.INVALID, "`rappel plan` reports errors in it")));
+            };
+        } catch (Failure failure) {
+            return unplannable(failure);
+        }
+    }
+
+    private ProductionPlan unplannable(Failure cause) {
+        return new ProductionPlan.Unplannable(output.secrets().mask(cause));
     }
 
     /** Writes the bundle, and closes the connections before it returns. */

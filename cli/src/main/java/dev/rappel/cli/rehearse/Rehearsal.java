@@ -6,8 +6,10 @@ import dev.rappel.cli.progress.CommandProgress;
 import dev.rappel.cli.session.PlaybookOptions;
 import dev.rappel.cli.session.ShippedFiles;
 import dev.rappel.engine.event.NextCommands;
+import dev.rappel.engine.event.RecordedRun;
 import dev.rappel.engine.event.RunState;
 import dev.rappel.engine.module.RollbackRecipe;
+import dev.rappel.engine.plan.Plan;
 import dev.rappel.engine.plan.PlanRequest;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.text.KnownSecrets;
@@ -37,7 +39,14 @@ import java.util.stream.Stream;
  * @param keep whether the twin will stay. It is then left as the playbook leaves it: the playbook runs again after the
  *     rollback, and a failed run is not rolled back.
  */
-record Rehearsal(Bundle bundle, Twin twin, PlaybookInputs inputs, TwinRuns runs, RehearsalView view, boolean keep) {
+record Rehearsal(
+        Bundle bundle,
+        ProductionPlan production,
+        Twin twin,
+        PlaybookInputs inputs,
+        TwinRuns runs,
+        RehearsalView view,
+        boolean keep) {
     /** Enough to notice a gap of a few milliseconds, without taking the twin's CPU. */
     private static final int REQUESTS_PER_SECOND = 100;
 
@@ -66,9 +75,36 @@ record Rehearsal(Bundle bundle, Twin twin, PlaybookInputs inputs, TwinRuns runs,
                 bundle.manifest(),
                 outcomes,
                 clients,
+                coverage(outcomes.firstEntry().getValue()),
                 compareData(),
-                runs.sandbox().skipped(),
                 notes);
+    }
+
+    /** A run that failed is not compared with a plan: it is bound to lack changes. */
+    private Observations.Coverage coverage(RunOutcome playbook) throws Failure, InterruptedException {
+        Optional<Failure> unplannable =
+                production instanceof ProductionPlan.Unplannable(Failure cause) ? Optional.of(cause) : Optional.empty();
+        if (!playbook.isDone()) {
+            return new Observations.Coverage(unplannable, List.of(), List.of());
+        }
+        Optional<Plan> expected = production instanceof ProductionPlan.Planned(Plan plan)
+                ? Optional.of(plan)
+                : playbook.run().map(RecordedRun::plan);
+        return new Observations.Coverage(
+                unplannable,
+                expected.map(plan -> MissingChanges.of(plan, playbook.run())).orElse(List.of()),
+                playbook.run().isPresent() ? notRestarted(playbook.run().get()) : List.of());
+    }
+
+    private List<String> notRestarted(RecordedRun run) throws Failure, InterruptedException {
+        PendingRestarts restarts = new PendingRestarts(inputs.tasks(), run);
+        return bundle.manifest().members().stream()
+                .filter(member -> member.service().pendingRestart()
+                        && restarts.isLeftOut(
+                                member.host().inventoryName(),
+                                member.service().unit().orElseThrow()))
+                .map(member -> member.host().inventoryName())
+                .toList();
     }
 
     private record Request(List<Path> playbooks, PlaybookOptions options) {}
@@ -77,11 +113,13 @@ record Rehearsal(Bundle bundle, Twin twin, PlaybookInputs inputs, TwinRuns runs,
         view.stage(stage, RunOutcome.title(request.playbooks()));
         load.mark(stage.id());
         var _ = load.takeDowntime();
+        var _ = load.takeQuorumLoss();
         RunOutcome outcome = runs.run(stage.id(), request.playbooks(), request.options());
         Map<URI, Duration> measured = load.takeDowntime();
+        Duration quorumLoss = load.takeQuorumLoss();
         SequencedMap<String, Duration> downtime = new LinkedHashMap<>();
         twin.clientUrlsByHost().forEach((host, url) -> downtime.put(host, measured.getOrDefault(url, Duration.ZERO)));
-        return (outcome.isDone() ? outcome : outcome.explainedBy(crashes())).withDowntime(downtime);
+        return (outcome.isDone() ? outcome : outcome.explainedBy(crashes())).withAvailability(downtime, quorumLoss);
     }
 
     /** Returns why members have exited, which a run cannot always see: a killed process logs nothing. */
@@ -132,7 +170,7 @@ record Rehearsal(Bundle bundle, Twin twin, PlaybookInputs inputs, TwinRuns runs,
                 : variable;
     }
 
-    private RehearsalResult.Data compareData() throws InterruptedException {
+    private Observations.Data compareData() throws InterruptedException {
         try (CommandProgress progress = CommandProgress.open(inputs.output().err());
                 ProgressListener.Step step = progress.progress().start("comparing the twin's data with the snapshot")) {
             Path after = runs.snapshot(MemberHosts.loadSnapshotPlay(
@@ -143,9 +181,9 @@ record Rehearsal(Bundle bundle, Twin twin, PlaybookInputs inputs, TwinRuns runs,
                             out -> bundle.copy(bundle.manifest().snapshot(), out));
             SnapshotComparison comparison = SnapshotComparison.of(before, after);
             step.done(QuantityText.count(comparison.compared(), "key"));
-            return new RehearsalResult.Data.Compared(comparison);
+            return new Observations.Data.Compared(comparison);
         } catch (Failure failure) {
-            return new RehearsalResult.Data.Unknown(failure);
+            return new Observations.Data.Unknown(failure);
         }
     }
 }

@@ -4,23 +4,34 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.rappel.engine.event.EventJson;
+import dev.rappel.engine.report.RehearsalSummary;
 import dev.rappel.modules.etcd.snapshot.SnapshotComparison;
 import java.util.Locale;
 
 /** Converts the result of a rehearsal to the last line of {@code --json}. */
 record RehearsalJson(RehearsalResult result, EventJson events) {
     ObjectNode tree() {
+        Verdict verdict = result.verdict();
         ObjectNode tree = JsonNodeFactory.instance
                 .objectNode()
                 .put("event", "rehearsal_ended")
-                .put("passed", result.passed())
+                .put("passed", verdict.outcome() == RehearsalSummary.Outcome.PASSED)
+                .put("verdict", verdict.outcome().id())
                 .put("snapshot_bytes", result.manifest().snapshot().size())
                 .put("revision", result.manifest().revision());
-        result.failure().ifPresent(failure -> tree.set("failure", events.failure(failure)));
+        verdict.violations().stream()
+                .findFirst()
+                .ifPresent(first -> tree.set("failure", events.failure(first.failure())));
+        ArrayNode violations = tree.putArray("violations");
+        verdict.violations()
+                .forEach(violation -> violations
+                        .addObject()
+                        .put("condition", violation.condition().id())
+                        .set("failure", events.failure(violation.failure())));
         ObjectNode runs = tree.putObject("runs");
         result.runs().forEach((stage, outcome) -> run(runs.putObject(stage.id()), outcome));
         tree.set("clients", result.clients().jsonTree());
-        if (result.data() instanceof RehearsalResult.Data.Compared(SnapshotComparison found)) {
+        if (result.data() instanceof Observations.Data.Compared(SnapshotComparison found)) {
             ArrayNode examples = tree.putObject("data")
                     .put("compared", found.compared())
                     .put("leased", found.leased())
@@ -40,7 +51,8 @@ record RehearsalJson(RehearsalResult result, EventJson events) {
     }
 
     private void run(ObjectNode node, RunOutcome outcome) {
-        node.put("playbook", outcome.title()).put("done", outcome.isDone());
+        node.put("playbook", outcome.title())
+                .put("done", outcome.isDone() && outcome.run().isPresent());
         outcome.run()
                 .ifPresent(run -> node.put("milliseconds", run.took().toMillis())
                         .put("journal", run.start().journal()));

@@ -1,12 +1,10 @@
 package dev.rappel.cli.rehearse;
 
 import dev.rappel.engine.plan.Confinement;
-import dev.rappel.engine.text.Failure;
 import dev.rappel.lab.load.LoadReport;
 import dev.rappel.lab.twin.Manifest;
-import dev.rappel.modules.etcd.snapshot.SnapshotComparison;
+import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.SequencedMap;
 
 /**
@@ -19,51 +17,48 @@ record RehearsalResult(
         Manifest manifest,
         SequencedMap<Stage, RunOutcome> runs,
         LoadReport clients,
-        Data data,
-        List<Confinement.SkippedTask> skipped,
+        Observations.Coverage coverage,
+        Observations.Data data,
         List<String> notes) {
-    /** The result of comparing the twin's data with production's snapshot. */
-    sealed interface Data {
-        record Compared(SnapshotComparison comparison) implements Data {}
-
-        record Unknown(Failure failure) implements Data {}
-    }
-
     RunOutcome playbook() {
         return runs.firstEntry().getValue();
     }
 
-    boolean passed() {
-        return failure().isEmpty();
-    }
-
-    /** Returns the first reason why the rehearsal failed. Whatever could not be verified counts as one. */
-    Optional<Failure> failure() {
+    List<Confinement.SkippedTask> skipped() {
         return runs.values().stream()
-                .flatMap(run -> run.failure().map(failure -> ofRun(run, failure)).stream())
-                .findFirst()
-                .or(() -> switch (data) {
-                    case Data.Unknown(Failure failure) ->
-                        Optional.of(failed("the data could not be compared").why(failure.getMessage()));
-                    case Data.Compared(SnapshotComparison comparison) ->
-                        comparison.isIntact()
-                                ? Optional.empty()
-                                : Optional.of(failed("the data differs from the snapshot")
-                                        .why("affected keys include " + String.join(", ", comparison.examples())));
-                })
-                .or(() -> switch (clients.verdict()) {
-                    case KEPT -> Optional.empty();
-                    case LOST -> Optional.of(failed("acknowledged writes were lost"));
-                    case UNPROVEN -> Optional.of(failed("the load client's writes could not be verified"));
-                });
+                .flatMap(run -> run.skipped().stream())
+                .distinct()
+                .toList();
     }
 
-    /** Drops the help, which is about repairing the twin. */
-    private static Failure ofRun(RunOutcome run, Failure failure) {
-        return failed(run.title() + ": " + failure.what()).why(failure.why()).evidence(failure.evidence());
+    Verdict verdict() {
+        return Verdict.of(new Observations(
+                (int) manifest.members().stream()
+                        .filter(member -> !member.learner())
+                        .count(),
+                runs.entrySet().stream()
+                        .map(run -> observe(run.getKey(), run.getValue()))
+                        .toList(),
+                coverage,
+                data,
+                clients.verdict()));
     }
 
-    private static Failure failed(String what) {
-        return Failure.of(Failure.Kind.FAILED, what);
+    private Observations.Run observe(Stage stage, RunOutcome run) {
+        return new Observations.Run(
+                run.title(),
+                run.failure(),
+                stage != Stage.REPEAT && run.skippedEverything(),
+                run.allowsOutage(),
+                run.quorumLoss(),
+                longestGap(clients.phases(), stage));
+    }
+
+    /** Writes do not count if the cluster already rejected them before the stage, as it does with a NOSPACE alarm. */
+    static Duration longestGap(List<LoadReport.Phase> phases, Stage stage) {
+        int index = phases.stream().map(LoadReport.Phase::name).toList().indexOf(stage.id());
+        Duration reads = phases.get(index).reads().longestGap().length();
+        Duration writes = phases.get(index).writes().longestGap().length();
+        return phases.get(index - 1).writes().ok() > 0 && writes.compareTo(reads) > 0 ? writes : reads;
     }
 }

@@ -19,9 +19,10 @@ import java.util.stream.Collectors;
 record RehearsalText(RehearsalResult result) {
     RehearsalSummary summary() {
         List<RehearsalSummary.Row> rows = new ArrayList<>();
-        result.failure()
-                .ifPresent(failure ->
-                        rows.add(row("why", failure.getMessage().lines().toList())));
+        Verdict verdict = result.verdict();
+        verdict.violations()
+                .forEach(violation -> rows.add(
+                        row("why", violation.failure().getMessage().lines().toList())));
         rows.add(row("twin", List.of(twin())));
         result.runs().forEach((stage, run) -> rows.add(row(stage.id(), List.of(run(run)))));
         if (!result.runs().containsKey(Stage.ROLLBACK)) {
@@ -33,7 +34,7 @@ record RehearsalText(RehearsalResult result) {
         rows.add(row("skipped", skipped(result.skipped())));
         rows.add(row("notes", result.notes()));
         rows.removeIf(row -> row.lines().isEmpty());
-        return new RehearsalSummary(result.passed(), rows);
+        return new RehearsalSummary(verdict.outcome(), rows);
     }
 
     private static RehearsalSummary.Row row(String label, List<String> lines) {
@@ -114,8 +115,8 @@ record RehearsalText(RehearsalResult result) {
 
     private String data() {
         return switch (result.data()) {
-            case RehearsalResult.Data.Unknown(Failure failure) -> "not compared: " + failure.what();
-            case RehearsalResult.Data.Compared(SnapshotComparison found) ->
+            case Observations.Data.Unknown(Failure failure) -> "not compared: " + failure.what();
+            case Observations.Data.Compared(SnapshotComparison found) ->
                 "%s compared with the snapshot: %d missing, %d changed%s"
                         .formatted(
                                 QuantityText.count(found.compared(), "key"),

@@ -33,7 +33,7 @@ import picocli.CommandLine.Spec;
         mixinStandardHelpOptions = true,
         description = {
             "Runs a playbook and its rollback on a twin of an etcd cluster, under load, and compares the data.",
-            "Production is only read: each member's binaries, unit and configuration, and one snapshot.",
+            "Production is only read: each member's binaries, unit and configuration, one snapshot, and the plan.",
             "The twin is a lab that cannot reach production. It needs root and Docker; --capture does not."
         },
         footer = {
@@ -49,8 +49,9 @@ import picocli.CommandLine.Spec;
             "  3:the rehearsal failed",
             "  4:the cluster cannot be copied, or the twin cannot be built on this machine",
             "  7:a production host is unreachable or refused the login",
+            " 10:the rehearsal is incomplete: the twin did not perform every change",
             " 64:usage error",
-            " 65:invalid input file",
+            " 65:invalid input file, or a damaged bundle",
             "130, 143:stopped on request"
         })
 public final class RehearseCommand implements Callable<Integer> {
@@ -126,21 +127,12 @@ public final class RehearseCommand implements Callable<Integer> {
     private void checkUsage() throws Failure {
         if (capture != null && (from != null || keep || rollback != null)) {
             throw usage("--capture builds no twin, so it cannot be combined with --from, --keep or --rollback");
-        } else if (capture != null && Files.exists(capture) && !isBundle(capture)) {
+        } else if (capture != null && Files.exists(capture) && !Bundle.isBundle(capture)) {
             throw usage("--capture would replace " + capture + ", which is not a bundle");
         } else if (capture == null && playbooks.isEmpty()) {
             throw usage("no playbook was given");
         } else if (from != null && (options.hasInventory() || members != null)) {
             throw usage("--from takes the hosts from the bundle, so it cannot be combined with -i or --members");
-        }
-    }
-
-    private static boolean isBundle(Path file) {
-        try {
-            var _ = Bundle.open(file);
-            return true;
-        } catch (Failure _) {
-            return false;
         }
     }
 
@@ -173,14 +165,16 @@ public final class RehearseCommand implements Callable<Integer> {
     }
 
     private ExitCode rehearse(CommandOutput output) throws Failure, InterruptedException, ReportedFailure {
-        try (Workspace workspace = Workspace.create()) {
+        TwinBuilder builder = builder();
+        try (var _ = builder.reserve(name);
+                Workspace workspace = Workspace.create()) {
             SignalHandling signals = spec.root().userObject() instanceof SignalHandling.Source root
                     ? root.signals()
                     : SignalHandling.none();
             TwinRehearsal rehearsal =
-                    new TwinRehearsal(builder(), name, keep, workspace, connectionOptions, signals, output);
+                    new TwinRehearsal(builder, name, keep, workspace, connectionOptions, signals, output);
             if (from != null) {
-                return rehearsal.run(Bundle.open(from), inputs(output), Map.of());
+                return rehearsal.run(Bundle.open(from), inputs(output), Map.of(), new ProductionPlan.Unknown());
             }
             Production production = production(output);
             inputs(output).checkLocalFiles();
@@ -188,7 +182,10 @@ public final class RehearseCommand implements Callable<Integer> {
             Path bundle = workspace.scratch().resolve("production.bundle");
             production.capture(bundle);
             return rehearsal.run(
-                    Bundle.open(bundle), inputs(output), production.inventory().secrets());
+                    Bundle.open(bundle),
+                    inputs(output),
+                    production.inventory().secrets(),
+                    production.plan(inputs(output), workspace.output()));
         }
     }
 }

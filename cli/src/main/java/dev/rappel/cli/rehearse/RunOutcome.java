@@ -3,6 +3,9 @@ package dev.rappel.cli.rehearse;
 import dev.rappel.engine.event.Event;
 import dev.rappel.engine.event.RecordedRun;
 import dev.rappel.engine.event.RunState;
+import dev.rappel.engine.ledger.Entry;
+import dev.rappel.engine.plan.Confinement;
+import dev.rappel.engine.plan.PlayPlan;
 import dev.rappel.engine.text.Failure;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -17,17 +20,25 @@ import java.util.stream.Stream;
  * The result of running playbooks on the twin.
  *
  * @param title the names of the playbooks
- * @param run empty if the plan could not be run
+ * @param run empty if the plan could not be run, or has no task for the twin
+ * @param skipped the tasks that would have left the twin
  * @param downtime how long each voting member did not answer, by host
+ * @param quorumLoss the longest time without a quorum
  */
 record RunOutcome(
-        String title, Optional<RecordedRun> run, Optional<Failure> failure, SequencedMap<String, Duration> downtime) {
-    RunOutcome(String title, Optional<RecordedRun> run, Optional<Failure> failure) {
-        this(title, run, failure, new LinkedHashMap<>());
+        String title,
+        Optional<RecordedRun> run,
+        Optional<Failure> failure,
+        List<Confinement.SkippedTask> skipped,
+        SequencedMap<String, Duration> downtime,
+        Duration quorumLoss) {
+    RunOutcome(
+            String title, Optional<RecordedRun> run, Optional<Failure> failure, List<Confinement.SkippedTask> skipped) {
+        this(title, run, failure, skipped, new LinkedHashMap<>(), Duration.ZERO);
     }
 
-    RunOutcome withDowntime(SequencedMap<String, Duration> measured) {
-        return new RunOutcome(title, run, failure, measured);
+    RunOutcome withAvailability(SequencedMap<String, Duration> downtime, Duration quorumLoss) {
+        return new RunOutcome(title, run, failure, skipped, downtime, quorumLoss);
     }
 
     /** Adds lines to the cause of the failure. */
@@ -37,7 +48,9 @@ record RunOutcome(
                 run,
                 failure.map(cause -> cause.why(
                         Stream.concat(cause.why().lines(), lines.stream()).collect(Collectors.joining("\n")))),
-                downtime);
+                skipped,
+                downtime,
+                quorumLoss);
     }
 
     static String title(List<Path> playbooks) {
@@ -52,6 +65,18 @@ record RunOutcome(
 
     boolean changedHosts() {
         return RunState.after(events()).isChanged();
+    }
+
+    /** Whether no task applied to the twin, or the only tasks that could have changed anything would have left it. */
+    boolean skippedEverything() {
+        return isDone()
+                && (run.isEmpty()
+                        || (skipped.stream().anyMatch(Confinement.SkippedTask::mayChange)
+                                && run.get().entries().stream().allMatch(Entry::onlyRead)));
+    }
+
+    boolean allowsOutage() {
+        return run.stream().flatMap(found -> found.plan().plays().stream()).anyMatch(PlayPlan::involvesOutage);
     }
 
     List<Event> events() {

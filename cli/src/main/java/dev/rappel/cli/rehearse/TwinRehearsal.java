@@ -52,7 +52,11 @@ record TwinRehearsal(
     }
 
     /** @param secrets the secret variables of production's inventory, by host */
-    ExitCode run(Bundle bundle, PlaybookInputs given, Map<String, List<InventoryVariable>> secrets)
+    ExitCode run(
+            Bundle bundle,
+            PlaybookInputs given,
+            Map<String, List<InventoryVariable>> secrets,
+            ProductionPlan production)
             throws Failure, InterruptedException, ReportedFailure {
         TwinInventory inventory = TwinInventory.write(bundle.manifest(), secrets, workspace);
         PlaybookInputs unbuilt = given.with(inventory.applyTo(given.options(), Optional.empty()));
@@ -67,10 +71,10 @@ record TwinRehearsal(
         boolean kept = false;
         try {
             RehearsalView view = new RehearsalView(output);
-            Sandbox sandbox =
-                    new Sandbox(TwinInventory.targets(twin), workspace.scratch().resolve("output"));
+            Sandbox sandbox = new Sandbox(TwinInventory.targets(twin), workspace.output());
             RehearsalResult result = new Rehearsal(
                             bundle,
+                            production,
                             twin,
                             given.with(inventory.applyTo(given.options(), twin.clientFiles())),
                             new TwinRuns(sandbox, workspace, connectionOptions, signals, output),
@@ -79,7 +83,7 @@ record TwinRehearsal(
                     .run();
             view.ended(result, writeReports(result), Optional.of(twin).filter(_ -> keep));
             kept = keep;
-            return result.passed() ? ExitCode.DONE : ExitCode.FAILED;
+            return result.verdict().exitCode();
         } finally {
             if (!kept) {
                 // A pending interrupt would abort the removal.

@@ -75,7 +75,7 @@ record TwinRuns(
             }
             return notRun(title, new BlockedPlanText(plan).refusalWithCauses());
         } else if (plan.outcomes().allMatch(PlannedOutcome.Skipped.class::isInstance)) {
-            return notRun(title, Failure.of(Failure.Kind.FAILED, "no task applies to the twin's hosts"));
+            return outcome(title, Optional.empty(), Optional.empty());
         }
         Path directory = workspace.newRun(name);
         Event.RunEnded ended = new RunExecution(to, connectionOptions.verbose(), signals, RunSettings.RECONNECT, true)
@@ -83,11 +83,14 @@ record TwinRuns(
         if (Thread.interrupted()) {
             throw new InterruptedException();
         }
-        return new RunOutcome(title, RecordedRun.read(directory.resolve("journal.jsonl")), ended.failure());
+        return outcome(title, RecordedRun.read(directory.resolve("journal.jsonl")), ended.failure());
     }
 
     private RunOutcome notRun(String title, Failure failure) {
-        return new RunOutcome(
-                title, Optional.empty(), Optional.of(output.secrets().mask(failure)));
+        return outcome(title, Optional.empty(), Optional.of(output.secrets().mask(failure)));
+    }
+
+    private RunOutcome outcome(String title, Optional<RecordedRun> run, Optional<Failure> failure) {
+        return new RunOutcome(title, run, failure, sandbox.scope().takeSkipped());
     }
 }

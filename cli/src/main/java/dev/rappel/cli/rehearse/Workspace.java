@@ -40,6 +40,11 @@ record Workspace(Path directory) implements AutoCloseable {
         return directory.resolve(SCRATCH_PREFIX + ProcessHandle.current().pid());
     }
 
+    /** Returns where tasks save their files, in place of any other directory on this machine. */
+    Path output() {
+        return scratch().resolve("output");
+    }
+
     /** Creates the directory for the journal of one run. */
     Path newRun(String name) throws Failure {
         try {

@@ -38,6 +38,7 @@ public final class PlanCreation implements AutoCloseable {
     private final ConnectingCommandOptions connectionOptions;
     private final boolean become;
     private final Optional<Continuation> continuation;
+    private Optional<HostScope> scope = Optional.empty();
     private Optional<Sandbox> sandbox = Optional.empty();
     private Optional<SharedConnections> shared = Optional.empty();
     private Optional<SharedConnections> owned = Optional.empty();
@@ -130,8 +131,16 @@ public final class PlanCreation implements AutoCloseable {
 
     /** Creates an instance whose sessions can reach only the hosts of a sandbox. */
     public static PlanCreation in(Sandbox sandbox, CommandOutput output, ConnectingCommandOptions connectionOptions) {
-        PlanCreation creation = new PlanCreation(output, connectionOptions, connectionOptions.become());
+        PlanCreation creation = within(sandbox.scope(), output, connectionOptions);
         creation.sandbox = Optional.of(sandbox);
+        return creation;
+    }
+
+    /** Creates an instance that connects as usual, but skips the tasks on hosts outside a scope. */
+    public static PlanCreation within(
+            HostScope scope, CommandOutput output, ConnectingCommandOptions connectionOptions) {
+        PlanCreation creation = new PlanCreation(output, connectionOptions, connectionOptions.become());
+        creation.scope = Optional.of(scope);
         return creation;
     }
 
@@ -205,7 +214,7 @@ public final class PlanCreation implements AutoCloseable {
                 become || request.become(),
                 secrets,
                 loaded.playbooks(),
-                sandbox.map(limits -> limits.confinement(all)));
+                scope.map(limits -> limits.confinement(all)));
         if (!problems.hasErrors()) {
             OfflineTaskCheck.errors(loaded.playbooks(), calls, inventory.get(), secrets)
                     .forEach(problems::add);
@@ -223,7 +232,7 @@ public final class PlanCreation implements AutoCloseable {
                 secrets,
                 connectionOptions.forks(request.config()));
         site = Optional.of(opened);
-        return sandbox.isPresent() ? Optional.of(sandbox.get().restrict(opened)) : site;
+        return scope.isPresent() ? Optional.of(scope.get().restrict(opened)) : site;
     }
 
     private Result plan(LoadedPlaybooks loaded, PlanRequest request, boolean allowPartial)

@@ -15,6 +15,8 @@ public enum ExitCode {
     UNREACHABLE(7),
     PUT_BACK(8),
     NEEDS_A_PERSON(9),
+    /** With {@code rehearse}: nothing failed, but not every change could be rehearsed. */
+    INCOMPLETE(10),
     USAGE(64),
     INVALID(65),
     INTERRUPTED(130);

@@ -38,11 +38,12 @@ final class SandboxTest {
             var made = (PlanCreation.Result.Created) planning.plan(List.of(playbook), options);
 
             assertThat(made.plan().changes()).isFalse();
+            List<Confinement.SkippedTask> skipped = sandbox.scope().takeSkipped();
             for (String host : List.of("here", "localhost")) {
                 assertThatThrownBy(() -> made.session().connections().to(host, RunAs.LOGIN))
                         .isInstanceOf(Failure.class);
-                assertThat(sandbox.skipped())
-                        .contains(new Confinement.SkippedTask("Touch", host, Confinement.Reason.OTHER_HOST));
+                assertThat(skipped)
+                        .contains(new Confinement.SkippedTask("Touch", host, Confinement.Reason.OTHER_HOST, true));
             }
         }
     }

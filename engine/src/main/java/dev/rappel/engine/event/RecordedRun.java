@@ -150,9 +150,14 @@ public record RecordedRun(Event.RunStarted start, List<Event> events) {
         return LedgerJson.unseal(ledger, secrets);
     }
 
+    /** Returns the attempts to change a host, including those of the runs that it continues. */
+    public List<Entry> entries() {
+        return LedgerFold.of(events).entries();
+    }
+
     /** Whether the run was going to change a host, has changed one, or continues a run that has. */
     public boolean hasChanges() {
-        return plan().changes() || !LedgerFold.of(events).entries().isEmpty();
+        return plan().changes() || !entries().isEmpty();
     }
 
     /** Whether any of its changes, or of those before it, is still in place and can be reverted. */
@@ -164,7 +169,7 @@ public record RecordedRun(Event.RunStarted start, List<Event> events) {
 
     /** Returns the hosts that were changed on behalf of others. */
     public List<String> delegates() {
-        return LedgerFold.of(events).entries().stream()
+        return entries().stream()
                 .filter(entry -> !entry.on().equals(entry.place().host()))
                 .map(Entry::on)
                 .distinct()

@@ -435,7 +435,13 @@ public final class CallResolver {
             }
         }
         if (!mayRunOn(on)) {
-            return confinement.orElseThrow().skip(title(task, names), on, Confinement.Reason.OTHER_HOST);
+            return confinement
+                    .orElseThrow()
+                    .skip(
+                            title(task, names),
+                            on,
+                            Confinement.Reason.OTHER_HOST,
+                            !module(spec).isReadOnly());
         }
         switch (task.become()
                 .user()

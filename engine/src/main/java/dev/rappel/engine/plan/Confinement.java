@@ -28,15 +28,19 @@ public record Confinement(Set<String> hosts, Path outputDirectory, Consumer<Skip
         }
     }
 
-    /** A task that was skipped on a host. */
-    public record SkippedTask(String title, String host, Reason reason) {}
+    /**
+     * A task that was skipped on a host.
+     *
+     * @param mayChange whether its module can change anything
+     */
+    public record SkippedTask(String title, String host, Reason reason, boolean mayChange) {}
 
     public Confinement {
         hosts = Set.copyOf(hosts);
     }
 
-    CallResolution skip(String title, String host, Reason reason) {
-        skips.accept(new SkippedTask(title, host, reason));
+    CallResolution skip(String title, String host, Reason reason, boolean mayChange) {
+        skips.accept(new SkippedTask(title, host, reason, mayChange));
         return new CallResolution.Skipped(reason.text());
     }
 
@@ -47,6 +51,6 @@ public record Confinement(Set<String> hosts, Path outputDirectory, Consumer<Skip
         }
         return writer.redirectOutput(ready.call().args(), outputDirectory)
                 .<CallResolution>map(args -> ready.with(ready.call().withArgs(args)))
-                .orElseGet(() -> skip(ready.title(), ready.on(), Reason.LOCAL_OUTPUT));
+                .orElseGet(() -> skip(ready.title(), ready.on(), Reason.LOCAL_OUTPUT, true));
     }
 }
