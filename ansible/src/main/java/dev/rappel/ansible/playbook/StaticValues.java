@@ -10,6 +10,7 @@ import dev.rappel.ansible.vars.Templates;
 import dev.rappel.ansible.vars.VariableStack;
 import dev.rappel.engine.inventory.Host;
 import dev.rappel.engine.text.Diagnostic;
+import dev.rappel.engine.text.SecretSink;
 import dev.rappel.engine.text.SourceSpan;
 import dev.rappel.engine.value.EvaluationResult;
 import dev.rappel.engine.value.NameBindings;
@@ -59,7 +60,7 @@ final class StaticValues implements TaskCompiler.Constants {
                     ? new NameBindings.Unknown()
                     : new NameBindings.Absent();
         };
-        return variables.on(host, learned, _ -> {});
+        return variables.on(host, learned, SecretSink.NONE);
     }
 
     void predict(HostScope scope, String key, Value value) {
@@ -90,7 +91,7 @@ final class StaticValues implements TaskCompiler.Constants {
      * used only if there is no other way.
      */
     String importedName(Evaluable name, YamlNode node, VariableStack variables) throws Refusal {
-        HostScope hostless = variables.on(Optional.empty(), _ -> new NameBindings.Absent(), _ -> {});
+        HostScope hostless = variables.on(Optional.empty(), _ -> new NameBindings.Absent(), SecretSink.NONE);
         return text(
                 JinjaExpression.evaluate(name, hostless, node.span())
                                 instanceof EvaluationResult.Known(Value.Scalar text)

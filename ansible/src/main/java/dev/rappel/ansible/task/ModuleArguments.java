@@ -334,17 +334,15 @@ final class ModuleArguments {
     }
 
     private Evaluable concealed(String name, Evaluable argument, NoLog noLog) {
-        if (SUBJECTS.contains(name) && spec.argument(name).isPresent()) {
+        if ((SUBJECTS.contains(name) && spec.argument(name).isPresent()) || typeOf(name) instanceof ValueType.Choice) {
             return argument;
         }
-        return argument.then((value, scope) -> {
-            if (!noLog.applies(scope) || typeOf(name) instanceof ValueType.Choice) {
-                return new Binding.Known(value);
-            }
-            NoLog.mask(value, scope);
-            return new Binding.Known(
-                    UntypedDecoder.map(value, leaf -> leaf instanceof Value.Text ? new Value.Secret(leaf) : leaf));
-        });
+        return noLog.masking(argument)
+                .then((value, scope) -> new Binding.Known(
+                        noLog.applies(scope)
+                                ? UntypedDecoder.map(
+                                        value, leaf -> leaf instanceof Value.Text ? new Value.Secret(leaf) : leaf)
+                                : value));
     }
 
     /** Decodes the arguments as the engine will, to find a value that the module rejects before the run. */

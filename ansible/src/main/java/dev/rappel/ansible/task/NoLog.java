@@ -23,20 +23,24 @@ public record NoLog(Evaluable condition) {
 
     /** Returns the loop with its items masked in all output. */
     public Loop masking(Loop loop) {
-        return loop.withItems(loop.items().then((items, scope) -> {
-            if (applies(scope)) {
-                mask(items, scope);
-            }
-            return new Binding.Known(items);
-        }));
+        return loop.withItems(masking(loop.items()));
     }
 
-    /** Masks the strings of a value in all output. */
-    static void mask(Value value, HostScope scope) {
+    /** Returns the same value. If {@code no_log} applies, its strings and its {@code -e} values are masked in all output. */
+    Evaluable masking(Evaluable value) {
+        Evaluable masked = value.then((known, scope) -> {
+            mask(known, scope);
+            return new Binding.Known(known);
+        });
+        return scope -> applies(scope)
+                ? masked.evaluate(scope.forNoLog())
+                : value.evaluate(scope).force();
+    }
+
+    private static void mask(Value value, HostScope scope) {
         switch (value) {
             case Value.Text(String text)
-            when text.length() >= MIN_MASKED_LENGTH && !text.contains("\n") ->
-                scope.maskSecretsIn(new Value.Secret(value));
+            when text.length() >= MIN_MASKED_LENGTH && !text.contains("\n") -> scope.hide(text);
             case Value.ListValue(var items) -> items.forEach(item -> mask(item, scope));
             case Value.MapValue(var fields) -> fields.values().forEach(field -> mask(field, scope));
             default -> {}

@@ -5,6 +5,7 @@ import dev.rappel.engine.inventory.Host;
 import dev.rappel.engine.playbook.model.TaskScope;
 import dev.rappel.engine.text.Diagnostic;
 import dev.rappel.engine.text.DiagnosticCode;
+import dev.rappel.engine.text.SecretSink;
 import dev.rappel.engine.text.SourceSpan;
 import dev.rappel.engine.value.EvaluationResult;
 import dev.rappel.engine.value.NameBindings;
@@ -13,7 +14,6 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Consumer;
 
 /**
  * The variables of an Ansible task, as the engine sees them.
@@ -31,7 +31,7 @@ public record AnsibleTaskScope(VariableStack stack, List<Evaluable> parts, Sourc
     }
 
     @Override
-    public NameBindings bindings(Host host, NameBindings learned, Consumer<String> mask) {
+    public NameBindings bindings(Host host, NameBindings learned, SecretSink mask) {
         return stack.on(Optional.of(host), learned, mask);
     }
 
@@ -52,5 +52,10 @@ public record AnsibleTaskScope(VariableStack stack, List<Evaluable> parts, Sourc
             }
         }
         return found.stream().findFirst();
+    }
+
+    @Override
+    public void registerSecrets(NameBindings bindings) {
+        parts.forEach(part -> JinjaExpression.evaluate(part, (HostScope) bindings, span));
     }
 }

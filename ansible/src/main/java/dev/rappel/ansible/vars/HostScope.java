@@ -10,7 +10,9 @@ import dev.rappel.engine.inventory.VariableLayers;
 import dev.rappel.engine.playbook.model.PlaybookErrorCode;
 import dev.rappel.engine.playbook.model.TaskScope;
 import dev.rappel.engine.text.Diagnostic;
+import dev.rappel.engine.text.SecretSink;
 import dev.rappel.engine.value.NameBindings;
+import dev.rappel.engine.value.NamedSecrets;
 import dev.rappel.engine.value.SecretTexts;
 import dev.rappel.engine.value.Value;
 import java.util.ArrayList;
@@ -22,6 +24,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /**
  * Resolves variables for one evaluation on one host. Templated variables are evaluated on first use. Not thread-safe.
@@ -44,19 +47,22 @@ public final class HostScope implements NameBindings {
     /** The state that a scope shares with those derived from it. */
     private static final class Shared {
         final NameBindings learned;
-        final Consumer<String> mask;
+        final SecretSink mask;
         final Map<String, HostScope> hostvars = new HashMap<>();
 
         /** Receives the unsupported features that an evaluation may need once its inputs are known. */
         Optional<Consumer<Diagnostic>> probe = Optional.empty();
 
-        Shared(NameBindings learned, Consumer<String> mask) {
+        /** In an evaluation for a task with {@code no_log}, the ordinary scope of that task. */
+        Optional<HostScope> noLog = Optional.empty();
+
+        Shared(NameBindings learned, SecretSink mask) {
             this.learned = learned;
             this.mask = mask;
         }
     }
 
-    HostScope(VariableStack stack, Optional<Host> host, NameBindings learned, Consumer<String> mask) {
+    HostScope(VariableStack stack, Optional<Host> host, NameBindings learned, SecretSink mask) {
         this(stack, stack.layers(), host, learned, new Shared(learned, mask));
     }
 
@@ -85,6 +91,14 @@ public final class HostScope implements NameBindings {
         List<Layer> more = new ArrayList<>(layers);
         more.add(overrides);
         return new HostScope(stack, more, host, learned, shared);
+    }
+
+    /** Returns a scope that takes every {@code -e} value that its templates refer to for a secret. */
+    public HostScope forNoLog() {
+        Shared hiding = new Shared(shared.learned, shared.mask);
+        hiding.probe = shared.probe;
+        hiding.noLog = shared.noLog.or(() -> Optional.of(this));
+        return new HostScope(stack, layers, host, learned, hiding);
     }
 
     /** Returns the same task's variables on another host, as for a delegate. */
@@ -126,6 +140,7 @@ public final class HostScope implements NameBindings {
         for (Layer layer : layers.reversed()) {
             Optional<Binding> found = layer.find(name, this);
             if (found.isPresent()) {
+                shared.noLog.ifPresent(task -> task.hideExtraValues(name, layer, found.get()));
                 return found.get();
             }
         }
@@ -158,12 +173,18 @@ public final class HostScope implements NameBindings {
     }
 
     public JinjaContext context() {
-        return new JinjaContext(
-                this::lookup, play().playbook().files(), name -> Optional.ofNullable(System.getenv(name)));
+        return new JinjaContext(this::lookup, play().playbook().files(), this::environment);
+    }
+
+    private Optional<String> environment(String name) {
+        Optional<String> value = Optional.ofNullable(System.getenv(name));
+        value.ifPresent(text -> NamedSecrets.register(name, new Value.Text(text), shared.mask));
+        return value;
     }
 
     Binding evaluate(InventoryVariable variable) {
-        return play().playbook().compile(variable).evaluate(this);
+        return InferredSecrets.watch(
+                variable.name(), play().playbook().compile(variable).evaluate(this), shared.mask);
     }
 
     /** Evaluates an element of a container at most once. */
@@ -188,6 +209,12 @@ public final class HostScope implements NameBindings {
             Binding result = template.evaluate(context());
             if (result instanceof Binding.Unknown) {
                 probe(template);
+            }
+            if (shared.noLog.isPresent() && !(result instanceof Binding.Known)) {
+                // The request is stored before the rest of the template can be evaluated.
+                template.names().stream()
+                        .filter(name -> !UNBOUNDED.contains(name))
+                        .forEach(name -> lookup(name).force());
             }
             return result;
         } finally {
@@ -216,7 +243,23 @@ public final class HostScope implements NameBindings {
 
     /** Registers the secrets in a value for masking. */
     public void maskSecretsIn(Value value) {
-        SecretTexts.maskSecrets(value, shared.mask);
+        SecretTexts.maskSecrets(value, shared.mask::add);
+    }
+
+    /** Masks an argument of a {@code no_log} task in all output. */
+    public void hide(String argument) {
+        shared.mask.addHidden(argument);
+    }
+
+    /** Takes a variable for a secret if it is set with {@code -e}, or else the {@code -e} values that were copied into it. */
+    private void hideExtraValues(String variable, Layer layer, Binding value) {
+        Layer extra = play().playbook().extra();
+        if (layer.equals(extra)) {
+            InferredSecrets.registerAll(variable, value, _ -> true, shared.mask);
+        } else if (value instanceof Binding.Known(Value known)) {
+            Predicate<String> isCopied = text -> InferredSecrets.isCopiedInto(known, text);
+            extra.names(this).forEach(name -> InferredSecrets.registerAll(name, lookup(name), isCopied, shared.mask));
+        }
     }
 
     @Override

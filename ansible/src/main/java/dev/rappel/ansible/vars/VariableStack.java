@@ -1,10 +1,10 @@
 package dev.rappel.ansible.vars;
 
 import dev.rappel.engine.inventory.Host;
+import dev.rappel.engine.text.SecretSink;
 import dev.rappel.engine.value.NameBindings;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
@@ -47,7 +47,7 @@ public record VariableStack(
     }
 
     /** Returns the variables on a host, or those that do not depend on one. */
-    public HostScope on(Optional<Host> host, NameBindings learned, Consumer<String> mask) {
+    public HostScope on(Optional<Host> host, NameBindings learned, SecretSink mask) {
         return new HostScope(this, host, learned, mask);
     }
 

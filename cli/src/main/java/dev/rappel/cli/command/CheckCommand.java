@@ -60,15 +60,17 @@ public final class CheckCommand implements Callable<Integer> {
     @Option(names = "--json", description = "Print JSON Lines on standard output.")
     private boolean json;
 
+    private final KnownSecrets secrets = new KnownSecrets();
+
     @Override
     public Integer call() throws Failure, InterruptedException {
         LoadedPlaybooks loaded = LoadedPlaybooks.of(files, options);
         if (!loaded.problems().hasErrors()) {
-            KnownSecrets secrets = new KnownSecrets();
+
             CallResolver calls = new CallResolver(loaded.request().modules(), Map.of(), false, secrets);
             UnsupportedFeatureCheck.find(loaded.playbooks(), calls).forEach(loaded.problems()::add);
             if (!loaded.problems().hasErrors()) {
-                loaded.request().inventory().ifPresent(inventory -> checkOffline(loaded, inventory, calls, secrets));
+                loaded.request().inventory().ifPresent(inventory -> checkOffline(loaded, inventory, calls));
             }
         }
         return show(
@@ -79,8 +81,7 @@ public final class CheckCommand implements Callable<Integer> {
     }
 
     /** Runs the checks that planning performs before it connects. */
-    private static void checkOffline(
-            LoadedPlaybooks loaded, Inventory inventory, CallResolver calls, KnownSecrets secrets) {
+    private void checkOffline(LoadedPlaybooks loaded, Inventory inventory, CallResolver calls) {
         // Only a warning: the run may happen on another machine that has the files.
         MissingLocalFileCheck.missing(loaded.playbooks(), inventory)
                 .forEach(missing -> loaded.problems().add(missing.asWarning()));
@@ -98,9 +99,9 @@ public final class CheckCommand implements Callable<Integer> {
             Optional<Inventory> inventory) {
         PrintWriter out = spec.commandLine().getOut();
         if (json) {
-            problems.sorted().forEach(d -> out.println(DiagnosticJson.line(d)));
+            problems.sorted().forEach(d -> out.println(secrets.mask(DiagnosticJson.line(d))));
         } else {
-            DiagnosticsView.print(problems, spec.commandLine().getErr());
+            DiagnosticsView.print(problems, spec.commandLine().getErr(), secrets);
         }
         if (!problems.hasErrors() && !json) {
             out.println("ok: " + summary(kinds, playbooks, inventory));

@@ -13,6 +13,7 @@ import dev.rappel.engine.inventory.InventoryReader;
 import dev.rappel.engine.text.DiagnosticCollector;
 import dev.rappel.engine.text.DidYouMean;
 import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.text.KnownSecrets;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -109,7 +110,7 @@ public final class InventoryCommand implements Callable<Integer> {
         Inventory inventory = inputs.vault().whileUnlocked(() -> read(scriptTimeout, problems));
         Optional<HostLimit> hostLimit = limit == null ? Optional.empty() : HostLimit.parse(limit, problems);
         Collection<Host> hosts = hosts(inventory, hostLimit, problems);
-        DiagnosticsView.print(problems, spec.commandLine().getErr());
+        DiagnosticsView.print(problems, spec.commandLine().getErr(), new KnownSecrets());
         if (problems.hasErrors()) {
             return ExitCode.INVALID.number();
         }

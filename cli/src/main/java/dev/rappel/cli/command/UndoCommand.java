@@ -56,7 +56,7 @@ public final class UndoCommand implements Callable<Integer> {
     @Option(
             names = {"-e", "--extra-vars"},
             paramLabel = "NAME=VALUE|@FILE",
-            description = "Variables in addition to those of the original run. Secrets must be passed again.")
+            description = "Variables in addition to those of the original run. Marked secrets must be passed again.")
     private List<String> extra = List.of();
 
     @Mixin

@@ -11,6 +11,7 @@ import dev.rappel.engine.plan.ObservedResult;
 import dev.rappel.engine.run.PlanRunner;
 import dev.rappel.engine.run.Prompter;
 import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.text.SecretsFile;
 import dev.rappel.engine.value.Value;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -104,6 +105,7 @@ final class ClusterRunner {
                 return run(made, directory, listener);
             } finally {
                 Files.deleteIfExists(directory.resolve("journal.jsonl"));
+                SecretsFile.delete(directory.resolve("journal.jsonl"));
                 Files.delete(directory);
             }
         } catch (IOException e) {

@@ -248,9 +248,11 @@ public final class FleetRun {
             }
         }
 
+        /** Returns the arguments without the marked secrets, which the log does not hold. */
         private String arguments(FleetEntry.Started start) {
             return PlanRequest.quote(start.request().arguments().stream()
-                    .map(output.secrets()::mask)
+                    .map(output.secrets()::unseal)
+                    .map(output.secrets().declaredOnly()::mask)
                     .toList());
         }
 

@@ -17,6 +17,7 @@ import dev.rappel.engine.text.DiagnosticCollector;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.text.KnownSecrets;
 import dev.rappel.engine.value.NameBindings;
+import dev.rappel.engine.value.NamedSecrets;
 import dev.rappel.engine.value.SecretTexts;
 import dev.rappel.engine.value.Value;
 import java.util.ArrayList;
@@ -171,7 +172,7 @@ final class ConnectionSettingsByHost {
         PlayNames known = own ? play.names() : play.names().with(host);
         VariableLayers vars = known.vars(host).with(loaded.extra());
         registerSecrets(vars, secrets);
-        NameBindings names = known.bindings(host, List.of(), _ -> new NameBindings.Absent(), secrets::add);
+        NameBindings names = known.bindings(host, List.of(), _ -> new NameBindings.Absent(), secrets);
         known.secrets().forEach(names::find);
         List<InventoryVariable> rendered = new ArrayList<>();
         for (Map.Entry<String, VariableLayers.Definition> entry : vars.all().entrySet()) {
@@ -204,8 +205,12 @@ final class ConnectionSettingsByHost {
     }
 
     private static void registerSecrets(VariableLayers vars, KnownSecrets secrets) {
-        vars.layers()
-                .forEach(l -> l.variables().values().forEach(v -> SecretTexts.maskSecrets(v.value(), secrets::add)));
+        for (VariableLayers.Layer layer : vars.layers()) {
+            for (InventoryVariable variable : layer.variables().values()) {
+                SecretTexts.maskSecrets(variable.value(), secrets::add);
+                NamedSecrets.register(variable.name(), variable.value(), secrets);
+            }
+        }
     }
 
     /** Returns the settings of every host that the run may connect to, by name. */

@@ -18,6 +18,7 @@ import dev.rappel.engine.ssh.HostConnections;
 import dev.rappel.engine.text.DiagnosticCollector;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.text.KnownSecrets;
+import dev.rappel.engine.value.NamedSecrets;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
@@ -190,6 +191,7 @@ public final class PlanCreation implements AutoCloseable {
             throws Failure, InterruptedException {
         DiagnosticCollector problems = loaded.problems();
         Optional<Inventory> inventory = loaded.request().inventory();
+        loaded.request().extra().forEach(extra -> NamedSecrets.register(extra.name(), extra.value(), output.secrets()));
         if (problems.hasErrors()) {
             output.problems(problems);
             return Optional.empty();

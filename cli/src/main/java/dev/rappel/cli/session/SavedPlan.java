@@ -1,13 +1,18 @@
 package dev.rappel.cli.session;
 
 import dev.rappel.engine.fleet.ClusterPlans;
+import dev.rappel.engine.inventory.InventoryVariable;
+import dev.rappel.engine.plan.AdHocTask;
 import dev.rappel.engine.plan.Plan;
 import dev.rappel.engine.plan.PlanDifference;
 import dev.rappel.engine.plan.PlanFile;
 import dev.rappel.engine.plan.PlanRequest;
+import dev.rappel.engine.playbook.read.ExtraVariables;
+import dev.rappel.engine.text.DiagnosticCollector;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.text.KnownSecrets;
 import dev.rappel.engine.text.SecretMasker;
+import dev.rappel.engine.text.SecretsFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -58,14 +63,17 @@ public record SavedPlan(Path file, Plan plan) {
         }
         rejectPipes();
         rejectMaskedOptions();
+        new SecretsFile(file, secrets).load();
         List<String> unmasked = plan.request().extra().stream()
+                .map(secrets::unseal)
                 .filter(saved -> !saved.contains(SecretMasker.MASK))
                 .toList();
-        if (!unmasked.equals(plan.request().extra())) {
+        Optional<AdHocTask> task = task(secrets);
+        if (unmasked.size() < plan.request().extra().size()) {
             // An argument may have been masked only because it contains a word that a vault also holds.
             LoadedPlaybooks.of(
                             playbooks(),
-                            options(given, unmasked),
+                            options(given, unmasked, task),
                             plan.request().become(),
                             0)
                     .registerSecrets(secrets);
@@ -75,6 +83,8 @@ public record SavedPlan(Path file, Plan plan) {
             String saved = secrets.unseal(stored);
             if (!saved.contains(SecretMasker.MASK)) {
                 extra.add(saved);
+            } else if (secrets.lacksKept(saved)) {
+                requirePassedAgain(saved, given, secrets);
             } else if (given.hosts().extra().isEmpty()) {
                 throw Failure.of(
                                 Failure.Kind.REFUSED,
@@ -83,10 +93,41 @@ public record SavedPlan(Path file, Plan plan) {
                         .help("pass it again with -e");
             }
         }
-        return options(given, extra);
+        return options(given, extra, task);
     }
 
-    private PlaybookOptions options(PlaybookOptions given, List<String> savedExtra) {
+    /** An argument whose secret is lost can be left out only if the command line sets all of its variables. */
+    private void requirePassedAgain(String saved, PlaybookOptions given, KnownSecrets secrets) throws Failure {
+        String masked = secrets.mask(saved);
+        if (!variableNames(given.hosts().extra()).containsAll(variableNames(List.of(masked)))
+                || given.hosts().extra().isEmpty()) {
+            throw SecretsFile.missing(file)
+                    .help("restore it, or pass this again with its value: " + PlanRequest.quote(List.of("-e", masked)));
+        }
+    }
+
+    private static List<String> variableNames(List<String> extra) {
+        return extra.stream()
+                .flatMap(argument -> ExtraVariables.parse(argument, new DiagnosticCollector()).stream())
+                .map(InventoryVariable::name)
+                .toList();
+    }
+
+    /** Returns the task of {@code rappel exec}, with the secrets in its arguments restored. */
+    private Optional<AdHocTask> task(KnownSecrets secrets) throws Failure {
+        Optional<AdHocTask> task = plan.request()
+                .task()
+                .map(saved -> new AdHocTask(saved.pattern(), saved.module(), secrets.unseal(saved.arguments())));
+        String arguments = task.map(AdHocTask::arguments).orElse("");
+        if (secrets.lacksKept(arguments)) {
+            throw SecretsFile.missing(file).help("restore it, or run the command again");
+        } else if (arguments.contains(SecretMasker.MASK)) {
+            throw incomplete(arguments);
+        }
+        return task;
+    }
+
+    private PlaybookOptions options(PlaybookOptions given, List<String> savedExtra, Optional<AdHocTask> task) {
         List<String> extra = Stream.concat(savedExtra.stream().map(this::behindAt), given.hosts().extra().stream())
                 .toList();
         PlanRequest request = plan.request();
@@ -102,7 +143,7 @@ public record SavedPlan(Path file, Plan plan) {
                         request.access(),
                         request.ansible(),
                         request.config(),
-                        request.task(),
+                        task,
                         request.cluster()),
                 given.hosts().access());
     }
@@ -130,15 +171,21 @@ public record SavedPlan(Path file, Plan plan) {
         Optional<String> masked = Stream.concat(
                         request.arguments().stream(),
                         request.config().values().values().stream().flatMap(List::stream))
-                .filter(argument ->
-                        argument.contains(SecretMasker.MASK) && !request.extra().contains(argument))
+                .filter(argument -> argument.contains(SecretMasker.MASK)
+                        && !request.extra().contains(argument)
+                        && request.task()
+                                .filter(task -> task.arguments().equals(argument))
+                                .isEmpty())
                 .findFirst();
         if (masked.isPresent()) {
-            throw Failure.of(Failure.Kind.REFUSED, "the original options were not saved completely")
-                    .why(masked.get() + " contains the text of a secret, such as a value from an encrypted file")
-                    .help(
-                            "run the playbook with the original options; move values that are not secret out of the vault");
+            throw incomplete(masked.get());
         }
+    }
+
+    private static Failure incomplete(String argument) {
+        return Failure.of(Failure.Kind.REFUSED, "the original options were not saved completely")
+                .why(argument + " contains the text of a secret, such as a value from an encrypted file")
+                .help("run the playbook with the original options; move values that are not secret out of the vault");
     }
 
     public List<Path> playbooks() {

@@ -42,7 +42,7 @@ public record CommandOutput(PrintWriter out, PrintWriter err, boolean json, Know
             }
             out.flush();
         } else {
-            DiagnosticsView.print(problems, err);
+            DiagnosticsView.print(problems, err, secrets);
         }
     }
 

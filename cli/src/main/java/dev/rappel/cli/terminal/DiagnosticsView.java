@@ -2,15 +2,16 @@ package dev.rappel.cli.terminal;
 
 import dev.rappel.engine.text.DiagnosticCollector;
 import dev.rappel.engine.text.DiagnosticPrinter;
+import dev.rappel.engine.text.KnownSecrets;
 import java.io.PrintWriter;
 
 /** Prints diagnostics about the user's files to standard error. */
 public final class DiagnosticsView {
     private DiagnosticsView() {}
 
-    public static void print(DiagnosticCollector problems, PrintWriter err) {
+    public static void print(DiagnosticCollector problems, PrintWriter err, KnownSecrets secrets) {
         if (!problems.isEmpty()) {
-            err.print(new DiagnosticPrinter(OutputCapabilities.err()).print(problems.sorted()));
+            err.print(secrets.mask(new DiagnosticPrinter(OutputCapabilities.err()).print(problems.sorted())));
             err.flush();
         }
     }

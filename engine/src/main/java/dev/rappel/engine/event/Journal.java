@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.text.KnownSecrets;
+import dev.rappel.engine.text.SecretsFile;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -29,6 +30,7 @@ public final class Journal implements AutoCloseable {
     private final Path file;
     private final FileOutputStream out;
     private final EventJson json;
+    private final SecretsFile kept;
     private long last;
     private long length;
     private Optional<IOException> broken = Optional.empty();
@@ -37,6 +39,7 @@ public final class Journal implements AutoCloseable {
         this.file = file;
         this.out = out;
         this.json = EventJson.forJournal(secrets);
+        this.kept = new SecretsFile(file, secrets);
     }
 
     /**
@@ -128,7 +131,12 @@ public final class Journal implements AutoCloseable {
             line.put("format", FORMAT);
         }
         line.setAll(json.write(event));
-        byte[] bytes = (line + "\n").getBytes(StandardCharsets.UTF_8);
+        String text = line + "\n";
+        // A final event needs no secret, and must be written even if the disk is full.
+        if (!isFinalEvent(event)) {
+            kept.keep(text);
+        }
+        byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
         out.write(bytes);
         last++;
         length += bytes.length;

@@ -1,9 +1,6 @@
 package dev.rappel.engine.event;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.fasterxml.jackson.databind.node.TextNode;
 import dev.rappel.engine.ledger.BatchFailure;
 import dev.rappel.engine.ledger.Entry;
 import dev.rappel.engine.ledger.Interruption;
@@ -12,7 +9,10 @@ import dev.rappel.engine.ledger.Ledger;
 import dev.rappel.engine.ledger.Outline;
 import dev.rappel.engine.ledger.TaskOutcome;
 import dev.rappel.engine.module.RunAs;
+import dev.rappel.engine.plan.ActJson;
+import dev.rappel.engine.plan.ValueJson;
 import dev.rappel.engine.text.KnownSecrets;
+import java.util.stream.Stream;
 
 /** Serializes a ledger and its parts for the journal. */
 final class LedgerJson {
@@ -65,28 +65,22 @@ final class LedgerJson {
                 from.texts("undoing"));
     }
 
+    /** Whether a result or an undo lacks a value that the journal's secrets file should have provided. */
+    static boolean lacksKept(Ledger ledger, KnownSecrets secrets) {
+        KnownSecrets sealing = secrets.sealing();
+        ValueJson values = new ValueJson(sealing);
+        ActJson acts = new ActJson(sealing);
+        return Stream.<JsonNode>concat(
+                        ledger.outcomes().stream().map(outcome -> values.write(outcome.result())),
+                        ledger.entries().stream().map(entry -> acts.write(entry.undo())))
+                .anyMatch(node -> secrets.lacksKept(node.toString()));
+    }
+
     /** Restores the secrets that were sealed in a stored ledger and are known by now. */
     static Ledger unseal(Ledger ledger, KnownSecrets secrets) {
         EventFieldWriter stored = new EventFieldWriter(secrets.sealing(), true);
         write(stored, ledger);
-        return ledger(new EventFieldReader(unseal(stored.node(), secrets)));
-    }
-
-    private static JsonNode unseal(JsonNode node, KnownSecrets secrets) {
-        return switch (node) {
-            case TextNode text -> TextNode.valueOf(secrets.unseal(text.textValue()));
-            case ArrayNode array -> {
-                ArrayNode copy = array.arrayNode();
-                array.forEach(element -> copy.add(unseal(element, secrets)));
-                yield copy;
-            }
-            case ObjectNode object -> {
-                ObjectNode copy = object.objectNode();
-                object.forEachEntry((name, value) -> copy.set(secrets.unseal(name), unseal(value, secrets)));
-                yield copy;
-            }
-            default -> node;
-        };
+        return ledger(new EventFieldReader(ValueJson.unseal(stored.node(), secrets)));
     }
 
     private static void write(EventFieldWriter to, Outline.PlayAddress play) {

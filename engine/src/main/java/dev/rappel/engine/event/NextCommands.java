@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 /** Derives the commands that continue or undo a run from its plan and its state. */
 public final class NextCommands {
     private static final RollbackRecipe.Input SECRET =
-            new RollbackRecipe.Input(SecretMasker.MASK, "a secret, which is not stored");
+            new RollbackRecipe.Input(SecretMasker.MASK, "a secret, which is not shown");
 
     private final PlanRequest request;
     private final List<Path> files;
@@ -80,7 +80,7 @@ public final class NextCommands {
 
     private NextCommand ofRun(NextCommand.Purpose purpose, String verb, String run) {
         List<String> arguments = new ArrayList<>(List.of(verb, run));
-        request.extra().stream().filter(this::hasSecret).forEach(extra -> arguments.addAll(List.of("-e", extra)));
+        request.extra().stream().filter(secrets::needsInput).forEach(extra -> arguments.addAll(List.of("-e", extra)));
         return command(purpose, arguments, List.of());
     }
 

@@ -10,6 +10,7 @@ import dev.rappel.engine.plan.Plan;
 import dev.rappel.engine.plan.PlayPlan;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.text.KnownSecrets;
+import dev.rappel.engine.text.SecretsFile;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -142,7 +143,15 @@ public record RecordedRun(Event.RunStarted start, List<Event> events) {
                     .why("its journal was written with another digest.key; nothing was touched")
                     .help("copy digest.key from the state directory in which that run was started");
         }
-        return unseal(ledger, secrets);
+        Path journal = Path.of(secrets.unseal(start.journal()));
+        new SecretsFile(journal, secrets).load();
+        Ledger restored = unseal(ledger, secrets);
+        // Without its result or its undo, a finished command would run again, or a change could not be reverted.
+        if (LedgerJson.lacksKept(restored, secrets)) {
+            throw SecretsFile.missing(journal)
+                    .help("restore it, or run the playbook again, which repeats its commands");
+        }
+        return restored;
     }
 
     /** Restores the secrets in a stored ledger that have become known since it was read. */

@@ -39,7 +39,7 @@ public final class ClusterPlans implements AutoCloseable {
 
     private ClusterPlans(RandomAccessFile file, KnownSecrets secrets) {
         this.file = file;
-        this.secrets = secrets;
+        this.secrets = secrets.sealing();
     }
 
     /** Returns an empty store, whose file has no name and so ends with the process. */
@@ -129,12 +129,12 @@ public final class ClusterPlans implements AutoCloseable {
     public synchronized void save(FleetRequest request, Path destination) throws Failure {
         ObjectNode header = mapper.createObjectNode().put("kind", KIND).put("format", FleetJson.FORMAT);
         header.setAll(new FleetJson(secrets).write(request));
-        PlanFile.write(destination, out -> {
-            out.write((header + "\n").getBytes(StandardCharsets.UTF_8));
+        PlanFile.write(destination, secrets, out -> {
+            out.accept(header + "\n");
             for (String cluster : request.clusters()) {
                 Position position = positions.get(cluster);
                 if (position != null) {
-                    out.write(line(position));
+                    out.accept(new String(line(position), StandardCharsets.UTF_8));
                 }
             }
         });

@@ -3,6 +3,7 @@ package dev.rappel.engine.fleet;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.text.KnownSecrets;
+import dev.rappel.engine.text.SecretsFile;
 import java.io.BufferedInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.FileInputStream;
@@ -33,12 +34,14 @@ public final class FleetLog implements AutoCloseable {
     private final Path directory;
     private final FleetLocks locks;
     private final FleetJson json;
+    private final SecretsFile kept;
     private final Reader reader;
 
     private FleetLog(Path directory, FleetLocks locks, KnownSecrets secrets) {
         this.directory = directory;
         this.locks = locks;
-        this.json = new FleetJson(secrets);
+        this.json = new FleetJson(secrets.sealing());
+        this.kept = new SecretsFile(file(directory), secrets);
         this.reader = new Reader(file(directory));
     }
 
@@ -52,6 +55,7 @@ public final class FleetLog implements AutoCloseable {
      * @throws Failure of kind LOCKED if another process works on the shard's clusters
      */
     public static FleetLog open(Path directory, Shard shard, KnownSecrets secrets) throws Failure {
+        new SecretsFile(file(directory), secrets).load();
         try {
             FleetLocks locks = FleetLocks.open(directory);
             if (!locks.claim(shard)) {
@@ -120,13 +124,15 @@ public final class FleetLog implements AutoCloseable {
         try (FileLock _ = locks.lockForWriting(WRITE_TIMEOUT)) {
             Optional<FleetEntry> entry = decide.apply(reader.catchUp());
             if (entry.isPresent()) {
+                String line = json.write(entry.get()) + "\n";
+                kept.keep(line);
                 // Not a FileChannel, which an interrupt would close.
                 try (RandomAccessFile file =
                         new RandomAccessFile(file(directory).toFile(), "rw")) {
                     // Drops the incomplete line of a writer that was killed.
                     file.setLength(reader.position);
                     file.seek(reader.position);
-                    file.write((json.write(entry.get()) + "\n").getBytes(StandardCharsets.UTF_8));
+                    file.write(line.getBytes(StandardCharsets.UTF_8));
                     file.getFD().sync();
                 }
             }

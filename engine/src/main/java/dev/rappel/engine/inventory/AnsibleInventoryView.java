@@ -1,5 +1,6 @@
 package dev.rappel.engine.inventory;
 
+import dev.rappel.engine.value.NamedSecrets;
 import dev.rappel.engine.value.Value;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -83,6 +84,7 @@ public final class AnsibleInventoryView {
     private static Value.MapValue vars(SequencedMap<String, Value> values) {
         SequencedMap<String, Value> own = new LinkedHashMap<>(values);
         own.keySet().removeAll(VariableNameCheck.BUILT_IN);
+        own.replaceAll(NamedSecrets::conceal);
         return new Value.MapValue(own);
     }
 

@@ -4,6 +4,7 @@ import dev.rappel.engine.module.FileContent;
 import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.Step;
 import dev.rappel.engine.module.Upload;
+import dev.rappel.engine.text.KnownSecrets;
 import dev.rappel.engine.text.SecretMasker;
 import dev.rappel.engine.value.Value;
 
@@ -14,12 +15,12 @@ public final class StoredValues {
     public static boolean isIncomplete(Value value) {
         return switch (value) {
             case Value.Secret secret -> secret.reveal() instanceof Value.Nothing;
-            case Value.Text(String text) -> isIncomplete(text);
+            case Value.Scalar scalar -> isIncomplete(scalar.written());
             case Value.ListValue(var items) -> items.stream().anyMatch(StoredValues::isIncomplete);
             case Value.MapValue(var fields) ->
                 fields.entrySet().stream()
                         .anyMatch(field -> isIncomplete(field.getKey()) || isIncomplete(field.getValue()));
-            case Value.Scalar _, Value.Nothing _ -> false;
+            case Value.Nothing _ -> false;
         };
     }
 
@@ -37,5 +38,12 @@ public final class StoredValues {
 
     private static boolean isIncomplete(String text) {
         return text.contains(SecretMasker.MASK);
+    }
+
+    /** Restores the secrets in the stored content of a file, as far as they are known or in its current content. */
+    public static Value restoreContent(Value stored, Value current, KnownSecrets secrets) {
+        return stored instanceof Value.Text(String sealed) && current instanceof Value.Text(String text)
+                ? new Value.Text(secrets.unsealContent(sealed, text))
+                : stored;
     }
 }

@@ -11,12 +11,14 @@ import dev.rappel.engine.module.Disruption;
 import dev.rappel.engine.module.Effect;
 import dev.rappel.engine.module.FileContent;
 import dev.rappel.engine.module.HadProcesses;
+import dev.rappel.engine.module.HiddenContent;
 import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.ServiceStart;
 import dev.rappel.engine.module.Step;
 import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.module.Upload;
 import dev.rappel.engine.text.KnownSecrets;
+import dev.rappel.engine.text.SecretMasker;
 import dev.rappel.engine.value.Value;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -27,14 +29,23 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Serializes acts, steps and rollbacks as JSON, for plans and journals. */
 public final class ActJson {
+    static final String HIDDEN_CONTENT = "hidden_content";
+
     private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
 
+    private static final Value HIDDEN = new Value.Secret(new Value.Nothing());
+
+    private final KnownSecrets secrets;
     private final ValueJson values;
 
     public ActJson(KnownSecrets secrets) {
+        this.secrets = secrets;
         this.values = new ValueJson(secrets);
     }
 
@@ -46,10 +57,16 @@ public final class ActJson {
             node.set("place", values.text(act.place()));
         }
         node.set("description", values.text(act.description()));
+        Optional<HiddenContent> hidden =
+                HiddenContent.of(act).filter(mark -> mark.digest().isPresent() || secrets.hidesContent());
+        hidden.ifPresent(mark -> node.put(
+                HIDDEN_CONTENT,
+                secrets.isForDisplay() ? SecretMasker.MASK : mark.digest().orElseGet(() -> digestOfContent(act))));
+        Function<Value, JsonNode> content = hidden.isPresent() ? _ -> values.write(HIDDEN) : values::content;
         act.difference().ifPresent(d -> {
             ObjectNode difference = node.putObject("difference");
-            difference.set("before", values.write(d.before()));
-            difference.set("after", values.write(d.after()));
+            difference.set("before", content.apply(d.before()));
+            difference.set("after", content.apply(d.after()));
         });
         Map<String, String> details = act.details();
         if (!details.isEmpty()) {
@@ -63,8 +80,23 @@ public final class ActJson {
             node.put("outage", true);
         }
         node.put("disrupts", act.disrupts());
-        node.set("steps", steps(act.steps()));
+        ArrayNode steps = node.putArray("steps");
+        act.steps().forEach(step -> steps.add(write(step, content)));
         return node;
+    }
+
+    /** Covers what an {@link ActSignature} would compare if the content were stored. */
+    private String digestOfContent(Act act) {
+        Stream<String> parts = act.difference().isPresent()
+                ? Stream.of(
+                                act.difference().get().before(),
+                                act.difference().get().after())
+                        .map(side -> side instanceof Value.Text(String text) ? text : "")
+                : act.steps().stream()
+                        .map(step -> step instanceof Step.Put(Upload upload) && !isSecret(upload.content())
+                                ? upload.content().sha256()
+                                : "");
+        return secrets.digestOf(parts.collect(Collectors.joining("\0")));
     }
 
     /** Also writes what the act interrupts and starts, which the guards of a later rollback need. */
@@ -128,6 +160,9 @@ public final class ActJson {
                             details.put(field.getKey(), field.getValue().asText()));
             effects.add(new ActDetails(details));
         }
+        if (act.has(HIDDEN_CONTENT)) {
+            effects.add(new HiddenContent(Optional.of(text(act, HIDDEN_CONTENT))));
+        }
         if (act.path("follows_role").booleanValue()) {
             effects.add(Approval.FOLLOWS_ROLE);
         }
@@ -183,7 +218,12 @@ public final class ActJson {
         return steps;
     }
 
+    /** Serializes a step that may be executed from its stored form, so that only restorable secrets are masked. */
     public ObjectNode write(Step step) {
+        return write(step, values::write);
+    }
+
+    private ObjectNode write(Step step, Function<Value, JsonNode> inline) {
         ObjectNode node = JSON.objectNode();
         switch (step) {
             case Step.Run(Script script) -> {
@@ -196,7 +236,7 @@ public final class ActJson {
             }
             case Step.Put(Upload upload) -> {
                 ObjectNode put = node.putObject("put");
-                put.set("content", content(upload.content()));
+                put.set("content", content(upload.content(), inline));
                 put.set("target", values.text(upload.target()));
                 put.put("mode", upload.mode());
                 upload.owner().ifPresent(o -> put.put("owner", o));
@@ -225,17 +265,21 @@ public final class ActJson {
                 put.has("owner") ? Optional.of(text(put, "owner")) : Optional.empty()));
     }
 
-    private ObjectNode content(FileContent content) {
+    private ObjectNode content(FileContent content, Function<Value, JsonNode> inline) {
         ObjectNode node = JSON.objectNode();
         switch (content) {
             case FileContent.Local local ->
                 node.set("file", values.text(local.file().toString()));
-            case FileContent.Inline inline -> node.set("text", values.write(inline.text()));
+            case FileContent.Inline text -> node.set("text", inline.apply(text.text()));
         }
-        // Omit the hash of a secret: a short one could be brute-forced.
-        return content instanceof FileContent.Inline(Value.Secret _, var _, var _)
+        // Omit the hash of content that is not stored: a short one could be brute-forced.
+        return node.path("text").equals(values.write(HIDDEN))
                 ? node
                 : node.put("sha256", content.sha256()).put("size", content.size());
+    }
+
+    private static boolean isSecret(FileContent content) {
+        return content instanceof FileContent.Inline inline && inline.text() instanceof Value.Secret;
     }
 
     private static FileContent content(JsonNode node) {

@@ -1,12 +1,14 @@
 package dev.rappel.engine.plan;
 
 import dev.rappel.engine.module.Act;
+import dev.rappel.engine.module.HiddenContent;
 import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.Step;
 import dev.rappel.engine.module.Upload;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Identifies what an act does, regardless of its description. Approving an act also approves any other act with an
@@ -21,7 +23,12 @@ public record ActSignature(Act.Kind kind, String subject, Optional<Act.Differenc
     }
 
     public static ActSignature of(Act act) {
-        return new ActSignature(act.kind(), act.subject(), act.difference(), data(act));
+        Stream<String> hidden = HiddenContent.of(act).flatMap(HiddenContent::digest).stream();
+        return new ActSignature(
+                act.kind(),
+                act.subject(),
+                act.difference(),
+                Stream.concat(data(act).stream(), hidden).toList());
     }
 
     private static List<Object> data(Act act) {

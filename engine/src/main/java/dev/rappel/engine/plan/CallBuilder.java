@@ -19,6 +19,7 @@ import dev.rappel.engine.text.KnownSecrets;
 import dev.rappel.engine.text.SourceSpan;
 import dev.rappel.engine.value.EvaluationResult;
 import dev.rappel.engine.value.NameBindings;
+import dev.rappel.engine.value.NamedSecrets;
 import dev.rappel.engine.value.SecretTexts;
 import dev.rappel.engine.value.Value;
 import dev.rappel.engine.value.ValueType;
@@ -127,6 +128,7 @@ final class CallBuilder<A extends Record> {
         if (SecretTexts.isIn(value)) {
             secret.add(name);
         }
+        NamedSecrets.register(name, value, secrets);
         (declared ? given : others).put(name, value);
     }
 
@@ -279,6 +281,7 @@ final class CallBuilder<A extends Record> {
             String title,
             String on,
             RunAs privileges,
+            boolean hidesDiff,
             SourceSpan span,
             Supplier<SequencedMap<String, String>> excludedHosts,
             Function<String, Optional<A>> elsewhere) {
@@ -304,13 +307,14 @@ final class CallBuilder<A extends Record> {
                         excludedHosts),
                 title,
                 on,
-                privileges);
+                privileges,
+                hidesDiff);
     }
 
     private <S> CallResolution ready(
-            Module<A, S> module, ModuleCall<A> call, String title, String on, RunAs privileges) {
+            Module<A, S> module, ModuleCall<A> call, String title, String on, RunAs privileges, boolean hidesDiff) {
         CallIdentity identity = new CallIdentity(0, "", this::digest, () -> legacyDigest(on));
-        return new CallResolution.Ready<>(module, call, title, on, privileges, identity, Resumption.NONE);
+        return new CallResolution.Ready<>(module, call, title, on, privileges, hidesDiff, identity, Resumption.NONE);
     }
 
     /** Returns a keyed digest of the arguments, which does not depend on what is masked. */

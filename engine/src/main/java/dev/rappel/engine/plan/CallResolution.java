@@ -1,7 +1,9 @@
 package dev.rappel.engine.plan;
 
 import dev.rappel.engine.module.Act;
+import dev.rappel.engine.module.Change;
 import dev.rappel.engine.module.GuardVerdict;
+import dev.rappel.engine.module.HiddenContent;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.Module;
 import dev.rappel.engine.module.ModuleCall;
@@ -25,6 +27,7 @@ public sealed interface CallResolution {
      * @param <S> the module's state
      * @param title the task's name on this host
      * @param on the host to run on, which is the delegate for a delegated task
+     * @param hidesDiff whether the task has {@code diff: false}
      * @param resumption what the run being resumed knows about this call
      */
     record Ready<A extends Record, S>(
@@ -33,6 +36,7 @@ public sealed interface CallResolution {
             String title,
             String on,
             RunAs privileges,
+            boolean hidesDiff,
             CallIdentity identity,
             Resumption resumption)
             implements CallResolution {
@@ -61,15 +65,28 @@ public sealed interface CallResolution {
         /** Returns this call with the phase and the history that the run being resumed has recorded. */
         Ready<A, S> resuming(Optional<Value.MapValue> phase, Resumption recorded) {
             return new Ready<>(
-                    module, phase.map(call::resuming).orElse(call), title, on, privileges, identity, recorded);
+                    module,
+                    phase.map(call::resuming).orElse(call),
+                    title,
+                    on,
+                    privileges,
+                    hidesDiff,
+                    identity,
+                    recorded);
         }
 
         Ready<A, S> inLoop(int iteration, String item) {
-            return new Ready<>(module, call, title, on, privileges, identity.inLoop(iteration, item), resumption);
+            return new Ready<>(
+                    module, call, title, on, privileges, hidesDiff, identity.inLoop(iteration, item), resumption);
         }
 
         Ready<A, S> with(ModuleCall<A> other) {
-            return new Ready<>(module, other, title, on, privileges, identity, resumption);
+            return new Ready<>(module, other, title, on, privileges, hidesDiff, identity, resumption);
+        }
+
+        /** Returns the change with its content marked as hidden, if the task asks for that. */
+        public Change<S> withHiddenContent(Change<S> change) {
+            return hidesDiff ? HiddenContent.addTo(change) : change;
         }
 
         /** Returns how to observe the state that this call manages. */

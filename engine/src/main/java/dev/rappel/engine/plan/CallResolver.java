@@ -13,6 +13,7 @@ import dev.rappel.engine.module.Modules;
 import dev.rappel.engine.module.RunAs;
 import dev.rappel.engine.module.ServiceClient;
 import dev.rappel.engine.playbook.model.BecomeSettings;
+import dev.rappel.engine.playbook.model.BuiltInNames;
 import dev.rappel.engine.playbook.model.Play;
 import dev.rappel.engine.playbook.model.Playbook;
 import dev.rappel.engine.playbook.model.Task;
@@ -23,6 +24,7 @@ import dev.rappel.engine.text.KnownSecrets;
 import dev.rappel.engine.text.SourceSpan;
 import dev.rappel.engine.value.EvaluationResult;
 import dev.rappel.engine.value.NameBindings;
+import dev.rappel.engine.value.NamedSecrets;
 import dev.rappel.engine.value.Value;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -211,7 +213,7 @@ public final class CallResolver {
             for (Task task : play.tasks()) {
                 if (task.delegateTo().isEmpty()
                         && ServiceClient.isIn(task.module().schema().record())) {
-                    NameBindings names = task.scope().bindings(host, nothing, secrets::add);
+                    NameBindings names = task.scope().bindings(host, nothing, secrets);
                     arguments(task.module(), task, names)
                             .arguments(task.span())
                             .flatMap(ServiceClient::in)
@@ -313,11 +315,15 @@ public final class CallResolver {
         Function<CallResolution, List<Iteration>> unlessSkipped = reason -> List.of(new Iteration(
                 now -> with.apply(now).withUnknownItem().learned(),
                 now -> with.apply(now).skipped().orElse(reason)));
-        return switch (with.apply(learned).loop().orElse(null)) {
+        Optional<EvaluationResult> loop = task.loop()
+                .map(items ->
+                        TemplatedValueEvaluator.evaluate(items, task.scope().bindings(host, learned, secrets)));
+        return switch (loop.orElse(null)) {
             case null ->
                 List.of(new Iteration(UnaryOperator.identity(), now -> resolve(play, task, host, LoopItem.NONE, now)));
             case EvaluationResult.Known(Value value) -> {
                 Value.ListValue items = new Value.ListValue(TaskEvaluation.elements(value));
+                NamedSecrets.register(BuiltInNames.ITEM, items, secrets);
                 List<LoopItem> identities = LoopItem.of(items, secrets.key());
                 yield IntStream.range(0, items.items().size())
                         .mapToObj(i -> new Iteration(
@@ -350,10 +356,14 @@ public final class CallResolver {
     }
 
     private CallResolution resolve(Play play, Task task, Host host, LoopItem iteration, NameBindings learned) {
-        NameBindings names = task.scope().bindings(host, learned, secrets::add);
+        NameBindings names = task.scope().bindings(host, learned, secrets);
         Optional<CallResolution> blocker = IncludeConditionEvaluator.firstUnmet(task, host, learned)
                 .or(() -> ConditionEvaluator.firstUnmet(task.when(), names));
         if (blocker.isPresent()) {
+            if (blocker.get() instanceof CallResolution.Later
+                    && !task.results().noLog().isEmpty()) {
+                task.scope().registerSecrets(names);
+            }
             // A later condition that is false settles what an unknown one leaves open.
             return blocker.filter(CallResolution.Later.class::isInstance)
                     .flatMap(_ -> new TaskEvaluation(play, task, host, learned).skipped())
@@ -367,12 +377,7 @@ public final class CallResolver {
         return resumed.runOnceExecutors(play, task, host.name()).stream()
                 .flatMap(name -> play.names().host(name).stream())
                 .map(executor -> resolveResuming(
-                        play,
-                        task,
-                        executor,
-                        iteration,
-                        learned,
-                        task.scope().bindings(executor, learned, secrets::add)))
+                        play, task, executor, iteration, learned, task.scope().bindings(executor, learned, secrets)))
                 .filter(CallResolver::isFinished)
                 .findFirst()
                 .orElse(own);
@@ -381,7 +386,7 @@ public final class CallResolver {
     /** Resolves an iteration as if its conditions were true. */
     CallResolution ignoringConditions(TaskEvaluation iteration) {
         Task task = iteration.task();
-        NameBindings names = task.scope().bindings(iteration.host(), iteration.learned(), secrets::add);
+        NameBindings names = task.scope().bindings(iteration.host(), iteration.learned(), secrets);
         return resolve(task.module(), iteration.play(), task, iteration.host(), iteration.learned(), names);
     }
 
@@ -410,7 +415,7 @@ public final class CallResolver {
         Task task = play.tasks().get(entry.place().task());
         for (Iteration iteration : iterations(play, task, host, learned)) {
             NameBindings bound = iteration.bind(learned);
-            if (resolve(task.module(), play, task, host, bound, task.scope().bindings(host, bound, secrets::add))
+            if (resolve(task.module(), play, task, host, bound, task.scope().bindings(host, bound, secrets))
                             instanceof CallResolution.Ready<?, ?> ready
                     && ready.identity().hasSameArguments(entry.invocation(), ready.on())) {
                 return Optional.of(ready);
@@ -467,13 +472,14 @@ public final class CallResolver {
                 title(task, names),
                 on,
                 privileges,
+                task.results().hidesDiff(names),
                 task.span(),
                 play::excludedHosts,
                 other -> other.equals(here) || other.equals(host.name())
                         ? Optional.empty()
                         : play.names()
                                 .host(other)
-                                .map(h -> task.scope().bindings(h, learned, secrets::add))
+                                .map(h -> task.scope().bindings(h, learned, secrets))
                                 .flatMap(own -> arguments(spec, task, own).arguments(task.span())));
     }
 

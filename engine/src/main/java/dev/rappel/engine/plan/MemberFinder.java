@@ -221,7 +221,7 @@ public record MemberFinder(CallResolver calls, Play play, LearnedValues values) 
         @Override
         public <R extends Record> R fromVariables(Class<R> type, String host) throws Failure {
             NameBindings names =
-                    scope.bindings(play.names().host(host).orElseThrow(), values.bindings(host), calls.secrets()::add);
+                    scope.bindings(play.names().host(host).orElseThrow(), values.bindings(host), calls.secrets());
             RecordSchema<R> schema = RecordSchema.of(type);
             SequencedMap<String, Value> given = new LinkedHashMap<>();
             List<String> variables = new ArrayList<>();

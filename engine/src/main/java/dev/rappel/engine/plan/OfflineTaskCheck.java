@@ -54,6 +54,7 @@ public final class OfflineTaskCheck {
         for (Playbook playbook : playbooks) {
             for (Play play : playbook.plays()) {
                 check.assigned.addPlay(play);
+                play.tasks().forEach(task -> check.registerSecrets(play, task));
                 play.tasks().stream()
                         .filter(task -> !takesFile(task))
                         .forEach(task -> check.errors(play, task).ifPresent(invalid::add));
@@ -63,6 +64,18 @@ public final class OfflineTaskCheck {
             }
         }
         return invalid;
+    }
+
+    /** Finds the {@code -e} values of a {@code no_log} task, even if the plan cannot tell whether it will run. */
+    private void registerSecrets(Play play, Task task) {
+        if (!task.results().noLog().isEmpty()) {
+            Planner.executors(play, task, inventory).stream()
+                    .limit(MAX_HOSTS)
+                    .map(host -> new TaskEvaluation(play, task, host, assigned.on(host.name())))
+                    .flatMap(TaskEvaluation::iterations)
+                    .forEach(iteration -> task.scope()
+                            .registerSecrets(task.scope().bindings(iteration.host(), iteration.learned(), secrets)));
+        }
     }
 
     /** Returns an error if a guard task may change a host. */
@@ -108,7 +121,7 @@ public final class OfflineTaskCheck {
                 .filter(diagnostic -> diagnostic.code() != ModuleUseErrorCode.LOCAL_FILE)
                 .filter(diagnostic -> !diagnostic.code().isRescuable()
                         || (!task.isRescue() && play.rescuingBlock(task).isEmpty()))
-                // These diagnostics are printed unmasked; the plan reports this one instead.
+                // A diagnostic may quote only part of a secret; the plan reports this one instead.
                 .filter(d -> !secrets.occurIn(d.title()))
                 .findFirst()
                 .map(diagnostic -> on(task, host, diagnostic));

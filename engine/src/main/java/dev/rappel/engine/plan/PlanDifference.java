@@ -1,5 +1,6 @@
 package dev.rappel.engine.plan;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.ServiceIdentity;
 import dev.rappel.engine.text.KnownSecrets;
@@ -38,14 +39,15 @@ public final class PlanDifference {
     }
 
     private static List<String> compare(Plan saved, Plan now, KnownSecrets secrets, boolean allowsLess) {
-        // Secrets are not saved, so compare both plans in their serialized form.
-        // Older versions masked them in host names too.
-        boolean maskedHosts = saved.plays().stream()
-                .flatMap(play -> play.hosts().stream())
-                .anyMatch(host -> host.contains(SecretMasker.MASK));
-        PlanJson json = new PlanJson(maskedHosts ? secrets.withoutPublicNames() : secrets);
-        Plan before = PlanJson.read(json.write(saved));
-        Plan after = PlanJson.read(json.write(now));
+        // Sealing the new plan first makes the values in its diffs known, which restores those in the saved one.
+        PlanJson sealing = new PlanJson(secrets.sealing());
+        JsonNode current = sealing.write(now);
+        JsonNode stored = ValueJson.unseal(sealing.write(saved), secrets);
+        PlanJson json = new PlanJson(maskingFor(saved, stored, secrets));
+        Plan before = PlanJson.read(json.write(PlanJson.read(stored)));
+        // Older versions stored the content of tasks with `diff: false`, and the newer ones only its digest.
+        boolean hasDigests = stored.findValue(ActJson.HIDDEN_CONTENT) != null;
+        Plan after = PlanJson.read(json.write(hasDigests ? PlanJson.read(ValueJson.unseal(current, secrets)) : now));
         PlanDifference difference = new PlanDifference(allowsLess);
         difference.compareFiles(before, after);
         difference.compareIdentities(saved, now);
@@ -57,6 +59,18 @@ public final class PlanDifference {
             difference.comparePlays(before.plays(), after.plays());
         }
         return List.copyOf(difference.lines);
+    }
+
+    /** Returns a view that masks what the saved plan cannot tell, so that both plans compare equal there. */
+    private static KnownSecrets maskingFor(Plan saved, JsonNode stored, KnownSecrets secrets) {
+        if (secrets.hasForeignSeal(stored.toString())) {
+            return secrets;
+        }
+        // Older versions masked secrets in host names too.
+        boolean maskedHosts = saved.plays().stream()
+                .flatMap(play -> play.hosts().stream())
+                .anyMatch(host -> host.contains(SecretMasker.MASK));
+        return maskedHosts ? secrets.withoutPublicNames() : secrets.declaredOnly();
     }
 
     private void compareFiles(Plan saved, Plan now) {

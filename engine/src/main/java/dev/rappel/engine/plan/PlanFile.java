@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.text.KnownSecrets;
+import dev.rappel.engine.text.SecretsFile;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.channels.Channels;
@@ -28,33 +29,40 @@ public final class PlanFile {
 
     /** The content of a file. */
     public interface Content {
-        void writeTo(OutputStream out) throws IOException;
+        void writeTo(Output out) throws IOException;
+    }
+
+    /** Receives the parts of a plan, with their secrets sealed. */
+    public interface Output {
+        void accept(String part) throws IOException;
     }
 
     /** Writes a plan, atomically replacing any existing file. */
     public static void write(Plan plan, Path file, KnownSecrets secrets) throws Failure {
-        write(
-                file,
-                out -> out.write((new ObjectMapper()
-                                        .writerWithDefaultPrettyPrinter()
-                                        .writeValueAsString(new PlanJson(secrets.sealing()).write(plan))
-                                + "\n")
-                        .getBytes(StandardCharsets.UTF_8)));
+        String text = new PlanJson(secrets.sealing()).write(plan).toPrettyString() + "\n";
+        write(file, secrets, out -> out.accept(text));
     }
 
-    /** Writes a plan of any kind, atomically replacing any existing file. */
-    public static void write(Path file, Content content) throws Failure {
+    /** Writes a plan of any kind, atomically replacing any existing file, and then its {@link SecretsFile}. */
+    public static void write(Path file, KnownSecrets secrets, Content content) throws Failure {
         Path temp = file.resolveSibling("." + file.getFileName() + ".part");
+        SecretsFile kept = new SecretsFile(temp, secrets);
         try {
             Files.deleteIfExists(temp);
+            SecretsFile.delete(temp);
             try (FileChannel channel = FileChannel.open(
                     temp,
                     Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE),
                     PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")))) {
-                content.writeTo(Channels.newOutputStream(channel));
+                OutputStream out = Channels.newOutputStream(channel);
+                content.writeTo(part -> {
+                    kept.keep(part);
+                    out.write(part.getBytes(StandardCharsets.UTF_8));
+                });
                 channel.force(true);
             }
             Files.move(temp, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+            SecretsFile.move(temp, file);
         } catch (IOException e) {
             discard(temp);
             throw writeFailure(file, e);
@@ -64,6 +72,7 @@ public final class PlanFile {
     private static void discard(Path temp) {
         try {
             Files.deleteIfExists(temp);
+            SecretsFile.delete(temp);
         } catch (IOException e) {
             // Harmless: the next write to this path removes the temporary file.
         }

@@ -125,7 +125,7 @@ record PlannedCallResult(
             }
             ObservationMethod<S> observation = module.observe(ready.call());
             state = module.predict(HostObserver.at(host, observation), ready.call(), here);
-            change = ImpliedDisruptions.addTo(module.diff(state, ready.call()), modules, host);
+            change = ImpliedDisruptions.addTo(ready.withHiddenContent(module.diff(state, ready.call())), modules, host);
             if (observation instanceof ObservationMethod.Known
                     && change instanceof Change.Some<S> some
                     && changes(some.acts())) {

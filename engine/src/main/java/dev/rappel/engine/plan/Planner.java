@@ -20,6 +20,7 @@ import dev.rappel.engine.text.Diagnostic;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.EvaluationResult;
 import dev.rappel.engine.value.NameBindings;
+import dev.rappel.engine.value.NamedSecrets;
 import dev.rappel.engine.value.Value;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -327,6 +328,7 @@ public final class Planner {
                 task.register().filter(play.names().secrets()::contains).isPresent();
         for (int i = 0; i < iterations.size(); i++) {
             PlannedCallResult call = iterations.get(i);
+            call.result().ifPresent(result -> NamedSecrets.registerResult(task.register(), result, calls.secrets()));
             if (call.outcome() instanceof PlannedOutcome.Same(Optional<String> message) && message.isPresent()) {
                 // A task with `no_log` prints no message of its own.
                 Value.MapValue result = call.result()

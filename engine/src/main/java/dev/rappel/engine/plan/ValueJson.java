@@ -9,6 +9,7 @@ import com.fasterxml.jackson.databind.node.NullNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import dev.rappel.engine.text.KnownSecrets;
+import dev.rappel.engine.text.SecretMasker;
 import dev.rappel.engine.value.DataSize;
 import dev.rappel.engine.value.DurationText;
 import dev.rappel.engine.value.FileMode;
@@ -16,6 +17,7 @@ import dev.rappel.engine.value.Value;
 import dev.rappel.engine.value.VersionNumber;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.stream.StreamSupport;
 
@@ -42,6 +44,8 @@ public final class ValueJson {
     public JsonNode write(Value value) {
         return switch (value) {
             case Value.Text(String text) -> text(text);
+            case Value.Int(long _, String written)
+            when written.contains(SecretMasker.MASK) -> tagged("$whole", secrets.mask(written));
             case Value.Int(long number, String written) ->
                 Long.toString(number).equals(written)
                         ? LongNode.valueOf(number)
@@ -89,9 +93,44 @@ public final class ValueJson {
         return TextNode.valueOf(secrets.mask(text));
     }
 
+    /** Serializes the content of a file, in which the values of keys with secret names are masked too. */
+    JsonNode content(Value content) {
+        return content instanceof Value.Text(String text)
+                ? TextNode.valueOf(secrets.maskContent(text))
+                : write(content);
+    }
+
+    /** Masks a secret that only its name gives away, because it is short or a number. */
+    private JsonNode entry(String name, Value value) {
+        Optional<JsonNode> masked = switch (value) {
+            case Value.Text(String text) -> secrets.maskEntry(name, text).map(TextNode::valueOf);
+            case Value.Int number -> secrets.maskEntry(name, number.written()).map(mask -> tagged("$whole", mask));
+            default -> Optional.empty();
+        };
+        return masked.orElseGet(() -> write(value));
+    }
+
+    /** Restores the known secrets in all strings and field names of a document that was written with seals. */
+    public static JsonNode unseal(JsonNode node, KnownSecrets secrets) {
+        return switch (node) {
+            case TextNode text -> TextNode.valueOf(secrets.unseal(text.textValue()));
+            case ArrayNode array -> {
+                ArrayNode copy = array.arrayNode();
+                array.forEach(element -> copy.add(unseal(element, secrets)));
+                yield copy;
+            }
+            case ObjectNode object -> {
+                ObjectNode copy = object.objectNode();
+                object.forEachEntry((name, value) -> copy.set(secrets.unseal(name), unseal(value, secrets)));
+                yield copy;
+            }
+            default -> node;
+        };
+    }
+
     private ObjectNode fields(Value.MapValue fields) {
         ObjectNode object = JSON.objectNode();
-        fields.fields().forEach((name, value) -> object.set(secrets.mask(name), write(value)));
+        fields.fields().forEach((name, value) -> object.set(secrets.mask(name), entry(name, value)));
         boolean tagged = fields.fields().keySet().stream().anyMatch(n -> n.startsWith("$"));
         return tagged ? JSON.objectNode().set(FIELDS, object) : object;
     }
@@ -133,7 +172,9 @@ public final class ValueJson {
         return switch (first) {
             case SECRET -> new Value.Secret(new Value.Nothing());
             case FIELDS -> plain(node.get(FIELDS));
-            case "$whole" -> new Value.Int(node.path("number").longValue(), written);
+            // A number that was masked has only its text.
+            case "$whole" ->
+                new Value.Int(node.path("number").asLong(node.path(first).asLong()), written);
             case "$bool" -> new Value.Bool(node.path("truth").booleanValue(), written);
             case "$decimal" -> new Value.Decimal(Double.parseDouble(written), written);
             case "$time" -> new Value.Time(DurationText.parse(written).orElseThrow(() -> malformed(node)), written);

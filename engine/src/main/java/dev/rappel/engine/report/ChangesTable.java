@@ -3,6 +3,7 @@ package dev.rappel.engine.report;
 import dev.rappel.engine.event.Event;
 import dev.rappel.engine.event.Event.TaskPlace;
 import dev.rappel.engine.module.Act;
+import dev.rappel.engine.text.KnownSecrets;
 import dev.rappel.engine.text.UnifiedDiff;
 import dev.rappel.engine.value.Value;
 import java.util.ArrayList;
@@ -84,7 +85,8 @@ final class ChangesTable {
         return act
                 .difference()
                 .filter(d -> d.before() instanceof Value.Text && d.after() instanceof Value.Text)
-                .map(d -> UnifiedDiff.of(((Value.Text) d.before()).written(), ((Value.Text) d.after()).written()))
+                .map(d -> UnifiedDiff.masked(
+                        ((Value.Text) d.before()).written(), ((Value.Text) d.after()).written(), new KnownSecrets()))
                 .filter(lines -> !lines.isEmpty())
                 .map(lines -> new Difference(
                         lines.stream().map(line -> new Line(tone(line), line)).toList()))

@@ -3,6 +3,7 @@ package dev.rappel.engine.report;
 import com.github.mustachejava.DefaultMustacheFactory;
 import dev.rappel.engine.plan.PlanRequest;
 import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.text.KnownSecrets;
 import java.io.InputStreamReader;
 import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
@@ -47,7 +48,8 @@ final class HtmlTemplate {
                 Objects.requireNonNull(HtmlTemplate.class.getResourceAsStream(name), name), StandardCharsets.UTF_8));
         StringWriter out = new StringWriter();
         factory.compile(template).execute(out, scopes);
-        return out.toString();
+        // Reduces the journal's seals to plain masks: a report is passed on, and needs no digests.
+        return new KnownSecrets().mask(out.toString());
     }
 
     static String timestamp(Instant at, ZoneId zone) {

@@ -1,6 +1,7 @@
 package dev.rappel.engine.report;
 
 import dev.rappel.engine.module.Act;
+import dev.rappel.engine.module.HiddenContent;
 import dev.rappel.engine.plan.PlannedOutcome;
 import dev.rappel.engine.plan.TaskPlan;
 import dev.rappel.engine.text.TerminalCapabilities.TextStyle;
@@ -76,7 +77,11 @@ final class PlannedOutcomeText {
         List<String> lines = new ArrayList<>();
         for (Act act : acts.acts()) {
             lines.addAll(act(act, margin));
-            act.difference().ifPresent(d -> lines.addAll(difference(d)));
+            act.difference()
+                    .ifPresent(d -> lines.addAll(
+                            HiddenContent.of(act).isPresent()
+                                    ? List.of("    " + style.paint(TextStyle.FAINT, "(not shown: `diff: false`)"))
+                                    : difference(d)));
         }
         if (verbose && !acts.unknown().isEmpty()) {
             lines.addAll(style.wrap(
@@ -122,10 +127,11 @@ final class PlannedOutcomeText {
                 || !(difference.after() instanceof Value.Text(String after))) {
             return List.of("    " + style.paint(TextStyle.FAINT, "(not shown: contains a secret)"));
         }
-        // Mask secrets before diffing, so that the positions of changes reveal nothing.
-        String maskedBefore = style.secrets().mask(before);
-        String maskedAfter = style.secrets().mask(after);
-        List<String> lines = UnifiedDiff.of(maskedBefore, maskedAfter);
+        if (!before.equals(after)
+                && style.secrets().maskContent(before).equals(style.secrets().maskContent(after))) {
+            return List.of("    " + style.paint(TextStyle.FAINT, "(only a secret changes)"));
+        }
+        List<String> lines = UnifiedDiff.masked(before, after, style.secrets());
         List<String> shown = new ArrayList<>();
         int limit = verbose ? lines.size() : Math.min(lines.size(), MAX_DIFF_LINES);
         lines.subList(0, limit).forEach(l -> shown.add("    " + coloured(l)));
@@ -133,9 +139,7 @@ final class PlannedOutcomeText {
             shown.add("    " + style.text("… " + (lines.size() - limit) + " more lines (-v)"));
         }
         if (lines.isEmpty()) {
-            String none = before.equals(after)
-                    ? "(empty)"
-                    : maskedBefore.equals(maskedAfter) ? "(only a secret changes)" : "(only line endings change)";
+            String none = before.equals(after) ? "(empty)" : "(only line endings change)";
             shown.add("    " + style.paint(TextStyle.FAINT, none));
         }
         return shown;

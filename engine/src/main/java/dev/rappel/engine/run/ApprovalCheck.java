@@ -32,7 +32,8 @@ record ApprovalCheck(
             return List.of();
         }
         List<Entry> changes = context.ownChangesOn(ready.on());
-        EvidenceCollector evidence = new EvidenceCollector(play, task, ready, changes, failure());
+        EvidenceCollector evidence = new EvidenceCollector(
+                play, task, ready, changes, failure(), context.settings().secrets());
         List<Act> unexplained = allowance.unapproved(needed, evidence.collect(needed, _ -> true));
         List<Act> unobserved = baseline()
                 .map(baseline -> allowance
@@ -46,7 +47,7 @@ record ApprovalCheck(
 
     /** Returns the failure for acts that were not approved. */
     Failure refusal(List<Act> unapproved) {
-        return new ApprovalRefusal(allowance())
+        return new ApprovalRefusal(allowance(), context.settings().secrets())
                 .of(ready.title(), unapproved, context.state().isChanged());
     }
 

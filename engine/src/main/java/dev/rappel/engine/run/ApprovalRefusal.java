@@ -1,9 +1,11 @@
 package dev.rappel.engine.run;
 
 import dev.rappel.engine.module.Act;
+import dev.rappel.engine.module.HiddenContent;
 import dev.rappel.engine.plan.Allowance;
 import dev.rappel.engine.plan.PermitScope;
 import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.text.KnownSecrets;
 import dev.rappel.engine.text.UnifiedDiff;
 import dev.rappel.engine.value.Value;
 import java.util.List;
@@ -12,7 +14,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Builds the failure for acts that an allowance does not cover. */
-record ApprovalRefusal(Allowance allowance) {
+record ApprovalRefusal(Allowance allowance, KnownSecrets secrets) {
     private static final int MAX_DIFF_LINES = 40;
 
     enum Reason implements Failure.Reason {
@@ -53,7 +55,7 @@ record ApprovalRefusal(Allowance allowance) {
 
     /** Returns the diff between the file at plan time and now; empty for secrets. */
     private List<String> drift(Act act) {
-        if (act.difference().isEmpty()) {
+        if (act.difference().isEmpty() || HiddenContent.of(act).isPresent()) {
             return List.of();
         }
         Act.Difference now = act.difference().get();
@@ -66,7 +68,7 @@ record ApprovalRefusal(Allowance allowance) {
                 && !before.equals(after)) {
             return Stream.concat(
                             Stream.of("--- " + act.subject() + " as planned", "+++ " + act.subject() + " now"),
-                            UnifiedDiff.of(before, after).stream())
+                            UnifiedDiff.masked(before, after, secrets).stream())
                     .toList();
         }
         return List.of();

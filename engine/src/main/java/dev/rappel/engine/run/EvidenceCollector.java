@@ -2,12 +2,14 @@ package dev.rappel.engine.run;
 
 import dev.rappel.engine.ledger.Entry;
 import dev.rappel.engine.ledger.Place;
+import dev.rappel.engine.ledger.StoredValues;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.plan.CallResolution;
 import dev.rappel.engine.plan.Cause;
 import dev.rappel.engine.plan.Evidence;
 import dev.rappel.engine.plan.PlannedOutcome;
 import dev.rappel.engine.plan.PlayPlan;
+import dev.rappel.engine.text.KnownSecrets;
 import dev.rappel.engine.value.Value;
 import java.util.EnumSet;
 import java.util.HashMap;
@@ -32,7 +34,8 @@ record EvidenceCollector(
         int task,
         CallResolution.Ready<?, ?> ready,
         List<Entry> changes,
-        Optional<ApprovalState.FailedTask> failure) {
+        Optional<ApprovalState.FailedTask> failure,
+        KnownSecrets secrets) {
 
     /** @param unobserved selects the tasks whose side effects no observation has accounted for */
     Evidence collect(List<Act> needed, Predicate<Place> unobserved) {
@@ -93,7 +96,7 @@ record EvidenceCollector(
     }
 
     /** Whether the act finds the content that the change has written, as far as both show content. */
-    private static boolean isAsLeft(Act act, Entry change) {
+    private boolean isAsLeft(Act act, Entry change) {
         Optional<Value> found = act.difference().map(Act.Difference::before).filter(Value.Text.class::isInstance);
         Optional<Value> left = change.acts().stream()
                 .filter(earlier -> earlier.subject().equals(act.subject()))
@@ -101,7 +104,9 @@ record EvidenceCollector(
                 .map(Act.Difference::after)
                 .filter(Value.Text.class::isInstance)
                 .reduce((_, later) -> later);
-        return found.isEmpty() || left.isEmpty() || found.equals(left);
+        return found.isEmpty()
+                || left.isEmpty()
+                || found.get().equals(StoredValues.restoreContent(left.get(), found.get(), secrets));
     }
 
     private static boolean touches(Entry change, Act act) {

@@ -24,6 +24,7 @@ import dev.rappel.engine.playbook.model.Task;
 import dev.rappel.engine.text.Diagnostic;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.NameBindings;
+import dev.rappel.engine.value.NamedSecrets;
 import dev.rappel.engine.value.SecretTexts;
 import dev.rappel.engine.value.UntypedDecoder;
 import dev.rappel.engine.value.Value;
@@ -362,6 +363,7 @@ final class HostTaskRun {
                                     || task.register()
                                             .filter(play.names().secrets()::contains)
                                             .isPresent(),
+                            task.register(),
                             new PlayGuardTasks(context, partitions, play, place),
                             new TaskGuards(guards, interruptions, task, place))
                     .attempt();
@@ -417,6 +419,7 @@ final class HostTaskRun {
 
     private void reportResult(Event.TaskPlace place, Value.MapValue result, Value.MapValue assigned) {
         maskIfSecret(task.register(), result);
+        NamedSecrets.registerResult(task.register(), result, context.settings().secrets());
         assigned.fields().forEach((name, value) -> maskIfSecret(Optional.of(name), value));
         context.emit(new Event.ResultKnown(context.now(), place, result, assigned));
     }

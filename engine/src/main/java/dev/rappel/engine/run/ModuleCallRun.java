@@ -23,7 +23,9 @@ import dev.rappel.engine.plan.PrecedingAct;
 import dev.rappel.engine.plan.RegisteredResultBuilder;
 import dev.rappel.engine.plan.Resumption;
 import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.text.SecretNames;
 import dev.rappel.engine.value.DurationText;
+import dev.rappel.engine.value.NamedSecrets;
 import dev.rappel.engine.value.Value;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -51,6 +53,7 @@ final class ModuleCallRun<A extends Record, S> {
     private final ApprovalCheck approval;
     private final boolean shared;
     private final boolean secretResult;
+    private final Optional<String> register;
     private final GuardCheck guardCheck;
     private final CommandTurn turn;
     private final PlayGuardTasks guard;
@@ -70,6 +73,7 @@ final class ModuleCallRun<A extends Record, S> {
             CallResolution.Ready<A, S> ready,
             ApprovalCheck approval,
             boolean secretResult,
+            Optional<String> register,
             PlayGuardTasks guard,
             TaskGuards services) {
         this.guard = guard;
@@ -82,6 +86,7 @@ final class ModuleCallRun<A extends Record, S> {
         this.approval = approval;
         this.shared = services.isShared();
         this.secretResult = secretResult;
+        this.register = register;
         this.exclusive = !shared;
         this.guardCheck = new GuardCheck(services, ready);
         this.turn = new CommandTurn(services, ready);
@@ -101,7 +106,9 @@ final class ModuleCallRun<A extends Record, S> {
             }
             state = observeInterruptibly();
             needed = ImpliedDisruptions.addTo(
-                    module.diff(state, call), context.calls().modules(), this::host);
+                    ready.withHiddenContent(module.diff(state, call)),
+                    context.calls().modules(),
+                    this::host);
         } catch (Failure failure) {
             return new AttemptResult.Failed(
                     failure, failure.kind() != Failure.Kind.UNREACHABLE, failure.kind() == Failure.Kind.FAILED);
@@ -189,7 +196,9 @@ final class ModuleCallRun<A extends Record, S> {
 
     private TaskHostAccess host() throws Failure, InterruptedException {
         return TaskHostAccess.hosts(context, partitions, place, ready.on(), ready.privileges())
-                .hidingOutput(secretResult || !call.secret().isEmpty());
+                .hidingOutput(secretResult
+                        || register.filter(SecretNames::matches).isPresent()
+                        || !call.secret().isEmpty());
     }
 
     private S observeInterruptibly() throws Failure, InterruptedException {
@@ -316,6 +325,7 @@ final class ModuleCallRun<A extends Record, S> {
      */
     private Event.Receipt receipt() {
         Value.MapValue done = call.done().orElseGet(ModuleCall::nothing);
+        NamedSecrets.registerResult(register, done, context.settings().secrets());
         SequencedMap<String, Value> fields = new LinkedHashMap<>(done.fields());
         if (secretResult) {
             fields.replaceAll((_, value) -> new Value.Secret(value));

@@ -14,6 +14,7 @@ import dev.rappel.engine.plan.ActSignature;
 import dev.rappel.engine.plan.CallResolution;
 import dev.rappel.engine.plan.HostObserver;
 import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.text.KnownSecrets;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -163,18 +164,25 @@ final class RollbackVerification {
         };
     }
 
-    private static boolean areSame(List<Act> planned, List<Act> fresh) {
+    private boolean areSame(List<Act> planned, List<Act> fresh) {
         return fresh.size() == planned.size()
                 && planned.stream().allMatch(one -> fresh.stream().anyMatch(other -> isSame(one, other)));
     }
 
     /** Steps are ignored, because they may name users and groups that the rollback has removed. */
-    private static boolean isSame(Act planned, Act fresh) {
-        boolean secretLost = planned.difference()
-                .filter(diff -> StoredValues.isIncomplete(diff.before()) || StoredValues.isIncomplete(diff.after()))
+    private boolean isSame(Act planned, Act fresh) {
+        KnownSecrets secrets = context.settings().secrets();
+        Optional<Act.Difference> recorded = planned.difference()
+                .map(stored -> fresh.difference()
+                        .map(now -> new Act.Difference(
+                                StoredValues.restoreContent(stored.before(), now.before(), secrets),
+                                StoredValues.restoreContent(stored.after(), now.after(), secrets)))
+                        .orElse(stored));
+        boolean secretLost = recorded.filter(
+                        diff -> StoredValues.isIncomplete(diff.before()) || StoredValues.isIncomplete(diff.after()))
                 .isPresent();
         return ActSignature.sameTarget(planned, fresh)
-                && (secretLost || planned.difference().equals(fresh.difference()))
+                && (secretLost || recorded.equals(fresh.difference()))
                 && planned.details().equals(fresh.details());
     }
 }

@@ -1,8 +1,14 @@
 package dev.rappel.engine.text;
 
+import dev.rappel.engine.text.SecretAssignments.Range;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -14,39 +20,76 @@ import java.util.stream.Stream;
  * another program's output. Each line of a multi-line secret is also masked on its own, because programs may print
  * the lines separately.
  *
- * <p>Secrets shorter than {@value #SHORTEST} characters are not masked, because replacing every {@code 1}, for
- * example, would make a log unreadable and make the secret easy to guess.
+ * <p>Secrets shorter than {@value #MIN_LENGTH} characters are not masked, because replacing every {@code 1}, for
+ * example, would make a log unreadable and make the secret easy to guess. Inferred secrets are only guesses, so they
+ * must be more distinctive to be masked everywhere.
  */
 public final class SecretMasker {
     public static final String MASK = "••••••";
-    static final int MIN_LENGTH = 4;
-    /** A mask followed by the digest of the text that it replaces. */
-    private static final Pattern SEAL = Pattern.compile(MASK + "\\[([0-9a-f]{24})]");
 
-    private final Set<String> pieces;
+    static final int MIN_LENGTH = 4;
+
+    /** Inferred secrets that occur in other text by chance. They are masked only where they are assigned. */
+    private static final Pattern AMBIGUOUS = Pattern.compile("(?s).{0,5}|[0-9.]{0,7}|(?i:password|secret)");
+
+    /** Inferred secrets that may be part of a longer word, as postgres is of postgresql. */
+    private static final Pattern WORD = Pattern.compile("\\p{L}{1,11}|[0-9]{1,11}");
+
+    private static final String WORD_START = "(?<![\\p{L}0-9])";
+    private static final String WORD_END = "(?![\\p{L}0-9])";
+
+    /** The regular expression that finds each secret text. */
+    private final Map<String, String> pieces = new HashMap<>();
+
+    private final Set<String> declared;
+    private final Set<String> inferred = new HashSet<>();
     private final Set<String> names;
     private final Pattern pattern;
 
     public SecretMasker(Collection<String> secrets) {
-        this(secrets, Set.of());
+        this(secrets, Map.of(), Set.of());
     }
 
-    /** @param names texts that stay readable even if a secret occurs in them */
-    SecretMasker(Collection<String> secrets, Set<String> names) {
-        this.pieces = secrets.stream()
-                .flatMap(s -> Stream.concat(Stream.of(s), s.lines()))
-                .map(String::strip)
-                .filter(s -> s.length() >= MIN_LENGTH)
+    /**
+     * @param inferred the names that each inferred secret is assigned to
+     * @param names texts that stay readable even if a secret occurs in them
+     */
+    SecretMasker(Collection<String> secrets, Map<String, Set<String>> inferred, Set<String> names) {
+        inferred.forEach((value, keys) -> piecesOf(value).forEach(piece -> {
+            if (!AMBIGUOUS.matcher(piece).matches() && !SecretNames.isSetting(piece) && !names.contains(piece)) {
+                String literal = Pattern.quote(piece);
+                pieces.put(piece, WORD.matcher(piece).matches() ? WORD_START + literal + WORD_END : literal);
+            } else if (piece.equals(value.strip()) && !keys.isEmpty()) {
+                pieces.putIfAbsent(piece, whereAssigned(piece, keys));
+            }
+        }));
+        this.inferred.addAll(pieces.keySet());
+        this.declared = secrets.stream()
+                .flatMap(SecretMasker::piecesOf)
+                .filter(piece -> piece.length() >= MIN_LENGTH)
                 .collect(Collectors.toSet());
-        this.names = names.stream()
-                .filter(name -> pieces.stream().anyMatch(name::contains))
-                .collect(Collectors.toSet());
+        declared.forEach(piece -> pieces.put(piece, Pattern.quote(piece)));
+        this.names = names.stream().filter(this::findsSecretIn).collect(Collectors.toSet());
+        Map<String, String> alternatives = new HashMap<>(pieces);
+        this.names.forEach(name -> alternatives.putIfAbsent(name, Pattern.quote(name)));
         // Longest first: a secret that contains another one, or a name, is masked as a whole.
-        Stream<String> literals = Stream.concat(pieces.stream(), this.names.stream())
+        Stream<String> literals = alternatives.keySet().stream()
                 .sorted(Comparator.comparingInt(String::length).reversed())
-                .map(Pattern::quote);
+                .map(alternatives::get);
         this.pattern = Pattern.compile(
-                Stream.concat(Stream.of(SEAL.pattern()), literals).collect(Collectors.joining("|")));
+                Stream.concat(Stream.of(Seal.PATTERN.pattern()), literals).collect(Collectors.joining("|")));
+    }
+
+    private static Stream<String> piecesOf(String secret) {
+        return Stream.concat(Stream.of(secret), secret.lines())
+                .map(String::strip)
+                .filter(piece -> !piece.isEmpty());
+    }
+
+    private static String whereAssigned(String value, Set<String> keys) {
+        String anyKey = keys.stream().map(Pattern::quote).collect(Collectors.joining("|"));
+        String literal = Pattern.quote(value);
+        return "(?=" + literal + ")(?<=(?:" + anyKey + ")[\"']? {0,4}[:=] {0,4}[\"']?)" + literal + WORD_END;
     }
 
     /** Masks the secrets, and reduces seals to plain masks. */
@@ -54,31 +97,67 @@ public final class SecretMasker {
         return replace(text, _ -> MASK, _ -> MASK);
     }
 
-    /** Masks each secret with a seal, from which {@link #unseal} restores it once that secret is known again. */
-    String seal(String text, DigestKey key) {
-        return replace(text, secret -> MASK + "[" + key.digest(secret) + "]", UnaryOperator.identity());
-    }
-
-    String unseal(String text, DigestKey key) {
-        return SEAL.matcher(text)
-                .replaceAll(seal -> Matcher.quoteReplacement(pieces.stream()
-                        .filter(piece -> key.digest(piece).equals(seal.group(1)))
-                        .findFirst()
-                        .orElse(seal.group())));
-    }
-
-    private String replace(String text, UnaryOperator<String> secret, UnaryOperator<String> seal) {
-        if (names.contains(text) || (pieces.isEmpty() && !text.contains(MASK))) {
+    String replace(String text, UnaryOperator<String> secret, Function<Seal, String> seal) {
+        if (names.contains(text) || !(findsSecretIn(text) || text.contains(MASK))) {
             return text;
         }
         return pattern.matcher(text).replaceAll(match -> {
-            UnaryOperator<String> replacement =
-                    match.group(1) != null ? seal : pieces.contains(match.group()) ? secret : UnaryOperator.identity();
-            return Matcher.quoteReplacement(replacement.apply(match.group()));
+            String found = match.group();
+            return Matcher.quoteReplacement(
+                    match.group(3) != null
+                            ? seal.apply(Seal.of(match))
+                            : pieces.containsKey(found) ? secret.apply(found) : found);
         });
     }
 
+    /**
+     * Also replaces the given values, each as a whole and together with any secret that overlaps it.
+     *
+     * @param values in order
+     */
+    String replace(String text, List<Range> values, UnaryOperator<String> secret, Function<Seal, String> seal) {
+        if (values.isEmpty()) {
+            return replace(text, secret, seal);
+        }
+        List<Range> known = pattern.matcher(text)
+                .results()
+                .map(match -> new Range(match.start(), match.end()))
+                .toList();
+        StringBuilder replaced = new StringBuilder();
+        int done = 0;
+        for (Range value : values) {
+            Range whole = known.stream().filter(value::overlaps).reduce(value, Range::union);
+            if (whole.end() > done) {
+                int start = Math.max(done, whole.start());
+                String found = text.substring(start, whole.end());
+                boolean masked =
+                        found.equals(MASK) || Seal.PATTERN.matcher(found).matches();
+                replaced.append(replace(text.substring(done, start), secret, seal))
+                        .append(masked ? replace(found, secret, seal) : secret.apply(found));
+                done = whole.end();
+            }
+        }
+        return replaced.append(replace(text.substring(done), secret, seal)).toString();
+    }
+
+    /** Returns the texts that are masked. */
+    Set<String> pieces() {
+        return pieces.keySet();
+    }
+
+    boolean isDeclared(String piece) {
+        return declared.contains(piece);
+    }
+
+    boolean isInferred(String piece) {
+        return inferred.contains(piece);
+    }
+
+    boolean findsDeclaredIn(String text) {
+        return declared.stream().anyMatch(text::contains);
+    }
+
     boolean findsSecretIn(String text) {
-        return pieces.stream().anyMatch(text::contains);
+        return pieces.keySet().stream().anyMatch(text::contains);
     }
 }

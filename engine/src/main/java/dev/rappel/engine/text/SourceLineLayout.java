@@ -1,6 +1,7 @@
 package dev.rappel.engine.text;
 
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -13,6 +14,7 @@ import java.util.regex.Pattern;
 final class SourceLineLayout {
     static final String MASK = "••••••";
     private static final int TAB = 4;
+    private static final Pattern NOT_PLAIN = Pattern.compile("^[!\\[{]|\\{\\{");
     private static final Pattern CLUSTER = Pattern.compile("\\X");
 
     /** A grapheme cluster and its starting column. */
@@ -29,12 +31,13 @@ final class SourceLineLayout {
         length = line.length();
         int column = 0;
         boolean hidden = false;
+        BitSet secrets = namedSecrets(line);
         Matcher cluster = CLUSTER.matcher(line);
         int at = 0;
         while (at < line.length() && cluster.find(at)) {
             String text = cluster.group();
             Glyph glyph;
-            if (source.isHidden(start + at)) {
+            if (source.isHidden(start + at) || secrets.get(at)) {
                 String mask = terminal.canEncode(MASK) ? MASK : "******";
                 glyph = new Glyph(at, column, hidden ? "" : mask, hidden ? 0 : mask.length());
                 hidden = true;
@@ -47,6 +50,17 @@ final class SourceLineLayout {
             at = cluster.end();
         }
         width = column;
+    }
+
+    /** Finds the plain values of keys with secret names. Templates, tags and collections stay readable. */
+    private static BitSet namedSecrets(String line) {
+        BitSet positions = new BitSet();
+        for (SecretAssignments.Range range : SecretAssignments.find(line)) {
+            if (!NOT_PLAIN.matcher(line.substring(range.start(), range.end())).find()) {
+                positions.set(range.start(), range.end());
+            }
+        }
+        return positions;
     }
 
     private static Glyph glyph(int at, int column, String text, TerminalCapabilities terminal) {

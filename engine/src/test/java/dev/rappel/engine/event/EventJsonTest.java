@@ -31,7 +31,10 @@ final class EventJsonTest {
         EventJson binaries = new EventJson(new KnownSecrets());
         for (Event event : Samples.events()) {
             ObjectNode line = journal.write(event);
-            assertThat(common(line, binaries.write(event))).isEqualTo(binaries.write(event));
+            // The journal's masks also carry digests.
+            String masked =
+                    new KnownSecrets().mask(common(line, binaries.write(event)).toString());
+            assertThat(masked).isEqualTo(binaries.write(event).toString());
         }
     }
 

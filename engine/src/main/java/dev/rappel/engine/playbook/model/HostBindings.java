@@ -3,6 +3,7 @@ package dev.rappel.engine.playbook.model;
 import dev.rappel.engine.inventory.InventoryVariable;
 import dev.rappel.engine.inventory.VariableLayers;
 import dev.rappel.engine.inventory.VariableOrigin;
+import dev.rappel.engine.text.SecretSink;
 import dev.rappel.engine.value.EvaluationResult;
 import dev.rappel.engine.value.NameBindings;
 import dev.rappel.engine.value.SecretTexts;
@@ -12,7 +13,6 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Consumer;
 
 /**
  * Resolves variables for one host. Templated variables are rendered on first use, and secrets are
@@ -24,7 +24,7 @@ final class HostBindings implements NameBindings {
     private final Optional<Value> groups;
     private final NameBindings seen;
     private final TemplatedVariables definitions;
-    private final Consumer<String> mask;
+    private final SecretSink mask;
     private final Map<String, Bound> cache = new HashMap<>();
     private final Set<String> resolving = new HashSet<>();
 
@@ -34,7 +34,7 @@ final class HostBindings implements NameBindings {
             Optional<Value> groups,
             NameBindings seen,
             TemplatedVariables definitions,
-            Consumer<String> mask) {
+            SecretSink mask) {
         this.vars = vars;
         this.extra = extra;
         this.groups = groups;
@@ -73,7 +73,7 @@ final class HostBindings implements NameBindings {
         Bound earlier = seen.find(name);
         if (earlier instanceof Known(Value runtimeValue)) {
             Value value = definitions.secrets().contains(name) ? new Value.Secret(runtimeValue) : runtimeValue;
-            SecretTexts.maskSecrets(value, mask);
+            SecretTexts.maskSecrets(value, mask::add);
             return new Known(value);
         }
         if (earlier instanceof Unknown) {

@@ -7,6 +7,7 @@ import dev.rappel.engine.inventory.TextPositions;
 import dev.rappel.engine.inventory.VariableLayers;
 import dev.rappel.engine.inventory.VariableOrigin;
 import dev.rappel.engine.text.DiagnosticCollector;
+import dev.rappel.engine.text.SecretSink;
 import dev.rappel.engine.text.SourceSpan;
 import dev.rappel.engine.value.NameBindings;
 import dev.rappel.engine.value.NameScope;
@@ -19,7 +20,6 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Consumer;
 
 /**
  * The variables available to a play's templates and expressions.
@@ -138,7 +138,7 @@ public final class PlayNames {
      *     names to {@link NameBindings.Absent}
      */
     public NameBindings bindings(Host host, List<VariableLayers.Layer> task, NameBindings seen) {
-        return bindings(host, task, seen, _ -> {});
+        return bindings(host, task, seen, SecretSink.NONE);
     }
 
     /**
@@ -149,7 +149,7 @@ public final class PlayNames {
     public TaskScope scopeWith(List<VariableLayers.Layer> task) {
         return new TaskScope() {
             @Override
-            public NameBindings bindings(Host host, NameBindings learned, Consumer<String> mask) {
+            public NameBindings bindings(Host host, NameBindings learned, SecretSink mask) {
                 return PlayNames.this.bindings(host, task, learned, mask);
             }
 
@@ -173,7 +173,7 @@ public final class PlayNames {
      *
      * @param mask receives each secret value as it is resolved
      */
-    public NameBindings bindings(Host host, List<VariableLayers.Layer> task, NameBindings seen, Consumer<String> mask) {
+    public NameBindings bindings(Host host, List<VariableLayers.Layer> task, NameBindings seen, SecretSink mask) {
         VariableLayers vars = vars(host);
         for (VariableLayers.Layer layer : task) {
             vars = vars.with(layer);

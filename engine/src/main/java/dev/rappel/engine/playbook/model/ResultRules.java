@@ -1,7 +1,11 @@
 package dev.rappel.engine.playbook.model;
 
 import dev.rappel.engine.expr.Expression;
+import dev.rappel.engine.value.EvaluationResult;
+import dev.rappel.engine.value.NameBindings;
+import dev.rappel.engine.value.Value;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * How a task's result is interpreted. Each list holds conditions that must all be true, and is empty if the task does
@@ -11,6 +15,7 @@ import java.util.List;
  * @param failedWhen overrides whether the task has failed
  * @param ignoreErrors whether the host continues after the module has failed
  * @param noLog whether the result is secret
+ * @param diff whether file content may be shown and stored
  * @param delegateFacts whether facts belong to the host that the task is delegated to
  */
 public record ResultRules(
@@ -19,10 +24,11 @@ public record ResultRules(
         List<Expression> failedWhen,
         List<Expression> ignoreErrors,
         List<Expression> noLog,
+        Optional<Expression> diff,
         boolean delegateFacts) {
 
     public static final ResultRules NATIVE =
-            new ResultRules(ResultFormat.NATIVE, List.of(), List.of(), List.of(), List.of(), false);
+            new ResultRules(ResultFormat.NATIVE, List.of(), List.of(), List.of(), List.of(), Optional.empty(), false);
 
     public ResultRules {
         changedWhen = List.copyOf(changedWhen);
@@ -34,5 +40,12 @@ public record ResultRules(
     /** Whether the task may succeed although its module fails. */
     public boolean toleratesFailure() {
         return !failedWhen.isEmpty() || !ignoreErrors.isEmpty();
+    }
+
+    /** Whether the task has {@code diff: false}. A condition that cannot be evaluated counts as false. */
+    public boolean hidesDiff(NameBindings names) {
+        return diff.filter(shown ->
+                        !(shown.evaluate(names) instanceof EvaluationResult.Known(Value.Bool flag) && flag.truth()))
+                .isPresent();
     }
 }

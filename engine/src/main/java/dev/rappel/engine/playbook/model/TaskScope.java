@@ -2,11 +2,11 @@ package dev.rappel.engine.playbook.model;
 
 import dev.rappel.engine.inventory.Host;
 import dev.rappel.engine.text.Diagnostic;
+import dev.rappel.engine.text.SecretSink;
 import dev.rappel.engine.value.NameBindings;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Consumer;
 
 /** The variables that a task sees, under the rules of the language that it is written in. */
 @FunctionalInterface
@@ -21,10 +21,10 @@ public interface TaskScope {
      * @param learned the run-time values: facts, results of earlier tasks and loop variables
      * @param mask receives each secret value as it is resolved
      */
-    NameBindings bindings(Host host, NameBindings learned, Consumer<String> mask);
+    NameBindings bindings(Host host, NameBindings learned, SecretSink mask);
 
     default NameBindings bindings(Host host, NameBindings learned) {
-        return bindings(host, learned, _ -> {});
+        return bindings(host, learned, SecretSink.NONE);
     }
 
     /** Returns the paths of the local files that the task depends on, besides those of its play and inventory. */
@@ -39,4 +39,7 @@ public interface TaskScope {
     default Optional<Diagnostic> findUnsupported(NameBindings bindings) {
         return Optional.empty();
     }
+
+    /** Evaluates what the task can evaluate so far, only to pass its secrets to the sink of these bindings. */
+    default void registerSecrets(NameBindings bindings) {}
 }

@@ -2,9 +2,11 @@ package dev.rappel.engine.playbook.model;
 
 import dev.rappel.engine.inventory.InventoryVariable;
 import dev.rappel.engine.text.DiagnosticCollector;
+import dev.rappel.engine.text.SecretSink;
 import dev.rappel.engine.value.EvaluationResult;
 import dev.rappel.engine.value.NameBindings;
 import dev.rappel.engine.value.NameScope;
+import dev.rappel.engine.value.NamedSecrets;
 import dev.rappel.engine.value.SecretTexts;
 import dev.rappel.engine.value.Value;
 import dev.rappel.engine.value.YamlNode;
@@ -14,7 +16,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.locks.ReentrantLock;
-import java.util.function.Consumer;
 
 /**
  * Compiles templated variables on first use, so unused variables may contain syntax meant for other
@@ -111,12 +112,13 @@ public final class TemplatedVariables {
      *
      * @param value the variable's value on a host
      */
-    void registerSecrets(InventoryVariable variable, Value value, Consumer<String> mask) {
+    void registerSecrets(InventoryVariable variable, Value value, SecretSink mask) {
         if (isSecret(variable)) {
-            SecretTexts.maskAll(value, mask);
+            SecretTexts.maskAll(value, mask::add);
         } else if (SecretTexts.isIn(variable.value())) {
-            SecretTexts.maskSecrets(value, mask);
+            SecretTexts.maskSecrets(value, mask::add);
         }
+        NamedSecrets.register(variable.name(), value, mask);
     }
 
     private EvaluationResult open(InventoryVariable variable, NameBindings bindings) {

@@ -1,0 +1,130 @@
+package dev.rappel.engine.text;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.FileOutputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * The private file beside a plan, journal or fleet log, with the values that were masked in that document and are
+ * needed to continue from it. It has one JSON line for each value, exists only if there are any, and never holds a
+ * value that is marked as secret.
+ */
+public final class SecretsFile {
+    private static final ObjectMapper MAPPER = new ObjectMapper();
+
+    private final Path file;
+    private final KnownSecrets secrets;
+    private final Set<String> written = new HashSet<>();
+
+    public SecretsFile(Path document, KnownSecrets secrets) {
+        this.file = beside(document);
+        this.secrets = secrets;
+    }
+
+    private static Path beside(Path document) {
+        return document.resolveSibling(document.getFileName() + ".secrets");
+    }
+
+    /** Follows a document that has been moved. Any file of the document that it replaces is removed. */
+    public static void move(Path from, Path to) throws IOException {
+        if (Files.exists(beside(from))) {
+            Files.move(beside(from), beside(to), StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+        } else {
+            delete(to);
+        }
+    }
+
+    /** Deletes the file of a document that is being deleted. */
+    public static void delete(Path document) throws IOException {
+        Files.deleteIfExists(beside(document));
+    }
+
+    /** Returns the refusal to continue from a document without the values of its file. */
+    public static Failure missing(Path document) {
+        Path file = beside(document);
+        return Failure.of(Failure.Kind.REFUSED, file + (Files.exists(file) ? " is incomplete" : " is missing"))
+                .why("it holds the secrets that " + document.getFileName() + " needs; nothing was touched");
+    }
+
+    /** Adds the secrets that are sealed in a part of the document, and syncs them to disk. */
+    public synchronized void keep(String sealedText) throws IOException {
+        List<KnownSecrets.Kept> added = Seal.allIn(sealedText).stream()
+                .distinct()
+                .filter(seal -> !written.contains(seal.digest()))
+                .flatMap(seal -> secrets.kept(seal).stream())
+                .toList();
+        if (added.isEmpty()) {
+            return;
+        }
+        // The line feed ends the incomplete line of a writer that was killed.
+        String lines = added.stream().map(SecretsFile::line).collect(Collectors.joining("", create() ? "" : "\n", ""));
+        // Not a FileChannel, which an interrupt would close.
+        try (FileOutputStream out = new FileOutputStream(file.toFile(), true)) {
+            out.write(lines.getBytes(StandardCharsets.UTF_8));
+            out.getFD().sync();
+        }
+        added.forEach(kept -> written.add(kept.digest()));
+    }
+
+    /** Creates the file, and returns false if it exists. */
+    private boolean create() throws IOException {
+        try {
+            Files.createFile(file, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+            return true;
+        } catch (FileAlreadyExistsException exists) {
+            return false;
+        }
+    }
+
+    private static String line(KnownSecrets.Kept kept) {
+        ObjectNode node = JsonNodeFactory.instance
+                .objectNode()
+                .put("digest", kept.digest())
+                .put("value", kept.value());
+        kept.names().stream().sorted().forEach(node.putArray("names")::add);
+        return node + "\n";
+    }
+
+    /** Registers the secrets in the file, if it exists. Those that are missing stay sealed in the document. */
+    public void load() throws Failure {
+        try {
+            new String(Files.readAllBytes(file), StandardCharsets.UTF_8).lines().forEach(this::restore);
+        } catch (NoSuchFileException absent) {
+            // Most documents have no secrets.
+        } catch (IOException e) {
+            throw Failure.of(Failure.Kind.INVALID, "cannot read " + file)
+                    .why(e.getClass().getSimpleName() + " " + e.getMessage())
+                    .help("run the command as the owner of that file")
+                    .cause(e);
+        }
+    }
+
+    private void restore(String line) {
+        try {
+            JsonNode node = MAPPER.readTree(line);
+            if (node.path("value").isTextual()) {
+                secrets.restore(new KnownSecrets.Kept(
+                        node.path("digest").asText(),
+                        node.path("value").asText(),
+                        node.path("names").valueStream().map(JsonNode::asText).collect(Collectors.toSet())));
+            }
+        } catch (JsonProcessingException incomplete) {
+            // The value is reported as missing where it is needed.
+        }
+    }
+}
