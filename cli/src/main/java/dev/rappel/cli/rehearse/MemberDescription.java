@@ -2,6 +2,7 @@ package dev.rappel.cli.rehearse;
 
 import dev.rappel.lab.cluster.CertificateTerms;
 import dev.rappel.lab.cluster.CrlTerms;
+import dev.rappel.lab.cluster.KeyPem;
 import dev.rappel.lab.twin.Account;
 import dev.rappel.lab.twin.Blob;
 import dev.rappel.lab.twin.CapturedFile;
@@ -22,6 +23,7 @@ import dev.rappel.modules.etcd.rpc.ListedMember;
 import dev.rappel.modules.etcd.rpc.MemberStatus;
 import java.math.BigInteger;
 import java.net.InetAddress;
+import java.security.cert.CertificateEncodingException;
 import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
@@ -151,12 +153,25 @@ record MemberDescription(InspectedMember member, List<InspectedMember> cluster, 
 
     private CapturedTls.CaFile caFile(String path) {
         HostEntry file = member.paths().find(path).orElseThrow();
-        Optional<CertificateTerms> terms = member.paths().certificates(path).stream()
+        List<X509Certificate> cas = member.paths().certificates(path);
+        Optional<CertificateTerms> terms = cas.stream()
                 .map(CertificateTerms::of)
                 .max(Comparator.comparing((CertificateTerms ca) -> ca.isValidAt(Instant.now()))
                         .thenComparing(CertificateTerms::notAfter));
         Encoding otherwise = file.kind() == HostEntry.Kind.OPAQUE ? Encoding.DER : Encoding.INVALID;
-        return new CapturedTls.CaFile(attributes(file), terms.isPresent() ? Encoding.PEM : otherwise, terms);
+        return new CapturedTls.CaFile(
+                attributes(file),
+                terms.isPresent() ? Encoding.PEM : otherwise,
+                terms,
+                cas.stream().map(MemberDescription::pem).toList());
+    }
+
+    private static String pem(X509Certificate certificate) {
+        try {
+            return KeyPem.pem("CERTIFICATE", certificate.getEncoded());
+        } catch (CertificateEncodingException e) {
+            throw new IllegalStateException("a parsed certificate has an encoding", e);
+        }
     }
 
     private CapturedTls.CrlFile crlFile(String path) {

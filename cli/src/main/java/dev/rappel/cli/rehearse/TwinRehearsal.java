@@ -76,7 +76,7 @@ record TwinRehearsal(
                             bundle,
                             production,
                             twin,
-                            given.with(inventory.applyTo(given.options(), twin.clientFiles())),
+                            given.with(inventory.applyTo(given.options(), twin.playbookClientFiles())),
                             new TwinRuns(sandbox, workspace, connectionOptions, signals, output),
                             view,
                             keep)

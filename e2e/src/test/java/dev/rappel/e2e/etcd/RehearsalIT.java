@@ -271,6 +271,47 @@ final class RehearsalIT {
         assertThat(roll.directory()).isDirectoryNotContaining("glob:**bundle*");
     }
 
+    @Test
+    void an_outage_fails_the_rehearsal() throws Exception {
+        TestRoll roll = production(ClusterSpec.of(3, OLD));
+        Path playbook = roll.written("site.yml", """
+            - hosts: etcd
+              become: true
+              tasks:
+                - copy: {dest: /usr/local/sbin/job, mode: "0755", content: "#!/bin/sh\\nsleep 10\\nkill -STOP $1\\nsleep 10\\nkill -CONT $1\\n"}
+                - shell: systemd-run /usr/local/sbin/job $(systemctl show --value -p MainPID etcd)
+                - pause: {seconds: 30}
+            """);
+
+        LocalCommand.Result result =
+                rehearse(roll, playbook.toString(), "-i", roll.inventory().toString());
+
+        assertThat(result.status()).isEqualTo(3);
+        assertThat(result.out()).contains("Rehearsal failed", "lost its quorum");
+    }
+
+    @Test
+    void a_pending_restart_makes_only_a_playbook_that_would_perform_it_incomplete() throws Exception {
+        TestRoll roll = production(ClusterSpec.of(1, OLD).style(ConfigStyle.ENV));
+        Operator.exec(roll, "etcd1", "echo ETCD_QUOTA_BACKEND_BYTES=4294967296 >> /etc/etcd.env");
+        List<String> live = List.of("--members", "etcd1", "-i", roll.inventory().toString());
+        String bundle = roll.directory().resolve("prod.bundle").toString();
+        assertThat(rehearse(roll, live, "--capture", bundle).status()).isZero();
+        List<String> from = List.of("--from", bundle, "-e", "etcd_auth_password=" + PASSWORD);
+
+        LocalCommand.Result compared = rehearse(roll, live, "etcd-rolling-restart");
+        LocalCommand.Result recorded = rehearse(roll, from, "etcd-rolling-restart");
+
+        assertThat(compared.status()).isEqualTo(10);
+        assertThat(compared.out()).contains("Rehearsal incomplete", "\"Restart the member\" on etcd1");
+        assertThat(recorded.status()).isEqualTo(10);
+        assertThat(recorded.out()).contains("the pending restart of etcd1 was not rehearsed");
+        assertThat(rehearse(roll, from, "etcd-rolling-restart", "-e", "etcd_restart_all=true")
+                        .status())
+                .isZero();
+        assertThat(rehearse(roll, from, "etcd-health").status()).isZero();
+    }
+
     /** Starts a cluster with TLS, authentication and data. Its inventory has a host that is not a member. */
     private static TestRoll production(ClusterSpec spec) throws Exception {
         TestRoll roll = site.cluster(spec.tls(TlsMode.mutual(KeyFormat.SEC1)));

@@ -6,7 +6,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The key material that a member's configuration refers to. It is only described; the twin generates its own to match.
+ * The key material that a member's configuration refers to. Only CA certificates are copied; the twin generates the rest
+ * to match.
  */
 public record CapturedTls(
         List<CapturedKeyPair> keyPairs, List<CaFile> caFiles, List<CrlFile> revocationLists, Optional<JwtKey> jwtKey) {
@@ -27,11 +28,21 @@ public record CapturedTls(
     }
 
     /**
-     * A file of trusted CAs, which receives the twin's CA.
+     * A file of trusted CAs, to which the twin adds its own.
      *
      * @param terms those of the CA that expires last; empty if they are unknown
+     * @param certificates the CAs in PEM, which let the twin accept certificates that were issued for production
      */
-    public record CaFile(FileAttributes file, Encoding encoding, Optional<CertificateTerms> terms) {}
+    public record CaFile(
+            FileAttributes file, Encoding encoding, Optional<CertificateTerms> terms, List<String> certificates) {
+        public CaFile {
+            certificates = List.copyOf(certificates);
+            certificates.forEach(pem -> BundleSyntax.require(
+                    pem.matches("-----BEGIN CERTIFICATE-----[A-Za-z0-9+/=\\n]+-----END CERTIFICATE-----\\n"),
+                    "CA certificate in",
+                    file.path()));
+        }
+    }
 
     /**
      * A certificate revocation list.

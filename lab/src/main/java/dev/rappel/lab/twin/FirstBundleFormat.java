@@ -3,6 +3,7 @@ package dev.rappel.lab.twin;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
@@ -36,7 +37,8 @@ final class FirstBundleFormat {
                 service.put(
                         PENDING_RESTART,
                         pending.contains(member.at("/host/inventoryName").asText()));
-                describe(member.at("/tls/caFiles"), CapturedTls.Encoding.PEM);
+                describe(member.at("/tls/caFiles"), CapturedTls.Encoding.PEM)
+                        .forEach(ca -> ca.putArray("certificates"));
                 describe(member.at("/tls/revocationLists"), CapturedTls.Encoding.DER);
                 usesTls |= !member.at("/tls/keyPairs").isEmpty();
             }
@@ -47,14 +49,16 @@ final class FirstBundleFormat {
         }
     }
 
-    /** Wraps the attributes of each file in a description. */
-    private static void describe(JsonNode files, CapturedTls.Encoding assumed) {
+    /** Wraps the attributes of each file in a description, and returns those. */
+    private static List<ObjectNode> describe(JsonNode files, CapturedTls.Encoding assumed) {
+        List<ObjectNode> descriptions = new ArrayList<>();
         if (files instanceof ArrayNode array) {
-            for (int i = 0; i < array.size(); i++) {
-                ObjectNode described = array.objectNode().put("encoding", assumed.name());
-                described.set("file", array.get(i));
-                array.set(i, described);
+            for (JsonNode file : array) {
+                descriptions.add(
+                        array.objectNode().put("encoding", assumed.name()).set("file", file));
             }
+            array.removeAll().addAll(descriptions);
         }
+        return descriptions;
     }
 }

@@ -85,6 +85,14 @@ public final class Twin {
                 : Optional.empty();
     }
 
+    /**
+     * Like {@link #clientFiles}, but also trusts production's CAs, because a playbook may install their certificates.
+     * Only for clients that cannot reach production.
+     */
+    public Optional<ClientPemFiles> playbookClientFiles() {
+        return clientFiles().map(files -> new ClientPemFiles(TwinPki.allCas(directory.path()), files.own()));
+    }
+
     /** Returns the default load, with the twin's endpoints and credentials. */
     public LoadSpec loadSpec() {
         LoadSpec plain = LoadSpec.of(clientUrls());

@@ -26,6 +26,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.security.auth.x500.X500Principal;
 
@@ -61,6 +62,12 @@ final class TwinPki {
             AtomicFile.writePublic(authority.client(), client.certificate());
             AtomicFile.writeSecret(authority.clientKey(), client.key());
         }
+        String productionCas = manifest.members().stream()
+                .flatMap(member -> member.tls().caFiles().stream())
+                .flatMap(ca -> ca.certificates().stream())
+                .distinct()
+                .collect(Collectors.joining());
+        AtomicFile.writePublic(allCas(labDirectory), authority.caText() + productionCas);
         return new TwinPki(authority);
     }
 
@@ -68,6 +75,11 @@ final class TwinPki {
     static ClientPemFiles clientFiles(Path labDirectory) {
         Path pki = labDirectory.resolve("pki");
         return ClientPemFiles.mutual(pki.resolve("ca.pem"), pki.resolve("client.pem"), pki.resolve("client-key.pem"));
+    }
+
+    /** Returns the file with the twin's CA and production's. */
+    static Path allCas(Path labDirectory) {
+        return labDirectory.resolve("pki").resolve("all-cas.pem");
     }
 
     /** Adds the client files for the twin's own etcdctl. */
@@ -111,6 +123,7 @@ final class TwinPki {
             String copy = encode(ca.encoding(), "CERTIFICATE", authority.caLike(terms));
             boolean isSound = ca.encoding() == Encoding.PEM && terms.isValidAt(now);
             parts.add(ca.file(), copy, isSound ? copy : authority.caText());
+            ca.certificates().forEach(pem -> parts.add(ca.file(), pem));
         }
         for (CapturedTls.CrlFile crl : tls.revocationLists()) {
             CrlTerms terms = crl.terms().orElse(CrlTerms.empty(now));

@@ -3,8 +3,10 @@ package dev.rappel.lab.twin;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.rappel.lab.cluster.CertificateAuthority;
 import dev.rappel.lab.cluster.CertificateTerms;
 import dev.rappel.lab.cluster.CrlTerms;
+import dev.rappel.lab.cluster.KeyFormat;
 import dev.rappel.lab.twin.CapturedTls.Encoding;
 import java.io.ByteArrayInputStream;
 import java.math.BigInteger;
@@ -13,13 +15,13 @@ import java.security.cert.CRLException;
 import java.security.cert.CertificateFactory;
 import java.security.cert.X509CRL;
 import java.security.cert.X509Certificate;
-import java.time.Duration;
+import java.time.Clock;
 import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.bouncycastle.asn1.x509.KeyUsage;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -27,46 +29,54 @@ final class TwinPkiTest {
     private static final FileAttributes CERTIFICATE = file("peer.pem");
     private static final FileAttributes CA = file("ca.pem");
     private static final FileAttributes CRL = file("crl");
-    private static final Instant NOW = Instant.now().truncatedTo(ChronoUnit.SECONDS);
-    private static final Instant LAST_YEAR = NOW.minus(Duration.ofDays(365));
-    private static final Instant YESTERDAY = NOW.minus(Duration.ofDays(1));
-    private static final Instant TOMORROW = NOW.plus(Duration.ofDays(1));
+    private static final Instant ISSUED = Instant.parse("2020-01-01T00:00:00Z");
+    private static final Instant PAST = Instant.parse("2021-01-01T00:00:00Z");
+    private static final Instant FUTURE = Instant.parse("2120-01-01T00:00:00Z");
     private static final List<String> SERVER_ONLY = List.of("1.3.6.1.5.5.7.3.1");
 
     @TempDir
     private Path directory;
 
+    private String productionCa = "";
+
+    @BeforeEach
+    void createProductionCa() throws Exception {
+        productionCa = CertificateAuthority.create(directory.resolve("production"), KeyFormat.PKCS8, Clock.systemUTC())
+                .caText();
+    }
+
     @Test
     void sound_files_are_copied_from_the_start() throws Exception {
-        TwinPki.KeyFiles files = issue(TOMORROW, Encoding.DER, crl(2));
+        TwinPki.KeyFiles files = issue(FUTURE, Encoding.DER, crl(2));
 
         X509Certificate certificate = certificate(files.initial(), CERTIFICATE);
         X509Certificate ca = certificate(files.initial(), CA);
         certificate.verify(ca.getPublicKey());
-        assertThat(CertificateTerms.of(certificate)).isEqualTo(terms(TOMORROW, KeyUsage.keyAgreement));
+        assertThat(CertificateTerms.of(certificate)).isEqualTo(terms(FUTURE, KeyUsage.keyAgreement));
         assertThat(certificate.getExtendedKeyUsage()).isEqualTo(SERVER_ONLY);
-        assertThat(ca.getNotAfter()).isEqualTo(TOMORROW);
+        assertThat(ca.getNotAfter()).isEqualTo(FUTURE);
         revocationList(files.initial()).verify(ca.getPublicKey());
+        assertThat(files.initial().get(CA)).asString().endsWith(productionCa);
         assertThat(files.defective()).isEmpty();
     }
 
     @Test
     void expired_certificates_replace_valid_substitutes() throws Exception {
-        TwinPki.KeyFiles files = issue(YESTERDAY, Encoding.DER, crl(2));
+        TwinPki.KeyFiles files = issue(PAST, Encoding.DER, crl(2));
 
         assertThat(files.defective()).containsOnlyKeys(CERTIFICATE, CA);
         for (FileAttributes file : files.defective().keySet()) {
             X509Certificate substitute = certificate(files.initial(), file);
             substitute.checkValidity();
-            assertThat(certificate(files.defective(), file).getNotAfter()).isEqualTo(YESTERDAY);
+            assertThat(certificate(files.defective(), file).getNotAfter()).isEqualTo(PAST);
             assertThat(certificate(files.defective(), file).getPublicKey()).isEqualTo(substitute.getPublicKey());
         }
     }
 
     @Test
     void a_crl_keeps_its_encoding() throws Exception {
-        TwinPki.KeyFiles pem = issue(TOMORROW, Encoding.PEM, crl(2));
-        TwinPki.KeyFiles invalid = issue(TOMORROW, Encoding.INVALID, crl(2));
+        TwinPki.KeyFiles pem = issue(FUTURE, Encoding.PEM, crl(2));
+        TwinPki.KeyFiles invalid = issue(FUTURE, Encoding.INVALID, crl(2));
 
         assertThat(pem.initial().get(CRL)).startsWith(0x30);
         assertThat(pem.defective().get(CRL)).asString().startsWith("-----BEGIN X509 CRL");
@@ -76,7 +86,7 @@ final class TwinPkiTest {
     @Test
     void a_crl_keeps_its_version_expiry_and_the_revocation_of_a_member() throws Exception {
         for (CrlTerms terms : List.of(crl(1), crl(2, BigInteger.TEN))) {
-            X509CRL copy = revocationList(issue(TOMORROW, Encoding.DER, terms).defective());
+            X509CRL copy = revocationList(issue(FUTURE, Encoding.DER, terms).defective());
 
             assertThat(CrlTerms.of(copy, List.of(BigInteger.ONE, BigInteger.TEN)))
                     .isEqualTo(terms);
@@ -88,7 +98,8 @@ final class TwinPkiTest {
                 "CN=m", List.of("m"), List.of(), SERVER_ONLY, false, Optional.of(terms(expiry, KeyUsage.keyAgreement)));
         var tls = new CapturedTls(
                 List.of(new CapturedKeyPair("peer", CERTIFICATE, file("peer-key.pem"), profile)),
-                List.of(new CapturedTls.CaFile(CA, Encoding.PEM, Optional.of(terms(expiry, KeyUsage.keyCertSign)))),
+                List.of(new CapturedTls.CaFile(
+                        CA, Encoding.PEM, Optional.of(terms(expiry, KeyUsage.keyCertSign)), List.of(productionCa))),
                 List.of(new CapturedTls.CrlFile(CRL, crlEncoding, Optional.of(crl))),
                 Optional.empty());
         return TwinPki.create(directory, TestManifests.manifest(TestManifests.member("m", "198.51.100.1")))
@@ -96,11 +107,11 @@ final class TwinPkiTest {
     }
 
     private static CertificateTerms terms(Instant expiry, int keyUsage) {
-        return new CertificateTerms(BigInteger.TEN, LAST_YEAR, expiry, keyUsage);
+        return new CertificateTerms(BigInteger.TEN, ISSUED, expiry, keyUsage);
     }
 
     private static CrlTerms crl(int version, BigInteger... revoked) {
-        return new CrlTerms(version, LAST_YEAR, Optional.of(YESTERDAY), List.of(revoked));
+        return new CrlTerms(version, ISSUED, Optional.of(PAST), List.of(revoked));
     }
 
     private static X509Certificate certificate(Map<FileAttributes, byte[]> files, FileAttributes file)

@@ -122,7 +122,8 @@ final class UnusualCluster {
                         List.of(
                                 new CapturedKeyPair("client", key("both.pem"), key("both.pem"), profile),
                                 new CapturedKeyPair("peer", key("both.pem"), key("both.pem"), profile)),
-                        List.of(new CapturedTls.CaFile(key("ca.pem"), CapturedTls.Encoding.PEM, Optional.empty())),
+                        List.of(new CapturedTls.CaFile(
+                                key("ca.pem"), CapturedTls.Encoding.PEM, Optional.empty(), List.of())),
                         List.of(new CapturedTls.CrlFile(key("crl"), CapturedTls.Encoding.DER, Optional.empty())),
                         Optional.of(new CapturedTls.JwtKey(
                                 "ES256", Optional.of(key("jwt.key")), Optional.of(key("jwt.pub"))))));

@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * The paths of the certificates and keys that a member's options name. None of these files is copied.
+ * The paths of the certificates and keys that a member's options name. None of these files is copied as it is.
  *
  * @param jwt the settings of {@code auth-token}, with absolute paths; empty unless tokens are JWTs
  */

@@ -19,7 +19,7 @@ final class TrustDifferences {
                 .toList();
         List<X509Certificate> cas = bundles.stream().flatMap(Set::stream).toList();
         if (cas.size() > 1) {
-            lines.add("the twin has one CA in place of those in "
+            lines.add("the twin's certificates come from one CA, unlike those trusted by "
                     + String.join(
                             " and ", material.caFiles().stream().distinct().toList()));
         }
