@@ -1,5 +1,8 @@
 package dev.rappel.cli.session;
 
+import dev.rappel.engine.ssh.HostConnections;
+import dev.rappel.engine.value.DurationText;
+import java.time.Duration;
 import dev.rappel.cli.terminal.TerminalQuestions;
 import dev.rappel.engine.inventory.AnsibleConfig;
 import dev.rappel.engine.inventory.AnsibleSetting;
@@ -15,6 +18,7 @@ public final class ConnectingCommandOptions {
     private static final int DEFAULT_FORKS = 40;
 
     private static final int MAX_FORKS = 1000;
+    private static final Duration MIN_LOCK_TIMEOUT = Duration.ofSeconds(5);
 
     @Option(
             names = {"-f", "--forks"},
@@ -45,6 +49,20 @@ public final class ConnectingCommandOptions {
 
     @Option(names = "--json", description = "Print JSON Lines on standard output.")
     private boolean json;
+
+    @Option(
+            names = "--lock-timeout",
+            paramLabel = "TIME",
+            description = "How long a host stays locked after the last heartbeat of this command (default: 2m).")
+    private String lockTimeout = DurationText.print(HostConnections.LOCK_TIMEOUT);
+
+    Duration lockTimeout() throws Failure {
+        Duration timeout = OptionValues.duration("--lock-timeout", lockTimeout);
+        if (timeout.compareTo(MIN_LOCK_TIMEOUT) < 0) {
+            throw Failure.of(Failure.Kind.USAGE, "--lock-timeout takes at least " + DurationText.print(MIN_LOCK_TIMEOUT));
+        }
+        return timeout;
+    }
 
     int forks(AnsibleConfig config) throws Failure {
         if (forks == null) {

@@ -26,7 +26,7 @@ public final class SharedConnections implements AutoCloseable {
             passwords.hide(secrets);
         }
         EnteredPasswords entered = passwords;
-        return source.open(settings.targets(entered), name -> settings.otherTarget(name, entered));
+        return source.open(settings.targets(entered), name -> settings.otherTarget(name, entered), options.lockTimeout());
     }
 
     @Override

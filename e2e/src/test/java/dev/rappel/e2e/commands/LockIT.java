@@ -2,6 +2,7 @@ package dev.rappel.e2e.commands;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.stream.Stream;
 import dev.rappel.engine.event.Event;
 import dev.rappel.engine.event.JournalReader;
 import dev.rappel.lab.host.HostFault;
@@ -63,7 +64,11 @@ final class LockIT {
     }
 
     private static Process longRun(Path output) throws Exception {
-        Process run = site.started(output, "run", "--yes", "long.yml", "-i", "hosts.yml");
+        return longRun(output, "long.yml");
+    }
+
+    private static Process longRun(Path output, String... arguments) throws Exception {
+        Process run = site.started(output, Stream.concat(Stream.of("run", "--yes", "-i", "hosts.yml"), Stream.of(arguments)).toArray(String[]::new));
         while (site.on("host1", "pgrep -x sleep").isBlank()) {
             assertThat(run.isAlive()).as(Files.readString(output)).isTrue();
             TimeUnit.MILLISECONDS.sleep(30);
@@ -92,6 +97,37 @@ final class LockIT {
                     .contains("- host2  untouched");
             assertThat(site.on("host1", "ls /srv")).isEqualTo("mark\n");
             assertThat(site.on("host2", "ls /srv")).isEmpty();
+        } finally {
+            first.destroyForcibly().waitFor();
+        }
+    }
+
+    @Test
+    void a_silent_run_loses_its_lock_and_changes_nothing_afterwards() throws Exception {
+        site.write("held.yml", """
+            - hosts: host1
+              become: true
+              tasks:
+                - {name: Long work, command: sleep 120}
+                - {name: Late, copy: {content: late, dest: /srv/late}}
+            """);
+        Path output = directory.resolve("silent.txt");
+        Process first = longRun(output, "held.yml", "--lock-timeout", "5s");
+        try {
+            TimeUnit.SECONDS.sleep(6);
+            assertThat(quick().out()).contains("it expires 5s after its last heartbeat");
+
+            LocalCommand.of("kill", "-STOP", Long.toString(first.pid())).expect();
+            while (!site.on("host1", "pgrep -f 'rappel-loc[k]-'").isBlank()) {
+                TimeUnit.MILLISECONDS.sleep(200);
+            }
+            assertThat(quick().status()).isZero();
+            assertThat(site.on("host1", "pgrep -x sleep")).isBlank();
+
+            LocalCommand.of("kill", "-CONT", Long.toString(first.pid())).expect();
+            assertThat(first.waitFor()).isNotZero();
+            assertThat(output).content().contains("the lock on host1 has expired");
+            assertThat(site.on("host1", "ls /srv")).isEqualTo("second\n");
         } finally {
             first.destroyForcibly().waitFor();
         }

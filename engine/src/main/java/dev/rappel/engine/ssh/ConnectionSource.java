@@ -1,5 +1,6 @@
 package dev.rappel.engine.ssh;
 
+import java.time.Duration;
 import dev.rappel.engine.ssh.config.SshTarget;
 import dev.rappel.engine.ssh.keys.KeyPassphraseSource;
 import dev.rappel.engine.ssh.transport.SshConnector;
@@ -22,9 +23,10 @@ public final class ConnectionSource implements AutoCloseable {
      * Creates a set of hosts without connecting to any.
      *
      * @param others resolves a host that is not among the targets, when it is first needed
+     * @param lockTimeout how long a host keeps a lock without a heartbeat
      */
-    public HostConnections open(List<SshTarget> targets, Function<String, Optional<SshTarget>> others) {
-        return new HostConnections(targets, others, connector, () -> {});
+    public HostConnections open(List<SshTarget> targets, Function<String, Optional<SshTarget>> others, Duration lockTimeout) {
+        return new HostConnections(targets, others, connector, lockTimeout, () -> {});
     }
 
     @Override

@@ -120,6 +120,9 @@ final class HostConnection {
     private Connection connection(Duration limit) throws Failure, InterruptedException {
         mutex.lockInterruptibly();
         try {
+            if (held != null) {
+                held.requireUnexpired();
+            }
             Connection current = connection;
             if (current != null && current.isAlive()) {
                 if (holder.isPresent() && held != null && !held.isHeld()) {

@@ -22,6 +22,9 @@ import java.util.function.Function;
 
 /** The hosts of one run, each with one lazily opened connection. Thread-safe. */
 public final class HostConnections implements Hosts, AutoCloseable {
+    /** How long a host keeps a lock without a heartbeat, by default. */
+    public static final Duration LOCK_TIMEOUT = Duration.ofMinutes(2);
+
     /** The limit on concurrent connection attempts. A higher limit is slower overall and can overload a jump host. */
     private static final int MAX_CONCURRENT_CONNECTS = 40;
 
@@ -34,18 +37,17 @@ public final class HostConnections implements Hosts, AutoCloseable {
     private final Runnable onClose;
 
     HostConnections(List<SshTarget> targets, ConnectionFactory connector, Runnable onClose) {
-        this(targets, _ -> Optional.empty(), connector, onClose);
+        this(targets, _ -> Optional.empty(), connector, LOCK_TIMEOUT, onClose);
     }
 
     /** @param others resolves a host that is not among the targets, when it is first needed */
     HostConnections(
             List<SshTarget> targets,
-            Function<String, Optional<SshTarget>> others,
-            ConnectionFactory connector,
+            Function<String, Optional<SshTarget>> others, ConnectionFactory connector, Duration lockTimeout,
             Runnable onClose) {
         this.onClose = onClose;
         Semaphore connecting = new Semaphore(MAX_CONCURRENT_CONNECTS);
-        RunLocks locks = new RunLocks();
+        RunLocks locks = new RunLocks(lockTimeout);
         this.onDemand =
                 name -> others.apply(name).map(target -> new HostConnection(target, connector, connecting, locks));
         for (SshTarget target : targets) {

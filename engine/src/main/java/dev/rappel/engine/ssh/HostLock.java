@@ -1,5 +1,7 @@
 package dev.rappel.engine.ssh;
 
+import dev.rappel.engine.module.ShellResource;
+import dev.rappel.engine.value.DurationText;
 import dev.rappel.engine.module.RunAs;
 import dev.rappel.engine.ssh.shell.OrphanedScript;
 import dev.rappel.engine.ssh.shell.RemoteCommand;
@@ -20,8 +22,9 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.Stream;
 
 /**
- * A run's exclusive lock on a host. A dedicated process on the host holds the lock until its stdin closes, so the
- * lock never outlives the connection.
+ * A run's exclusive lock on a host. A dedicated process on the host holds the lock until its stdin closes or
+ * the run's heartbeats stop, so the lock outlives neither the connection nor, by more than its timeout, a control
+ * machine that was lost.
  *
  * <p>The lock is a flock on a directory that exists on every systemd host and is the same for all users. The holder's
  * identity is stored in the process's arguments. No lock file is used, so none can go stale or belong to the wrong
@@ -33,19 +36,12 @@ final class HostLock {
     /** The name prefix of a lock-holding process. The rest of the name is the token that identifies the run. */
     static final String NAME = "rappel-lock-";
 
-    /**
-     * The script that holds the lock. $1 identifies the local Rappel process, $2 is the lock's nonce, $3 describes
-     * the holder and $4 is the acquisition time.
-     */
-    private static final String HOLD_SCRIPT = """
-        echo "$2 taken"
-        while read -r line; do :; done
-        """;
+    private static final String HOLD_SCRIPT = ShellResource.compact(HostLock.class, "hold-lock.sh");
 
     /**
      * The script that acquires the lock. $1 is the lock's nonce, $2 describes the requester, $3 is {@link #HOLD_SCRIPT}, $4
-     * is this run's token, $5 identifies the local Rappel process and $6 is {@link OrphanedScript#FIND}. No argument
-     * may look like the name of a lock-holding process, or this script could be mistaken for the lock holder.
+     * is this run's token, $5 identifies the local Rappel process, $6 is {@link OrphanedScript#FIND} and $7
+     * describes the timeout. No argument may look like the name of a lock-holding process, or this script could be mistaken for the lock holder.
      */
     private static final String ACQUIRE_SCRIPT = """
         for p in /run/systemd/system /run /; do [ ! -r "$p" ] || break; done
@@ -56,7 +52,7 @@ final class HostLock {
           case $? in
           0)
             (eval "$6") 2>/dev/null
-            exec /bin/sh -c "$3" "rappel-lock-$4" "$5" "$1" "$2" "$(date -u '+%Y-%m-%d %H:%M:%S UTC')"
+            exec /bin/sh -c "$3" "rappel-lock-$4" "$5" "$1" "$2" "$(date -u '+%Y-%m-%d %H:%M:%S UTC')$7"
             ;;
           75) ;;
           *) echo "$1 failed $said"; exit ;;
@@ -95,6 +91,8 @@ final class HostLock {
 
     /** Scripts of earlier runs that are still running on the host. */
     private final Queue<OrphanedScript> orphans = new ConcurrentLinkedQueue<>();
+
+    private volatile Optional<LockHeartbeat> heartbeat = Optional.empty();
 
     private HostLock(Connection connection, String machine, RemoteCommand exec) {
         this.connection = connection;
@@ -155,6 +153,15 @@ final class HostLock {
         return !exec.ended();
     }
 
+    /** @throws Failure of kind LOCKED if the lock may have expired; what the run has observed is then out of date */
+    void requireUnexpired() throws Failure {
+        if (heartbeat.filter(LockHeartbeat::hasLapsed).isPresent()) {
+            throw Failure.of(Failure.Kind.LOCKED, "the lock on " + connection.target().name() + " has expired")
+                    .why("rappel was suspended and sent no heartbeat, so another run may have changed the host")
+                    .help("resume the run, which observes the host again; --lock-timeout allows longer pauses");
+        }
+    }
+
     void abandon() {
         exec.abandon();
     }
@@ -164,23 +171,30 @@ final class HostLock {
      *
      * @param token identifies this run
      * @param holder describes this run to others that find the host locked
+     * @param timeout how long the host keeps the lock without a heartbeat
      * @return the current holder, or empty if the lock was acquired
      */
-    Optional<LockHolder> take(String token, String holder) throws Failure, InterruptedException {
+    Optional<LockHolder> take(String token, String holder, Duration timeout) throws Failure, InterruptedException {
         String who = holder.replaceAll("\\p{Cntrl}+", " ").strip();
-        String line = "exec /bin/sh -c %s rappel-asks %s %s %s %s %s %s\n"
+        // A local holder cannot outlive this process unnoticed, and the SSH session above it is the operator's.
+        boolean expires = !connection.target().isLocal();
+        String line = "exec /bin/sh -c %s rappel-asks %s %s %s %s %s %s %s\n"
                 .formatted(
                         ShellQuoting.quoted(ACQUIRE_SCRIPT),
                         word,
                         ShellQuoting.quoted(who.substring(0, Math.min(200, who.length()))),
-                        ShellQuoting.quoted(HOLD_SCRIPT),
+                        ShellQuoting.quoted("rappel_timeout=" + (expires ? timeout.toSeconds() : 0) + "\n" + HOLD_SCRIPT),
                         token,
                         ShellQuoting.quoted(RappelProcessId.current().toString()),
-                        ShellQuoting.quoted(OrphanedScript.FIND));
+                        ShellQuoting.quoted(OrphanedScript.FIND),
+ ShellQuoting.quoted(expires ? "; it expires " + DurationText.print(timeout) + " after its last heartbeat" : ""));
         byte[] bytes = line.getBytes(StandardCharsets.UTF_8);
         int _ = exec.send(bytes, bytes.length, TIMEOUT);
         List<String> response = answer(exec, word);
         if (response.contains(TAKEN)) {
+            if (expires) {
+                heartbeat = Optional.of(LockHeartbeat.start(exec, timeout));
+            }
             response.stream().map(OrphanedScript::of).flatMap(Optional::stream).forEach(orphans::add);
             return Optional.empty();
         }

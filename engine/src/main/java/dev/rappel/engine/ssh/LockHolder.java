@@ -20,7 +20,7 @@ import java.util.Optional;
  * @param run the Rappel process of that run; empty if the lock does not record it
  * @param nonce the lock's nonce
  * @param who a human-readable description of the holder
- * @param since when the lock was acquired
+ * @param since when the lock was acquired, and when it expires
  */
 record LockHolder(
         String pid, String user, String token, Optional<RappelProcessId> run, String nonce, String who, String since) {

@@ -1,5 +1,6 @@
 package dev.rappel.engine.ssh;
 
+import java.time.Duration;
 import dev.rappel.engine.ssh.shell.SudoShell;
 import dev.rappel.engine.ssh.transport.Connection;
 import dev.rappel.engine.text.Failure;
@@ -27,6 +28,13 @@ final class RunLocks {
 
     /** Held while one name locks its machine, so that the other names find the lock complete. */
     private final Map<String, Lock> acquiring = new ConcurrentHashMap<>();
+
+    private final Duration timeout;
+
+    /** @param timeout how long a host keeps a lock without a heartbeat */
+    RunLocks(Duration timeout) {
+        this.timeout = timeout;
+    }
 
     /**
      * Locks the connected host. If the lock is held by a run that was started on this machine and has died, it is
@@ -67,7 +75,7 @@ final class RunLocks {
             held.put(lock.word(), lock);
             boolean taken = false;
             try {
-                Optional<LockHolder> other = lock.take(token, holder);
+                Optional<LockHolder> other = lock.take(token, holder, timeout);
                 taken = other.isEmpty();
                 if (taken) {
                     return lock;
