@@ -26,6 +26,10 @@ import java.util.function.Function;
 /**
  * The log of a fleet run: {@link FleetEntry} lines that all its shards append to. A shard decides and writes under one
  * lock, on all entries so far, so the first wave and the failure budget hold across shards. Thread-safe.
+ *
+ * <p>A shard opens the file for each access, under the lock and with {@code O_CREAT}, and reads and writes through that
+ * handle. NFS shows the writes of other machines only after an open, and may answer a look-up without {@code O_CREAT}
+ * from its cache of missing files.
  */
 public final class FleetLog implements AutoCloseable {
     private static final String FILE = "fleet.jsonl";
@@ -73,14 +77,13 @@ public final class FleetLog implements AutoCloseable {
     public static Optional<RecordedFleet> read(Path directory) throws Failure {
         try {
             Reader reader = new Reader(file(directory));
-            Optional<FleetState> state = reader.catchUp();
-            if (state.isEmpty()) {
+            Optional<FleetState> state = reader.catchUpUnlocked(); if (state.isEmpty()) {
                 return Optional.empty();
             }
             // A shard that ends between the two reads must not look killed.
             Set<Integer> running =
                     FleetLocks.runningShards(directory, state.get().start().shards());
-            return Optional.of(new RecordedFleet(directory, reader.catchUp().orElseThrow(), running));
+            return Optional.of(new RecordedFleet(directory, reader.catchUpUnlocked().orElseThrow(), running));
         } catch (IOException e) {
             throw Failure.of(Failure.Kind.INVALID, "cannot read " + file(directory))
                     .why(describe(e))
@@ -93,13 +96,9 @@ public final class FleetLog implements AutoCloseable {
     }
 
     /** Returns the state after the entries of all shards; empty if the run has not started. */
-    public synchronized Optional<FleetState> state() throws Failure {
-        try {
-            return reader.catchUp();
-        } catch (IOException e) {
-            throw unwritable(directory, e);
-        }
-    }
+    public Optional<FleetState> state() throws Failure {
+ return access(_ -> Optional.empty());
+}
 
     /** Writes the first entry, unless another shard has done so. */
     public FleetState start(FleetEntry.Started started) throws Failure {
@@ -120,23 +119,25 @@ public final class FleetLog implements AutoCloseable {
         return decided;
     }
 
-    private synchronized FleetState append(Function<Optional<FleetState>, Optional<FleetEntry>> decide) throws Failure {
-        try (FileLock _ = locks.lockForWriting(WRITE_TIMEOUT)) {
-            Optional<FleetEntry> entry = decide.apply(reader.catchUp());
+    private FleetState append(Function<Optional<FleetState>, Optional<FleetEntry>> decide) throws Failure {
+        return access(decide).orElseThrow();
+    }
+
+    private synchronized Optional<FleetState> access(Function<Optional<FleetState>, Optional<FleetEntry>> decide) throws Failure {
+        // Not a FileChannel, which an interrupt would close.
+        try (FileLock _ = locks.lockForWriting(WRITE_TIMEOUT);
+                RandomAccessFile file = new RandomAccessFile(file(directory).toFile(), "rw")) {
+            Optional<FleetEntry> entry = decide.apply(reader.catchUp(file));
             if (entry.isPresent()) {
                 String line = json.write(entry.get()) + "\n";
                 kept.keep(line);
-                // Not a FileChannel, which an interrupt would close.
-                try (RandomAccessFile file =
-                        new RandomAccessFile(file(directory).toFile(), "rw")) {
-                    // Drops the incomplete line of a writer that was killed.
-                    file.setLength(reader.position);
-                    file.seek(reader.position);
-                    file.write(line.getBytes(StandardCharsets.UTF_8));
-                    file.getFD().sync();
-                }
+                // Drops the incomplete line of a writer that was killed.
+                file.setLength(reader.position);
+                file.seek(reader.position);
+                file.write(line.getBytes(StandardCharsets.UTF_8));
+                file.getFD().sync();
             }
-            return reader.catchUp().orElseThrow();
+            return reader.catchUp(file);
         } catch (IOException e) {
             throw unwritable(directory, e);
         }
@@ -164,7 +165,9 @@ public final class FleetLog implements AutoCloseable {
 
     /** Reads the complete lines that were added since its last call. */
     private static final class Reader {
-        private final ObjectMapper mapper = new ObjectMapper();
+        private static final int CHUNK_BYTES = 8192;
+
+ private final ObjectMapper mapper = new ObjectMapper();
         private final Path file;
         private Optional<FleetState> state = Optional.empty();
         private long position;
@@ -174,17 +177,26 @@ public final class FleetLog implements AutoCloseable {
             this.file = file;
         }
 
-        Optional<FleetState> catchUp() throws IOException, Failure {
+        Optional<FleetState> catchUpUnlocked() throws IOException, Failure {
             if (!Files.exists(file)) {
                 return state;
             }
-            // Opened each time, because NFS shows the writes of other machines only after an open.
-            try (InputStream in = new BufferedInputStream(new FileInputStream(file.toFile()))) {
-                in.skipNBytes(position);
-                ByteArrayOutputStream line = new ByteArrayOutputStream();
-                for (int next = in.read(); next >= 0; next = in.read()) {
-                    line.write(next);
-                    if (next == '\n') {
+            try (RandomAccessFile opened = new RandomAccessFile(file.toFile(), "r")) {
+                return catchUp(opened);
+            }
+        }
+
+        Optional<FleetState> catchUp(RandomAccessFile opened) throws IOException, Failure {
+            if (opened.length() < position) {
+                throw new IOException("it has been truncated or replaced");
+            }
+            opened.seek(position);
+            ByteArrayOutputStream line = new ByteArrayOutputStream();
+            byte[] chunk = new byte[CHUNK_BYTES];
+            for (int count = opened.read(chunk); count >= 0; count = opened.read(chunk)) {
+                for (int i = 0; i < count; i++) {
+                    line.write(chunk[i]);
+                    if (chunk[i] == '\n') {
                         apply(line.toByteArray());
                         line.reset();
                     }
