@@ -16,6 +16,7 @@ spec:
   parallelism: 3
   # No maxFailedIndexes: exceeding it would kill running pods. Rappel keeps the failure budget itself.
   backoffLimitPerIndex: 6
+  # The pod of a lost node is replaced only after the node has the out-of-service taint.
   podReplacementPolicy: Failed
   podFailurePolicy:
     rules:

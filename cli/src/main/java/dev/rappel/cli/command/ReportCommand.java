@@ -7,6 +7,7 @@ import dev.rappel.engine.fleet.RecordedFleet;
 import dev.rappel.engine.report.FleetReport;
 import dev.rappel.engine.report.HtmlReport;
 import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.text.KnownSecrets;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -50,7 +51,9 @@ public final class ReportCommand implements Callable<Integer> {
             case History.Single(RunHistory.Entry entry) ->
                 write(entry.run().name(), HtmlReport.of(entry.run(), ZoneId.systemDefault()));
             case History.OfFleet(RecordedFleet fleet) ->
-                write(fleet.name(), FleetReport.of(fleet, ZoneId.systemDefault()));
+                write(
+                        fleet.name(),
+                        FleetReport.of(history.withReversals(fleet, new KnownSecrets()), ZoneId.systemDefault()));
         };
     }
 

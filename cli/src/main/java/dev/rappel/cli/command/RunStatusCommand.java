@@ -13,6 +13,7 @@ import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.text.KnownSecrets;
 import java.io.PrintWriter;
 import java.time.ZoneId;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -61,7 +62,12 @@ public final class RunStatusCommand implements Callable<Integer> {
     }
 
     private List<History.Run> selected(History history) throws Failure {
-        return name == null ? history.recent() : List.of(history.named(name));
+        List<History.Run> runs = new ArrayList<>(name == null ? history.recent() : List.of(history.named(name)));
+        // Only the first run is shown in full.
+        if (!runs.isEmpty() && runs.getFirst() instanceof History.OfFleet(RecordedFleet fleet)) {
+            runs.set(0, new History.OfFleet(history.withReversals(fleet, new KnownSecrets())));
+        }
+        return runs;
     }
 
     private static ObjectNode json(RunHistory.Entry entry, CommandOutput output) {

@@ -7,15 +7,10 @@ import dev.rappel.cli.session.InventoryOptions;
 import dev.rappel.cli.session.PlaybookOptions;
 import dev.rappel.cli.session.RunHistory;
 import dev.rappel.cli.session.RunOptions;
-import dev.rappel.cli.session.StateDirectory;
 import dev.rappel.cli.terminal.ExitCode;
 import dev.rappel.engine.event.NextCommand;
-import dev.rappel.engine.event.NextCommands;
-import dev.rappel.engine.event.RecordedRun;
-import dev.rappel.engine.fleet.ClusterRecord;
 import dev.rappel.engine.fleet.RecordedFleet;
 import dev.rappel.engine.text.Failure;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -90,14 +85,7 @@ public final class UndoCommand implements Callable<Integer> {
 
     /** Refuses a whole fleet, whose clusters an operator must revert and check one by one. */
     private static Failure eachCluster(PlanAndRun run, History history, RecordedFleet fleet) throws Failure {
-        List<NextCommand> commands = new ArrayList<>();
-        for (ClusterRecord cluster : fleet.clusters().reversed()) {
-            history.runs()
-                    .latestOf(new StateDirectory(fleet.directory()), cluster.runs())
-                    .map(RunHistory.Entry::run)
-                    .filter(RecordedRun::isUndoable)
-                    .ifPresent(last -> commands.add(new NextCommands(last.plan(), run.secrets()).undo(last.name())));
-        }
+        List<NextCommand> commands = history.reversals(fleet, run.secrets());
         run.suggest(commands);
         return Failure.of(Failure.Kind.REFUSED, fleet.name() + " is the run of a fleet")
                 .why(

@@ -1,25 +1,31 @@
 package dev.rappel.cli.fleet;
 
 import dev.rappel.cli.session.PlanCreation;
-import dev.rappel.cli.session.PlaybookSession;
 import dev.rappel.cli.session.StateDirectory;
 import dev.rappel.engine.event.Event;
 import dev.rappel.engine.event.RecordedRun;
 import dev.rappel.engine.fleet.ClusterPlans;
 import dev.rappel.engine.fleet.ClusterRecord;
 import dev.rappel.engine.fleet.ClusterRecord.State;
+import dev.rappel.engine.fleet.Revision;
 import dev.rappel.engine.fleet.Rollout;
 import dev.rappel.engine.fleet.RunningService;
 import dev.rappel.engine.fleet.ServiceHealth;
+import dev.rappel.engine.fleet.StartedUnit;
 import dev.rappel.engine.ledger.Entry;
+import dev.rappel.engine.ledger.Ledger;
+import dev.rappel.engine.module.Act;
 import dev.rappel.engine.plan.Plan;
 import dev.rappel.engine.text.Failure;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -32,7 +38,7 @@ import org.slf4j.LoggerFactory;
 record ClusterChanges(
         ClusterSessions sessions,
         FleetPlanner planner,
-        FleetPlanner.EarlierRuns earlier,
+        ClusterChecks checks,
         ClusterPlans approved,
         ClusterRunner runner,
         StateDirectory directory,
@@ -48,7 +54,7 @@ record ClusterChanges(
     @Override
     public ClusterRecord change(ClusterRecord cluster, Rollout.Gate gate) throws InterruptedException {
         return recordingFailures(cluster, () -> {
-            Optional<RecordedRun> resumed = earlier.of(cluster);
+            Optional<RecordedRun> resumed = checks.earlier().of(cluster);
             return sessions.plan(cluster.name(), resumed, made -> {
                 ClusterSessions.requireRunnable(made, resumed);
                 return change(cluster, made, gate);
@@ -58,16 +64,23 @@ record ClusterChanges(
 
     private ClusterRecord change(ClusterRecord cluster, PlanCreation.Result.Created made, Rollout.Gate gate)
             throws Failure, InterruptedException {
-        if (!cluster.isStarted() && !made.plan().mayChange()) {
-            return cluster.unchanged();
+        if (!cluster.isStarted()) {
+            Optional<Failure> unhealthy = ClusterChecks.failureBeforeRun(made);
+            if (unhealthy.isPresent()) {
+                return cluster.failedCanary(unhealthy.get());
+            } else if (!made.plan().mayChange()) {
+                return cluster.unchanged();
+            }
         }
         sessions.requireApproved(approved.get(cluster.name()), made.plan());
         List<RunningService> before = cluster.isStarted()
                 ? cluster.services()
-                : health(made.session(), List.of()).running();
+                : ClusterChecks.health(made.session(), List.of()).running();
+        List<StartedUnit> units = ClusterChecks.services(made).units();
         Path run = newRun(made.plan());
-        ClusterRecord running = cluster.expecting(before).running(String.valueOf(run.getFileName()));
-        return recordingFailures(running, () -> gate.enter(running) ? run(running, made, run) : cluster);
+        ClusterRecord running = cluster.expecting(before)
+                .running(String.valueOf(run.getFileName()), checks.revision().forCluster(FleetPlanner.files(made)));
+        return recordingFailures(running, () -> gate.enter(running) ? run(running, made, run, units) : cluster);
     }
 
     private interface Transition {
@@ -98,61 +111,76 @@ record ClusterChanges(
         }
     }
 
-    private ClusterRecord run(ClusterRecord running, PlanCreation.Result.Created made, Path run)
-            throws Failure, InterruptedException {
-        List<RunningService> units = new CopyOnWriteArrayList<>(running.services());
-        for (Entry change : made.plan().resumed().entries()) {
-            change.acts().forEach(act -> units.addAll(ServiceHealth.unitsOf(change.on(), act)));
-        }
-        Event.RunEnded ended = runner.run(made, run, event -> {
-            view.on(running.name(), event);
-            if (event instanceof Event.ChangeStarted change) {
-                change.acts().forEach(act -> units.addAll(ServiceHealth.unitsOf(change.on(), act)));
-            }
-        });
+    /** @param units those that the playbook is responsible for */
+    private ClusterRecord run(
+            ClusterRecord running, PlanCreation.Result.Created made, Path run, List<StartedUnit> units) throws Failure {
+        Event.RunEnded ended = runner.run(made, run, event -> view.on(running.name(), event));
         // The run has handled a request to stop, and its result must still be recorded.
         boolean _ = Thread.interrupted();
         ClusterRecord after = running.after(ended);
-        if (ended.failure().isPresent()) {
-            return after;
-        } else if (running.runs().size() == 1 && ended.hosts().stream().allMatch(host -> host.changed() == 0)) {
-            return after.unchanged();
-        }
         try {
-            return after.expecting(health(made.session(), units).expectedAfter(running.services()));
+            if (after.state() == State.CHANGED) {
+                boolean unchanged =
+                        running.runs().size() == 1 && ended.hosts().stream().allMatch(host -> host.changed() == 0);
+                return observeResult(after, made, units, unchanged);
+            }
+            // A failed canary may be taken back by other means before the fleet is resumed.
+            return after.state() == State.FAILED && after.wave() == 1
+                    ? withFootprint(after, made, checks.ledger(after))
+                    : after;
         } catch (Failure | InterruptedException unknown) {
-            // The members from before the run are still expected, and the wave's check reports a host that is lost.
-            return after;
+            // The wave's check reports a host that is lost, and judges the change without a footprint.
+            return after.expecting(Stream.concat(
+                            after.services().stream(),
+                            units.stream().filter(StartedUnit::certain).map(StartedUnit::service))
+                    .toList());
         }
+    }
+
+    private ClusterRecord observeResult(
+            ClusterRecord changed, PlanCreation.Result.Created made, List<StartedUnit> units, boolean unchanged)
+            throws Failure, InterruptedException {
+        Ledger ledger = checks.ledger(changed);
+        Map<String, List<Act>> acts = new LinkedHashMap<>();
+        ledger.entries().stream()
+                .filter(Entry::isInEffect)
+                .forEach(entry ->
+                        acts.computeIfAbsent(entry.on(), _ -> new ArrayList<>()).addAll(entry.acts()));
+        List<StartedUnit> started = new ArrayList<>(units);
+        List<RunningService> queried = new ArrayList<>(changed.services());
+        acts.forEach((host, performed) -> {
+            started.addAll(StartedUnit.after(host, performed));
+            performed.forEach(act -> queried.addAll(ServiceHealth.unitsOf(host, act)));
+        });
+        started.forEach(unit -> queried.add(unit.service()));
+        ServiceHealth health = ClusterChecks.health(made.session(), queried);
+        List<RunningService> expected = health.expectedAfter(changed.services(), started);
+        ClusterRecord observed = withFootprint(changed.expecting(expected), made, ledger);
+        if (!unchanged) {
+            return observed;
+        }
+        List<String> problems = health.problems(expected);
+        return problems.isEmpty()
+                ? observed.unchanged()
+                : observed.failedCanary(ClusterChecks.unhealthyWithChange(problems, made.session()));
+    }
+
+    private ClusterRecord withFootprint(ClusterRecord cluster, PlanCreation.Result.Created made, Ledger ledger)
+            throws Failure, InterruptedException {
+        return cluster.withFootprint(
+                checks.probe(made.session(), Optional.of(made.learnedValues())).take(ledger));
     }
 
     @Override
     public ClusterRecord check(ClusterRecord cluster) throws InterruptedException {
-        try {
-            ServiceHealth now = sessions.connect(cluster.name(), session -> health(session, cluster.services()));
-            List<String> problems = now.problems(cluster.services());
-            return problems.isEmpty()
-                    ? cluster.in(State.DONE)
-                    : cluster.expecting(now.recount(cluster.services()))
-                            .in(State.UNHEALTHY, unhealthy(String.join("\n", problems)));
-        } catch (Failure failure) {
-            return cluster.in(State.UNHEALTHY, sessions.secrets().mask(unhealthy(failure.getMessage())));
-        }
+        return checks.check(cluster);
     }
 
-    private static Failure unhealthy(String why) {
-        return Failure.of(Failure.Kind.FAILED, "the cluster has not stayed healthy after its change")
-                .why(why)
-                .help("nothing was rolled back; resuming the fleet checks the cluster again");
-    }
-
-    private static ServiceHealth health(PlaybookSession session, List<RunningService> units)
-            throws Failure, InterruptedException {
-        return ServiceHealth.observe(
-                session.engine(),
-                session.loaded().playbooks().stream()
-                        .flatMap(playbook -> playbook.plays().stream())
-                        .toList(),
-                units);
+    /** Compares with the approved plans, not with the disk, because a cluster runs only with the files of its plan. */
+    @Override
+    public boolean hasCurrentRevision(ClusterRecord cluster) throws Failure {
+        Revision applied = checks.revisionOf(cluster);
+        return applied.id().equals(checks.revision().id())
+                && applied.files().stream().noneMatch(planner::usesOtherContent);
     }
 }

@@ -8,8 +8,10 @@ import dev.rappel.cli.session.PlaybookSession;
 import dev.rappel.cli.session.SharedConnections;
 import dev.rappel.cli.terminal.CommandOutput;
 import dev.rappel.engine.event.RecordedRun;
+import dev.rappel.engine.fleet.Revision;
 import dev.rappel.engine.plan.Plan;
 import dev.rappel.engine.plan.PlanDifference;
+import dev.rappel.engine.playbook.model.Play;
 import dev.rappel.engine.report.BlockedPlanText;
 import dev.rappel.engine.text.DiagnosticCollector;
 import dev.rappel.engine.text.Failure;
@@ -58,24 +60,34 @@ final class ClusterSessions implements AutoCloseable {
     }
 
     /**
-     * Whether the playbooks are valid for any cluster. This also prompts for passwords, and learns which {@code -e}
-     * values are secret before the request is stored.
+     * What the files show before any host is contacted.
+     *
+     * @param plays as the first valid cluster sees them
      */
-    boolean isAnyValid() throws Failure, InterruptedException {
+    record Survey(Revision revision, List<Play> plays) {}
+
+    /**
+     * Reads the playbooks; empty if they are valid for no cluster. This also prompts for passwords, and learns which
+     * {@code -e} values are secret before the request is stored.
+     */
+    Optional<Survey> survey() throws Failure, InterruptedException {
         for (String cluster : inventory.names()) {
             PlaybookOptions options = inventory.options(cluster);
             try (PlanCreation planning = creation(Optional.empty())) {
-                if (open(planning, options).isPresent()) {
-                    return true;
+                Optional<PlaybookSession> session = open(planning, options);
+                if (session.isPresent()) {
+                    return Optional.of(new Survey(
+                            inventory.revision(session.get()), session.get().plays()));
                 }
             }
         }
-        return false;
+        return Optional.empty();
     }
 
     /** Does some work in a cluster's session, whose hosts are connected on demand. */
-    <R> R connect(String cluster, Work<PlaybookSession, R> work) throws Failure, InterruptedException {
-        try (PlanCreation planning = creation(Optional.empty())) {
+    <R> R connect(String cluster, Optional<RecordedRun> resumed, Work<PlaybookSession, R> work)
+            throws Failure, InterruptedException {
+        try (PlanCreation planning = creation(resumed)) {
             return work.with(open(planning, inventory.options(cluster)).orElseThrow(ClusterSessions::invalid));
         }
     }

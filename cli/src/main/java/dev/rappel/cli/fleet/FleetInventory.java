@@ -1,17 +1,28 @@
 package dev.rappel.cli.fleet;
 
 import dev.rappel.cli.session.PlaybookOptions;
+import dev.rappel.cli.session.PlaybookSession;
 import dev.rappel.cli.terminal.CommandOutput;
 import dev.rappel.engine.fleet.FleetRequest;
+import dev.rappel.engine.fleet.Revision;
 import dev.rappel.engine.fleet.Shard;
+import dev.rappel.engine.inventory.ConnectionSettings;
 import dev.rappel.engine.inventory.Fleet;
 import dev.rappel.engine.inventory.Host;
 import dev.rappel.engine.inventory.HostLimit;
 import dev.rappel.engine.inventory.HostPattern;
 import dev.rappel.engine.inventory.Inventory;
+import dev.rappel.engine.inventory.InventoryVariable;
+import dev.rappel.engine.module.Sha256;
 import dev.rappel.engine.plan.ClusterSelection;
+import dev.rappel.engine.plan.LocalInputs;
+import dev.rappel.engine.plan.Plan;
+import dev.rappel.engine.plan.PlanRequest;
+import dev.rappel.engine.playbook.model.Play;
 import dev.rappel.engine.text.DiagnosticCollector;
 import dev.rappel.engine.text.Failure;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -22,13 +33,15 @@ import java.util.stream.Stream;
 /** The clusters that a command selects. The inventory is read once, however many there are. Immutable. */
 final class FleetInventory {
     private final FleetInput input;
+    private final Inventory whole;
     private final Fleet fleet;
     private final Optional<Set<Host>> limit;
     private final Map<String, String> neighborhoods;
 
-    private FleetInventory(FleetInput input, Fleet fleet, Optional<Set<Host>> limit) throws Failure {
+    private FleetInventory(FleetInput input, Inventory whole, Optional<Set<Host>> limit) throws Failure {
         this.input = input;
-        this.fleet = fleet;
+        this.whole = whole;
+        this.fleet = Fleet.of(whole, input.each());
         this.limit = limit;
         this.neighborhoods = fleet.neighborhoods();
     }
@@ -48,7 +61,7 @@ final class FleetInventory {
         Inventory whole = inventory.orElseThrow(
                 () -> Failure.of(Failure.Kind.USAGE, "no inventory was given, so there are no clusters")
                         .help("pass one with -i INVENTORY"));
-        FleetInventory selected = new FleetInventory(input, Fleet.of(whole, input.each()), limit);
+        FleetInventory selected = new FleetInventory(input, whole, limit);
         if (selected.names().isEmpty()) {
             throw Failure.of(Failure.Kind.USAGE, "the limit excludes all clusters")
                     .help("`rappel inventory -i INVENTORY --graph` shows the hosts of each group");
@@ -69,6 +82,58 @@ final class FleetInventory {
 
     private boolean isSelected(Host host) {
         return limit.map(hosts -> hosts.contains(host)).orElse(true);
+    }
+
+    /** Refuses plays whose pattern selects hosts that no cluster's run would reach. */
+    void requireLabels(List<Play> plays) throws Failure {
+        Set<String> shared = Set.copyOf(fleet.sharedHosts());
+        for (Play play : plays) {
+            // Loading the playbooks has reported the problems of the pattern.
+            DiagnosticCollector ignored = new DiagnosticCollector();
+            List<Host> selected = HostPattern.parse(play.pattern(), ignored)
+                    .map(pattern -> pattern.select(whole, ignored))
+                    .orElse(List.of());
+            List<String> unlabelled = selected.stream()
+                    .filter(this::isSelected)
+                    .map(Host::name)
+                    .filter(host -> shared.contains(host) && !play.hosts().contains(host))
+                    .toList();
+            if (!unlabelled.isEmpty() && selected.stream().anyMatch(host -> !shared.contains(host.name()))) {
+                String exclusion = Stream.concat(
+                                input.request().limit().stream(),
+                                unlabelled.stream().map("!"::concat))
+                        .collect(Collectors.joining(","));
+                throw Failure.of(
+                                Failure.Kind.INVALID,
+                                "`hosts: " + play.pattern() + "` selects hosts that are in no cluster: "
+                                        + String.join(", ", unlabelled))
+                        .why("--each " + input.each() + " would leave them out ("
+                                + play.span().at() + "); nothing was touched")
+                        .help("assign them to a cluster, or exclude them: "
+                                + PlanRequest.quote(List.of("-l", exclusion)));
+            }
+        }
+    }
+
+    /** Identifies the inputs that all clusters have in common, as the session of one of them has read them. */
+    Revision revision(PlaybookSession session) {
+        List<Plan.FileHash> files = session.inputFiles(whole);
+        // Passwords for the connection may be given again or differently, and change nothing on the hosts.
+        List<InventoryVariable> variables = session.loaded().request().extra().stream()
+                .filter(variable -> !ConnectionSettings.VARIABLES.contains(variable.name()))
+                .toList();
+        List<Object> identity = List.of(
+                files.stream()
+                        .map(file -> Path.of(file.path()).getFileName() + " " + file.sha256())
+                        .sorted()
+                        .toList(),
+                LocalInputs.digest(variables, session.secrets().key()),
+                // An inventory script has no file that shows a new host.
+                names().stream()
+                        .map(name -> name
+                                + fleet.hosts(name).stream().map(Host::name).toList())
+                        .toList());
+        return new Revision(Sha256.of(identity.toString().getBytes(StandardCharsets.UTF_8)), files);
     }
 
     List<String> sharedHosts() {

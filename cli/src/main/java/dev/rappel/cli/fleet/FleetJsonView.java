@@ -78,6 +78,12 @@ public final class FleetJsonView implements FleetView {
         ObjectNode line = event("fleet_planned");
         ArrayNode groups = line.putArray("groups");
         plan.groups().forEach(group -> group.forEach(groups.addArray()::add));
+        ArrayNode divided = line.putArray("divided");
+        plan.divided()
+                .forEach(whole -> whole.parts()
+                        .forEach(divided.addObject()
+                                .put("cluster_id", whole.clusterId())
+                                .putArray("parts")::add));
         output.line(line);
     }
 

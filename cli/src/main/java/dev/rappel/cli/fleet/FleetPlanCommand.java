@@ -35,14 +35,21 @@ public record FleetPlanCommand(
                 ClusterSessions sessions =
                         new ClusterSessions(inventory.get(), connectionOptions, output, view::problems);
                 ClusterPlans plans = ClusterPlans.temporary(output.secrets())) {
-            if (!sessions.isAnyValid()) {
+            Optional<ClusterSessions.Survey> survey = sessions.survey();
+            if (survey.isEmpty()) {
                 return ExitCode.INVALID;
             }
+            inventory.get().requireLabels(survey.get().plays());
             FleetRequest request = input.toRequest(inventory.get().names());
             List<ClusterRecord> own = inventory.get().share(request, shard).stream()
                     .map(ClusterRecord::waiting)
                     .toList();
-            FleetPlan plan = new FleetPlanner(sessions, plans, view).plan(request, own, limit);
+            FleetPlan plan = new FleetPlanner(
+                            sessions,
+                            plans,
+                            RestoreSources.of(sessions, survey.get().plays()),
+                            view)
+                    .plan(request, own, limit);
             boolean hasChanges = !plan.groups().isEmpty();
             view.plan(plan, plans, Optional.empty(), true);
             Optional<Path> file = destination.of(request.plan().id(), hasChanges);

@@ -9,6 +9,8 @@ import dev.rappel.engine.fleet.ClusterRecord.State;
 import dev.rappel.engine.fleet.ClusterScheduler;
 import dev.rappel.engine.fleet.FleetPlan;
 import dev.rappel.engine.fleet.FleetRequest;
+import dev.rappel.engine.fleet.HostMembersProbe;
+import dev.rappel.engine.plan.LocalInputs;
 import dev.rappel.engine.plan.ObservedResult;
 import dev.rappel.engine.plan.Plan;
 import dev.rappel.engine.run.TimeSource;
@@ -18,12 +20,16 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Plans the clusters of a fleet. One that cannot be planned or run holds up no other. Thread-safe. */
 final class FleetPlanner {
@@ -39,12 +45,19 @@ final class FleetPlanner {
     private final ClusterPlans plans;
     private final FleetView view;
     private final Map<String, List<String>> foreignHosts = new ConcurrentHashMap<>();
+    private final Map<String, Set<String>> clusterIds = new ConcurrentHashMap<>();
+
+    /** The hashes of the files that the plans to run have used, by path. */
+    private final Map<String, Set<String>> plannedFiles = new ConcurrentHashMap<>();
+
+    private final RestoreSources restores;
     private Optional<ClusterRunner> runner = Optional.empty();
     private Optional<ClusterPlans> saved = Optional.empty();
     private EarlierRuns earlier = _ -> Optional.empty();
 
     /** @param plans receives the plans of the clusters that are to be run */
-    FleetPlanner(ClusterSessions sessions, ClusterPlans plans, FleetView view) {
+    FleetPlanner(ClusterSessions sessions, ClusterPlans plans, RestoreSources restores, FleetView view) {
+        this.restores = restores;
         this.sessions = sessions;
         this.plans = plans;
         this.view = view;
@@ -76,19 +89,73 @@ final class FleetPlanner {
                         name -> planned.put(
                                 name,
                                 plan(Objects.requireNonNull(planned.get(name)).record())));
+        List<FleetPlan.Divided> divided = divided(names);
         return new FleetPlan(
                 request,
                 names.stream()
-                        .map(name -> Objects.requireNonNull(planned.get(name)))
+                        .map(name -> review(Objects.requireNonNull(planned.get(name)), divided))
                         .toList(),
                 sessions.inventory().sharedHosts(),
+                divided,
                 watch.elapsed());
     }
 
-    /** Returns what a cluster shares with others: the machines of its neighbors, and the hosts that it delegates to. */
+    /** Clusters on the same machines find each other's members, which does not make them parts of one. */
+    private List<FleetPlan.Divided> divided(List<String> names) {
+        Map<String, List<String>> parts = new TreeMap<>();
+        names.forEach(name -> clusterIds
+                .getOrDefault(name, Set.of())
+                .forEach(id -> parts.computeIfAbsent(id, _ -> new ArrayList<>()).add(name)));
+        return parts.entrySet().stream()
+                .filter(cluster -> cluster.getValue().stream()
+                                .map(sessions.inventory()::neighborhood)
+                                .distinct()
+                                .count()
+                        > 1)
+                .map(cluster -> new FleetPlan.Divided(cluster.getKey(), cluster.getValue()))
+                .toList();
+    }
+
+    /** Refuses a cluster for what only the plans of the others show. */
+    private FleetPlan.Cluster review(FleetPlan.Cluster cluster, List<FleetPlan.Divided> divided) {
+        ClusterRecord record = cluster.record();
+        Optional<Failure> refusal = record.state() != State.UNCHANGED
+                ? restores.conflict(record.name())
+                : divided.stream()
+                        .filter(whole -> whole.parts().contains(record.name())
+                                && !cluster.overview().isEmpty())
+                        .findFirst()
+                        .map(whole -> Failure.of(Failure.Kind.REFUSED, "not a whole cluster")
+                                .why(whole.describe(sessions.inventory().input().each()))
+                                .help("pass --each a variable or group that keeps all members of a cluster together"));
+        if (refusal.isEmpty()) {
+            return cluster;
+        }
+        ClusterRecord refused = record.refused(refusal.get());
+        view.planned(refused, Optional.empty(), List.of());
+        return FleetPlan.Cluster.of(refused);
+    }
+
+    /** Returns the local files that a plan depends on, including those that its hosts already have. */
+    static List<Plan.FileHash> files(PlanCreation.Result.Created made) {
+        return Stream.concat(made.plan().files().stream(), inputs(made).files(_ -> true).stream())
+                .toList();
+    }
+
+    private static LocalInputs inputs(PlanCreation.Result.Created made) {
+        return new LocalInputs(made.session().plays(), made.session().inventory(), made.learnedValues()::bindings);
+    }
+
+    /** Whether a plan that is to be run has found other content in this file. */
+    boolean usesOtherContent(Plan.FileHash file) {
+        return plannedFiles.getOrDefault(file.path(), Set.of()).stream().anyMatch(hash -> !hash.equals(file.sha256()));
+    }
+
+    /** Returns what a cluster shares with others: machines, hosts that it delegates to, and its services' clusters. */
     Set<String> resources(String cluster) {
         Set<String> resources = new HashSet<>(foreignHosts.getOrDefault(cluster, List.of()));
         resources.add("cluster " + sessions.inventory().neighborhood(cluster));
+        clusterIds.getOrDefault(cluster, Set.of()).forEach(id -> resources.add("service " + id));
         return resources;
     }
 
@@ -117,6 +184,11 @@ final class FleetPlanner {
                 sessions.inventory().foreign(cluster.name(), made.session().hosts());
         List<ObservedResult> results = made.observedResults();
         try {
+            Optional<Failure> unhealthy =
+                    cluster.isStarted() || plan.isReadOnly() ? Optional.empty() : ClusterChecks.failureBeforeRun(made);
+            if (unhealthy.isPresent()) {
+                return new Decision(cluster.failedCanary(unhealthy.get()), results);
+            }
             ClusterSessions.requireRunnable(made, resumed);
             if (!cluster.isStarted() && (plan.isReadOnly() || !plan.mayChange())) {
                 if (runner.isPresent() && !plan.isNoOp()) {
@@ -126,21 +198,48 @@ final class FleetPlanner {
                         throw checks.failure().get();
                     }
                 }
+                if (results.stream().anyMatch(result -> result.result().fields().containsKey(OVERVIEW))) {
+                    clusterIds.put(cluster.name(), describedClusters(made));
+                }
                 return new Decision(cluster.unchanged(), results);
             }
             if (saved.isPresent() && !cluster.isStarted()) {
                 sessions.requireApproved(saved.get().get(cluster.name()), plan);
             }
+            Set<String> ids = clusterIds(made);
+            clusterIds.put(cluster.name(), ids);
+            restores.add(cluster.name(), inputs(made));
+            files(made)
+                    .forEach(file -> plannedFiles
+                            .computeIfAbsent(file.path(), _ -> ConcurrentHashMap.newKeySet())
+                            .add(file.sha256()));
             plans.put(plan);
             foreignHosts.put(cluster.name(), foreign);
             return new Decision(
-                    cluster.in(cluster.isStarted() && cluster.needsRun() ? State.INTERRUPTED : State.PENDING), results);
+                    cluster.withClusterIds(ids).in(cluster.isMidRun() ? State.INTERRUPTED : State.PENDING), results);
         } catch (Failure failure) {
             return new Decision(
                     cluster.refused(sessions.secrets().mask(failure))
                             .withRollbackAmong(resumed.map(RecordedRun::next).orElse(List.of())),
                     results);
         }
+    }
+
+    private static Set<String> clusterIds(PlanCreation.Result.Created made) throws Failure, InterruptedException {
+        return new HostMembersProbe(made.session().engine(), made.session().plays()).clusterIds();
+    }
+
+    /** Returns the clusters of the services that the plan has modules of. Others may well span several rows. */
+    private static Set<String> describedClusters(PlanCreation.Result.Created made)
+            throws Failure, InterruptedException {
+        Set<String> services = made.plan().plays().stream()
+                .flatMap(play -> play.tasks().stream())
+                .map(task -> task.module().split("\\.", -1)[0])
+                .collect(Collectors.toSet());
+        return clusterIds(made).stream()
+                .filter(id -> services.stream()
+                        .anyMatch(service -> id.toLowerCase(Locale.ROOT).startsWith(service + " ")))
+                .collect(Collectors.toSet());
     }
 
     private static FleetPlan.Cluster summarize(ClusterRecord cluster, Plan plan, List<ObservedResult> results) {

@@ -20,16 +20,20 @@ import dev.rappel.engine.fleet.FleetLog;
 import dev.rappel.engine.fleet.FleetPlan;
 import dev.rappel.engine.fleet.FleetRequest;
 import dev.rappel.engine.fleet.FleetState;
+import dev.rappel.engine.fleet.Reassessment;
 import dev.rappel.engine.fleet.RecordedFleet;
+import dev.rappel.engine.fleet.Revision;
 import dev.rappel.engine.fleet.Rollout;
 import dev.rappel.engine.fleet.RolloutPolicy;
 import dev.rappel.engine.fleet.Shard;
+import dev.rappel.engine.plan.Plan;
 import dev.rappel.engine.plan.PlanRequest;
 import dev.rappel.engine.run.TimeSource;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.text.QuantityText;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -112,8 +116,13 @@ public final class FleetRun {
                         new ClusterSessions(inventory.get(), connectionOptions, output, view::problems);
                 ClusterPlans plans = ClusterPlans.temporary(output.secrets());
                 Attempt attempt = new Attempt(job, sessions, plans, runner, view)) {
-            if (!sessions.isAnyValid()) {
+            Optional<ClusterSessions.Survey> survey = sessions.survey();
+            if (survey.isEmpty()) {
                 return ExitCode.INVALID;
+            }
+            // The limit of a saved plan or of a resumed run cannot be changed any more.
+            if (job.saved().isEmpty() && !job.retriesFailed()) {
+                inventory.get().requireLabels(survey.get().plays());
             }
             signals.trackUnfinished(runner::unfinishedChanges);
             FleetRequest request = input.toRequest(
@@ -121,7 +130,13 @@ public final class FleetRun {
             output.secrets().addPublicNames(PublicNames.of(request.plan().request()));
             return attempt.run(
                     new FleetEntry.Started(
-                            Instant.now(), request, policy, job.shard().count(), RunExecution.operator()),
+                            Instant.now(),
+                            request,
+                            policy,
+                            job.shard().count(),
+                            RunExecution.operator(),
+                            Optional.of(survey.get().revision())),
+                    survey.get(),
                     firstWaveTimeout);
         }
     }
@@ -143,11 +158,13 @@ public final class FleetRun {
             this.view = view;
         }
 
-        ExitCode run(FleetEntry.Started start, Duration firstWaveTimeout) throws Failure, InterruptedException {
+        ExitCode run(FleetEntry.Started start, ClusterSessions.Survey survey, Duration firstWaveTimeout)
+                throws Failure, InterruptedException {
+            ClusterChecks checks = new ClusterChecks(sessions, this::earlierRun, history.runs(), survey.revision());
             Optional<FleetState> earlier =
                     job.name().isPresent() ? log(job.name().get()).state() : Optional.empty();
             FleetState state = earlier.orElseGet(() -> new FleetState(start));
-            requireSameRun(state, start);
+            requireSameRun(state, start, checks);
             RolloutPolicy policy = job.retriesFailed() ? rolloutOptions.applyTo(state.policy()) : state.policy();
             Set<String> own =
                     Set.copyOf(sessions.inventory().share(state.start().request(), job.shard()));
@@ -155,11 +172,17 @@ public final class FleetRun {
                     .filter(cluster -> own.contains(cluster.name()))
                     .map(cluster -> cluster.inWave(cluster.wave(), job.shard().index()))
                     .toList();
-            FleetPlanner planner = new FleetPlanner(sessions, plans, view)
+            List<Reassessment.Result> assessed = job.retriesFailed()
+                    ? new Reassessment(checks).of(records, policy.parallel())
+                    : Reassessment.continuing(records);
+            FleetPlanner planner = new FleetPlanner(sessions, plans, RestoreSources.of(sessions, survey.plays()), view)
                     .forRun(runner, job.saved().map(ClusterPlans.Saved::plans), this::earlierRun);
             FleetPlan plan = planner.plan(
                     state.start().request(),
-                    records.stream().filter(this::isOpen).toList(),
+                    assessed.stream()
+                            .filter(Reassessment.Result::needsPlan)
+                            .map(Reassessment.Result::cluster)
+                            .toList(),
                     policy.parallel());
             if (!plan.clusters().isEmpty()) {
                 view.plan(
@@ -177,34 +200,36 @@ public final class FleetRun {
                     .orElse(StateDirectory.name(
                             start.at(), start.request().plan().id())));
             // Another shard may have started the run in the meantime.
-            requireSameRun(opened.start(start), start);
+            requireSameRun(opened.start(start), start, checks);
             if (job.retriesFailed()) {
-                opened.resume(new FleetEntry.Resumed(Instant.now(), policy));
+                opened.resume(new FleetEntry.Resumed(Instant.now(), policy, start.revision()));
             }
             List<ClusterRecord> _ = opened.update(
                     Instant.now(),
-                    _ -> Stream.concat(plan.records().stream(), toRecheck(records))
+                    _ -> Stream.concat(
+                                    plan.records().stream(),
+                                    assessed.stream()
+                                            .filter(result -> !result.needsPlan())
+                                            .map(Reassessment.Result::cluster))
                             .toList());
             view.started(
                     opened.directory(),
                     plan.groups().stream().mapToInt(List::size).sum());
             ClusterChanges changes = new ClusterChanges(
-                    sessions, planner, this::earlierRun, plans, runner, new StateDirectory(opened.directory()), view);
+                    sessions, planner, checks, plans, runner, new StateDirectory(opened.directory()), view);
             return rollOut(
-                    new Rollout(opened, job.shard(), own, changes, view, TimeSource.SYSTEM),
+                    new Rollout(opened, job.shard(), own, changes, view, TimeSource.SYSTEM, firstWaveTimeout),
                     opened,
-                    own,
-                    firstWaveTimeout);
+                    own);
         }
 
-        private ExitCode rollOut(Rollout rollout, FleetLog opened, Set<String> own, Duration firstWaveTimeout)
-                throws Failure {
+        private ExitCode rollOut(Rollout rollout, FleetLog opened, Set<String> own) throws Failure {
             boolean interrupted = false;
             String debugLog = job.shard().equals(Shard.ALL)
                     ? "debug.log"
                     : "debug-" + job.shard().index() + ".log";
             try (DebugLog _ = DebugLog.open(opened.directory().resolve(debugLog), output.secrets())) {
-                rollout.run(firstWaveTimeout);
+                rollout.run();
             } catch (InterruptedException stopped) {
                 interrupted = true;
             }
@@ -213,26 +238,13 @@ public final class FleetRun {
             List<ClusterRecord> result = fleet.clusters().stream()
                     .filter(cluster -> own.contains(cluster.name()))
                     .toList();
-            view.ended(fleet, result);
+            view.ended(
+                    FleetState.outcome(result).isEmpty() ? fleet : history.withReversals(fleet, output.secrets()),
+                    result);
             return interrupted ? ExitCode.INTERRUPTED : exitCode(result);
         }
 
-        private boolean isOpen(ClusterRecord cluster) {
-            return switch (cluster.state()) {
-                case WAITING, PENDING, RUNNING, INTERRUPTED -> true;
-                case SKIPPED, FAILED -> job.retriesFailed();
-                case UNCHANGED, CHANGED, UNHEALTHY, DONE -> false;
-            };
-        }
-
-        /** An unhealthy cluster has been changed, so it only has to pass its wave's check. */
-        private Stream<ClusterRecord> toRecheck(List<ClusterRecord> records) {
-            return records.stream()
-                    .filter(cluster -> job.retriesFailed() && cluster.state() == ClusterRecord.State.UNHEALTHY)
-                    .map(cluster -> cluster.in(ClusterRecord.State.CHANGED));
-        }
-
-        private void requireSameRun(FleetState state, FleetEntry.Started wanted) throws Failure {
+        private void requireSameRun(FleetState state, FleetEntry.Started wanted, ClusterChecks checks) throws Failure {
             FleetEntry.Started actual = state.start();
             if (!job.retriesFailed()
                     && !(arguments(actual).equals(arguments(wanted))
@@ -245,6 +257,32 @@ public final class FleetRun {
                                 + QuantityText.count(actual.shards(), "shard")
                                 + ", and all shards need the same --waves, --parallel, --max-failed and --wave-soak")
                         .help("choose a new --name for a new run");
+            } else if (!job.retriesFailed()) {
+                requireSameFiles(state, checks);
+            }
+        }
+
+        private void requireSameFiles(FleetState state, ClusterChecks checks) throws Failure {
+            Revision recorded = state.revision().orElse(checks.revision());
+            Set<Plan.FileHash> files = new LinkedHashSet<>(recorded.files());
+            for (ClusterRecord cluster : state.clusters()) {
+                Revision applied = checks.revisionOf(cluster);
+                // A cluster that a resume has not reached yet still has the revision before it.
+                if (applied.id().equals(recorded.id()) && cluster.state() != ClusterRecord.State.PENDING) {
+                    files.addAll(applied.files());
+                }
+            }
+            List<String> edited = new Revision(recorded.id(), List.copyOf(files)).editedFiles();
+            if (!edited.isEmpty() || !recorded.id().equals(checks.revision().id())) {
+                String name = job.name().orElse("");
+                throw Failure.of(Failure.Kind.REFUSED, "the run " + name + " was started with other files")
+                        .why((edited.isEmpty()
+                                        ? "files, hosts or -e values have been added, removed or replaced"
+                                        : "changed since: " + String.join(", ", edited))
+                                + "; nothing was touched")
+                        .help(
+                                "choose a new --name for a new run, or apply the edits to the clusters of this one: rappel resume "
+                                        + name);
             }
         }
 

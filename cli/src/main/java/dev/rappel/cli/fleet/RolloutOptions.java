@@ -37,7 +37,8 @@ public final class RolloutOptions {
     @Option(
             names = "--first-wave-timeout",
             paramLabel = "TIME",
-            description = "Fleets: how long a shard waits for the first wave of another shard (default: 2h).")
+            description =
+                    "Fleets: how long a shard waits for the first wave, or a part of the same cluster, in another shard (default: 2h).")
     private @Nullable String firstWaveTimeout;
 
     /** Returns a policy with the given options in place of its own. */

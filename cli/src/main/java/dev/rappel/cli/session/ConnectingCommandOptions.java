@@ -1,13 +1,13 @@
 package dev.rappel.cli.session;
 
-import dev.rappel.engine.ssh.HostConnections;
-import dev.rappel.engine.value.DurationText;
-import java.time.Duration;
 import dev.rappel.cli.terminal.TerminalQuestions;
 import dev.rappel.engine.inventory.AnsibleConfig;
 import dev.rappel.engine.inventory.AnsibleSetting;
+import dev.rappel.engine.ssh.HostConnections;
 import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.value.DurationText;
 import dev.rappel.engine.value.Value;
+import java.time.Duration;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -59,7 +59,8 @@ public final class ConnectingCommandOptions {
     Duration lockTimeout() throws Failure {
         Duration timeout = OptionValues.duration("--lock-timeout", lockTimeout);
         if (timeout.compareTo(MIN_LOCK_TIMEOUT) < 0) {
-            throw Failure.of(Failure.Kind.USAGE, "--lock-timeout takes at least " + DurationText.print(MIN_LOCK_TIMEOUT));
+            throw Failure.of(
+                    Failure.Kind.USAGE, "--lock-timeout takes at least " + DurationText.print(MIN_LOCK_TIMEOUT));
         }
         return timeout;
     }

@@ -1,8 +1,13 @@
 package dev.rappel.cli.session;
 
+import dev.rappel.engine.event.NextCommand;
+import dev.rappel.engine.event.NextCommands;
+import dev.rappel.engine.event.RecordedRun;
+import dev.rappel.engine.fleet.ClusterRecord;
 import dev.rappel.engine.fleet.FleetLog;
 import dev.rappel.engine.fleet.RecordedFleet;
 import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.text.KnownSecrets;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -78,6 +83,39 @@ public record History(StateDirectory state) {
                                 .toList());
         chain.addAll(runs().withSuccessors(entry));
         return chain;
+    }
+
+    /** Returns the commands that take back the changed clusters of a fleet, the last wave first. */
+    public List<NextCommand> reversals(RecordedFleet fleet, KnownSecrets secrets) throws Failure {
+        List<NextCommand> commands = new ArrayList<>();
+        StateDirectory directory = new StateDirectory(fleet.directory());
+        for (ClusterRecord cluster : fleet.clusters().stream()
+                .sorted(Comparator.comparingInt(ClusterRecord::wave))
+                .toList()
+                .reversed()) {
+            // A cluster that has started over is taken back to before its latest series of runs.
+            List<String> names = cluster.isStarted() ? cluster.runs() : cluster.supersededRuns();
+            Optional<RecordedRun> last = runs().latestOf(directory, names).map(RunHistory.Entry::run);
+            if (last.isPresent()) {
+                RecordedRun latest = last.get();
+                // Oldest first: a resumed run knows only the version that it found.
+                Stream.concat(RunHistory.of(directory).begun(names).stream(), Stream.of(latest))
+                        .flatMap(run -> run.rollbackCommand(secrets).stream())
+                        .findFirst()
+                        .or(() -> Optional.of(latest)
+                                .filter(RecordedRun::isUndoable)
+                                .map(run -> new NextCommands(run.plan(), secrets).undo(run.name())))
+                        .ifPresent(commands::add);
+            }
+        }
+        return commands;
+    }
+
+    /** Adds the {@link #reversals} to a fleet that has stopped. */
+    public RecordedFleet withReversals(RecordedFleet fleet, KnownSecrets secrets) throws Failure {
+        return fleet.next().isEmpty()
+                ? fleet
+                : new RecordedFleet(fleet.directory(), fleet.state(), fleet.runningShards(), reversals(fleet, secrets));
     }
 
     private Optional<RunHistory.Entry> findSingle(String name) throws Failure {

@@ -52,7 +52,19 @@ final class PlanInputHashes {
                 .flatMap(t -> t.hostPlans().stream())
                 .flatMap(o -> o.iterations().stream())
                 .forEach(files::add);
-        return files.hashes.entrySet().stream()
+        return files.sorted();
+    }
+
+    /** Returns the files of the playbooks, and those of a whole inventory of which they may see only a part. */
+    static List<Plan.FileHash> offline(LoadedPlaybooks loaded, Inventory whole) {
+        PlanInputHashes files = new PlanInputHashes();
+        whole.hosts().forEach(host -> files.add(whole.vars(host)));
+        of(loaded, whole, List.of()).forEach(file -> files.hashes.put(file.path(), file.sha256()));
+        return files.sorted();
+    }
+
+    private List<Plan.FileHash> sorted() {
+        return hashes.entrySet().stream()
                 .map(e -> new Plan.FileHash(e.getKey(), e.getValue()))
                 .toList();
     }

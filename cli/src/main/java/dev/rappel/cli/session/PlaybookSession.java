@@ -7,6 +7,7 @@ import dev.rappel.engine.module.RunAs;
 import dev.rappel.engine.plan.CallResolver;
 import dev.rappel.engine.plan.IdentityProbe;
 import dev.rappel.engine.plan.LearnedValues;
+import dev.rappel.engine.plan.LocalInputs;
 import dev.rappel.engine.plan.ObservedResult;
 import dev.rappel.engine.plan.Plan;
 import dev.rappel.engine.plan.PlanRequest;
@@ -26,6 +27,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * The playbooks, inventory and connections of one command.
@@ -144,6 +146,25 @@ public record PlaybookSession(
                 planned.values(),
                 planned.speaks(),
                 planned.observedResults());
+    }
+
+    public List<Play> plays() {
+        return loaded.playbooks().stream()
+                .flatMap(playbook -> playbook.plays().stream())
+                .toList();
+    }
+
+    /**
+     * Returns the local files that are known to be used before any host is contacted.
+     *
+     * @param whole the inventory that this session's is a part of
+     */
+    public List<Plan.FileHash> inputFiles(Inventory whole) {
+        return Stream.concat(
+                        PlanInputHashes.offline(loaded, whole).stream(),
+                        LocalInputs.offline(plays(), inventory).files(_ -> true).stream())
+                .distinct()
+                .toList();
     }
 
     public Session engine() {

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -93,6 +94,30 @@ public record RunHistory(Path directory) {
             }
         }
         return Optional.empty();
+    }
+
+    /** Returns those of the named runs that have begun. */
+    List<RecordedRun> begun(List<String> names) throws Failure {
+        List<RecordedRun> begun = new ArrayList<>();
+        for (String name : names) {
+            readEntry(directory.resolve(name)).map(Entry::run).ifPresent(begun::add);
+        }
+        return begun;
+    }
+
+    /** Returns the runs that began after a time. */
+    public List<RecordedRun> since(Instant time) throws Failure {
+        List<RecordedRun> later = new ArrayList<>();
+        String oldest = StateDirectory.name(time, "");
+        for (Path run : newestFirst()) {
+            if (name(run).compareTo(oldest) >= 0) {
+                readEntry(run)
+                        .map(Entry::run)
+                        .filter(found -> found.began().isAfter(time))
+                        .ifPresent(later::add);
+            }
+        }
+        return later;
     }
 
     /** Returns the last of a fleet's runs that has begun, or the run of this history that has since resumed it. */

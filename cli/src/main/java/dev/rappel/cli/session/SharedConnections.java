@@ -26,7 +26,8 @@ public final class SharedConnections implements AutoCloseable {
             passwords.hide(secrets);
         }
         EnteredPasswords entered = passwords;
-        return source.open(settings.targets(entered), name -> settings.otherTarget(name, entered), options.lockTimeout());
+        return source.open(
+                settings.targets(entered), name -> settings.otherTarget(name, entered), options.lockTimeout());
     }
 
     @Override

@@ -153,6 +153,40 @@ final class FleetCommandsIT {
     }
 
     @Test
+    void a_cluster_that_has_the_change_and_is_unhealthy_stops_a_new_run() throws Exception {
+        for (String host : List.of("host1", "host2", "host3")) {
+            site.on(host, """
+                printf '[Service]\\nExecStart=/bin/sleep 999\\n' > /etc/systemd/system/app.service
+                systemctl daemon-reload; systemctl start app
+                """);
+        }
+        String playbook = """
+            - hosts: all
+              become: true
+              tasks:
+                - {copy: {dest: /tmp/retry, content: "x\\n"}, notify: Restart}
+              handlers:
+                - {name: Restart, %s}
+            """;
+        site.write("unit.yml", playbook.formatted("systemd: {name: app, state: restarted}"));
+        site.write("shell.yml", playbook.formatted("shell: systemctl restart app"));
+        String options = " -y -i hosts.yml --each cluster";
+        rappel(0, "run unit.yml --cluster c2" + options);
+        site.on("host2", "systemctl kill -s KILL app");
+
+        for (String file : List.of("unit.yml", "shell.yml")) {
+            assertThat(rappel(3, "run " + file + options))
+                    .contains("host2: app is not running", "c2 failed in the first wave", "'!host2'");
+        }
+        assertThat(counts("retry")).isEqualTo("010");
+
+        rappel(0, "run unit.yml -l !host2" + options);
+        site.on("host2", "rm /tmp/retry");
+        rappel(0, "run unit.yml" + options);
+        assertThat(counts("retry")).isEqualTo("111");
+    }
+
+    @Test
     void a_limit_and_a_single_cluster_select_only_their_hosts() throws Exception {
         assertThat(site.atTerminal(("run " + fleet("few") + " -y -l !host2 --wave-soak 1s").split(" ", -1))
                         .expect()

@@ -2,7 +2,6 @@ package dev.rappel.e2e.commands;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.stream.Stream;
 import dev.rappel.engine.event.Event;
 import dev.rappel.engine.event.JournalReader;
 import dev.rappel.lab.host.HostFault;
@@ -14,6 +13,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -68,7 +68,10 @@ final class LockIT {
     }
 
     private static Process longRun(Path output, String... arguments) throws Exception {
-        Process run = site.started(output, Stream.concat(Stream.of("run", "--yes", "-i", "hosts.yml"), Stream.of(arguments)).toArray(String[]::new));
+        Process run = site.started(
+                output,
+                Stream.concat(Stream.of("run", "--yes", "-i", "hosts.yml"), Stream.of(arguments))
+                        .toArray(String[]::new));
         while (site.on("host1", "pgrep -x sleep").isBlank()) {
             assertThat(run.isAlive()).as(Files.readString(output)).isTrue();
             TimeUnit.MILLISECONDS.sleep(30);

@@ -51,6 +51,7 @@ final class FleetIT {
                     directory.resolve("fleet.yml"), inventory.replace("cluster: c6", "cluster: c6, ansible_port: 1"));
             fleet.startLoad();
             mixedUpClustersAreBlocked(site, inventory);
+            theRacksOfOneClusterAreNotHealthyClusters(inventory);
 
             String plan = rappel(
                     7,
@@ -145,6 +146,13 @@ final class FleetIT {
                 .contains("2 blocked");
     }
 
+    private void theRacksOfOneClusterAreNotHealthyClusters(String inventory) throws Exception {
+        Files.writeString(directory.resolve("racks.yml"), inventory.replaceAll("c1-etcd(\\d): \\{", "$0rack: r$1, "));
+
+        assertThat(rappel(4, "run", "etcd-health", "-i", "racks.yml", "--each", "rack", "-l", "c1"))
+                .contains("--each rack divides one cluster", "3 blocked");
+    }
+
     private void aMemberThatHangsDuringTheSoakStopsTheFleet(TestSite site) throws Exception {
         Files.writeString(directory.resolve("hang.yml"), """
             - hosts: etcd
@@ -171,6 +179,22 @@ final class FleetIT {
                         "8s"))
                 .contains("c1-etcd1: etcd-c1 is running, but is not a healthy member", "c1 failed in the first wave");
         assertThat(states().values()).containsExactly("unhealthy 1", "pending 0");
+
+        String archive = "etcd_archive=" + site.release(TestFleet.TO).archive();
+        assertThat(rappel(
+                        3,
+                        "plan",
+                        "etcd-patch",
+                        "--no-save",
+                        "-i",
+                        "fleet.yml",
+                        "--each",
+                        "cluster",
+                        "-l",
+                        "c1",
+                        "-e",
+                        archive))
+                .contains("already has this change, and is unhealthy");
 
         host.script("kill -CONT $(systemctl show -P MainPID etcd-c1)").expect();
         rappel(0, "resume", "-y");

@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -15,9 +16,9 @@ import java.util.stream.Stream;
  * @param wave the wave that the cluster is in, from 1; 0 if it is in none
  * @param shard the shard that has last worked on it
  * @param runs the names of its runs, oldest first; each resumes the one before
- * @param took the total duration of those runs
+ * @param supersededRuns the last run of each earlier series of runs, whose change the cluster has lost; oldest first
+ * @param took the total duration of its runs
  * @param next the commands that apply to this cluster alone
- * @param services the services that have to keep working
  */
 public record ClusterRecord(
         String name,
@@ -25,14 +26,15 @@ public record ClusterRecord(
         int wave,
         int shard,
         List<String> runs,
+        List<String> supersededRuns,
         Duration took,
         Optional<Failure> failure,
         List<NextCommand> next,
-        List<RunningService> services) {
+        ClusterBaseline baseline) {
     public ClusterRecord {
         runs = List.copyOf(runs);
+        supersededRuns = List.copyOf(supersededRuns);
         next = List.copyOf(next);
-        services = List.copyOf(services);
     }
 
     /** The progress of a cluster. The names are stored in the log and printed with {@code --json}. */
@@ -50,6 +52,8 @@ public record ClusterRecord(
         /** Its run has completed, but its health has not been checked since. */
         CHANGED,
         UNHEALTHY,
+        /** Its change has been reverted or overwritten, or was made from other files than the fleet applies now. */
+        OUTDATED,
         DONE;
 
         public String id() {
@@ -59,7 +63,16 @@ public record ClusterRecord(
 
     public static ClusterRecord waiting(String name) {
         return new ClusterRecord(
-                name, State.WAITING, 0, 0, List.of(), Duration.ZERO, Optional.empty(), List.of(), List.of());
+                name,
+                State.WAITING,
+                0,
+                0,
+                List.of(),
+                List.of(),
+                Duration.ZERO,
+                Optional.empty(),
+                List.of(),
+                ClusterBaseline.NONE);
     }
 
     /** Whether a run may have changed the cluster. */
@@ -69,7 +82,7 @@ public record ClusterRecord(
 
     /** Whether the cluster counts against the failure budget. */
     public boolean hasFailed() {
-        return wave > 0 && (state == State.FAILED || state == State.UNHEALTHY);
+        return wave > 0 && (state == State.FAILED || state == State.UNHEALTHY || state == State.OUTDATED);
     }
 
     /** Whether the cluster is still to be run. */
@@ -77,18 +90,27 @@ public record ClusterRecord(
         return state == State.PENDING || state == State.RUNNING || state == State.INTERRUPTED;
     }
 
+    /** Whether a run of the cluster was cut short, unless it is still in progress. */
+    public boolean isMidRun() {
+        return state == State.RUNNING || state == State.INTERRUPTED;
+    }
+
     /** Returns a copy in a state without a failure. */
     public ClusterRecord in(State other) {
-        return new ClusterRecord(name, other, wave, shard, runs, took, Optional.empty(), List.of(), services);
+        return new ClusterRecord(
+                name, other, wave, shard, runs, supersededRuns, took, Optional.empty(), List.of(), baseline);
     }
 
     public ClusterRecord in(State other, Failure cause) {
-        return new ClusterRecord(name, other, wave, shard, runs, took, Optional.of(cause), next, services);
+        return new ClusterRecord(
+                name, other, wave, shard, runs, supersededRuns, took, Optional.of(cause), next, baseline);
     }
 
-    /** Returns a copy for a cluster that cannot be run. It leaves its wave unless an earlier run has touched it. */
+    /** Returns a copy for a cluster that cannot be run. It leaves its wave unless it has been touched or has failed. */
     public ClusterRecord refused(Failure cause) {
-        return isStarted() ? in(State.FAILED, cause) : in(State.SKIPPED, cause).inWave(0, shard);
+        return isStarted() || hasFailed() || !supersededRuns.isEmpty()
+                ? in(State.FAILED, cause)
+                : in(State.SKIPPED, cause).inWave(0, shard);
     }
 
     /** Returns a copy for a cluster that has nothing to do. It leaves its wave, as it proves nothing about a change. */
@@ -96,13 +118,47 @@ public record ClusterRecord(
         return in(State.UNCHANGED).inWave(0, shard);
     }
 
-    public ClusterRecord inWave(int otherWave, int otherShard) {
-        return new ClusterRecord(name, state, otherWave, otherShard, runs, took, failure, next, services);
+    /** Returns a copy for a cluster that needed no change and is unhealthy. It is a failed canary, whoever changed it. */
+    public ClusterRecord failedCanary(Failure cause) {
+        return in(State.UNHEALTHY, cause).inWave(1, shard);
     }
 
-    public ClusterRecord running(String run) {
+    /** Returns a copy whose next run is planned from scratch, instead of resuming the earlier ones. */
+    ClusterRecord startingOver() {
+        List<String> superseded = Stream.concat(
+                        supersededRuns.stream(), runs.reversed().stream().limit(1))
+                .toList();
+        return new ClusterRecord(
+                name,
+                State.PENDING,
+                wave,
+                shard,
+                List.of(),
+                superseded,
+                took,
+                Optional.empty(),
+                List.of(),
+                ClusterBaseline.NONE);
+    }
+
+    public ClusterRecord inWave(int otherWave, int otherShard) {
+        return new ClusterRecord(
+                name, state, otherWave, otherShard, runs, supersededRuns, took, failure, next, baseline);
+    }
+
+    public ClusterRecord running(String run, Revision revision) {
         List<String> all = Stream.concat(runs.stream(), Stream.of(run)).toList();
-        return new ClusterRecord(name, State.RUNNING, wave, shard, all, took, Optional.empty(), List.of(), services);
+        return new ClusterRecord(
+                name,
+                State.RUNNING,
+                wave,
+                shard,
+                all,
+                supersededRuns,
+                took,
+                Optional.empty(),
+                List.of(),
+                new ClusterBaseline(services(), baseline.clusterIds(), Optional.of(revision), Optional.empty()));
     }
 
     /** Returns a copy with the result of the latest run. */
@@ -111,7 +167,16 @@ public record ClusterRecord(
                 .map(cause -> cause.kind() == Failure.Kind.INTERRUPTED ? State.INTERRUPTED : State.FAILED)
                 .orElse(State.CHANGED);
         return new ClusterRecord(
-                        name, result, wave, shard, runs, took.plus(ended.took()), ended.failure(), next, services)
+                        name,
+                        result,
+                        wave,
+                        shard,
+                        runs,
+                        supersededRuns,
+                        took.plus(ended.took()),
+                        ended.failure(),
+                        next,
+                        baseline)
                 .withRollbackAmong(ended.next());
     }
 
@@ -120,10 +185,28 @@ public record ClusterRecord(
         List<NextCommand> rollback = commands.stream()
                 .filter(command -> command.purpose() == NextCommand.Purpose.ROLLBACK)
                 .toList();
-        return new ClusterRecord(name, state, wave, shard, runs, took, failure, rollback, services);
+        return new ClusterRecord(name, state, wave, shard, runs, supersededRuns, took, failure, rollback, baseline);
+    }
+
+    /** Returns the services that have to keep working. */
+    public List<RunningService> services() {
+        return baseline.services();
     }
 
     public ClusterRecord expecting(List<RunningService> others) {
-        return new ClusterRecord(name, state, wave, shard, runs, took, failure, next, others);
+        return with(new ClusterBaseline(others, baseline.clusterIds(), baseline.revision(), baseline.footprint()));
+    }
+
+    public ClusterRecord withClusterIds(Set<String> ids) {
+        return with(new ClusterBaseline(services(), ids, baseline.revision(), baseline.footprint()));
+    }
+
+    public ClusterRecord withFootprint(Footprint footprint) {
+        return with(
+                new ClusterBaseline(services(), baseline.clusterIds(), baseline.revision(), Optional.of(footprint)));
+    }
+
+    private ClusterRecord with(ClusterBaseline other) {
+        return new ClusterRecord(name, state, wave, shard, runs, supersededRuns, took, failure, next, other);
     }
 }

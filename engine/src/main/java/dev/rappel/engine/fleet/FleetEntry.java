@@ -2,6 +2,7 @@ package dev.rappel.engine.fleet;
 
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 
 /** A line of a {@link FleetLog}. */
 public sealed interface FleetEntry {
@@ -11,12 +12,14 @@ public sealed interface FleetEntry {
      * The first line.
      *
      * @param by the user and machine that started the run
+     * @param revision absent in the logs of older versions
      */
-    record Started(Instant at, FleetRequest request, RolloutPolicy policy, int shards, String by)
+    record Started(
+            Instant at, FleetRequest request, RolloutPolicy policy, int shards, String by, Optional<Revision> revision)
             implements FleetEntry {}
 
-    /** An operator has resumed the run, possibly with another policy. */
-    record Resumed(Instant at, RolloutPolicy policy) implements FleetEntry {}
+    /** An operator has resumed the run, possibly with another policy or edited files. */
+    record Resumed(Instant at, RolloutPolicy policy, Optional<Revision> revision) implements FleetEntry {}
 
     /** Replaces the records of some clusters, atomically. */
     record Updated(Instant at, List<ClusterRecord> clusters) implements FleetEntry {

@@ -5,12 +5,17 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.rappel.engine.event.EventJson;
+import dev.rappel.engine.plan.Plan;
 import dev.rappel.engine.plan.PlanJson;
 import dev.rappel.engine.text.KnownSecrets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /** Serializes fleet logs and plans, with secrets masked. */
 public final class FleetJson {
@@ -33,23 +38,43 @@ public final class FleetJson {
                         .put("by", started.by());
                 node.set("policy", write(started.policy()));
                 node.setAll(write(started.request()));
+                started.revision().ifPresent(revision -> node.set("revision", write(revision)));
             }
-            case FleetEntry.Resumed resumed -> node.put("event", "resumed").set("policy", write(resumed.policy()));
+            case FleetEntry.Resumed resumed -> {
+                node.put("event", "resumed").set("policy", write(resumed.policy()));
+                resumed.revision().ifPresent(revision -> node.set("revision", write(revision)));
+            }
             case FleetEntry.Updated updated -> {
                 ArrayNode clusters = node.put("event", "updated").putArray("clusters");
-                for (ClusterRecord cluster : updated.clusters()) {
-                    ArrayNode services = clusters.addObject()
-                            .<ObjectNode>setAll(write(cluster))
-                            .putArray("services");
-                    cluster.services()
-                            .forEach(service -> services.addObject()
-                                    .put("host", service.host())
-                                    .put("unit", service.unit())
-                                    .put("member", service.member())
-                                    .put("restarts", service.restarts()));
-                }
+                updated.clusters()
+                        .forEach(cluster -> clusters.add(write(cluster).<ObjectNode>setAll(write(cluster.baseline()))));
             }
         }
+        return node;
+    }
+
+    private static ObjectNode write(ClusterBaseline baseline) {
+        ObjectNode node = JsonNodeFactory.instance.objectNode();
+        ArrayNode services = node.putArray("services");
+        baseline.services()
+                .forEach(service -> services.addObject()
+                        .put("host", service.host())
+                        .put("unit", service.unit())
+                        .put("member", service.member())
+                        .put("restarts", service.restarts()));
+        baseline.clusterIds().stream().sorted().forEach(node.putArray("cluster_ids")::add);
+        baseline.revision().ifPresent(revision -> node.set("revision", write(revision)));
+        baseline.footprint().ifPresent(footprint -> {
+            ObjectNode digests = node.putObject("footprint");
+            new TreeMap<>(footprint.digests()).forEach((entry, digest) -> digests.put(entry.toString(), digest));
+        });
+        return node;
+    }
+
+    private static ObjectNode write(Revision revision) {
+        ObjectNode node = JsonNodeFactory.instance.objectNode().put("id", revision.id());
+        ObjectNode files = node.putObject("files");
+        revision.files().forEach(file -> files.put(file.path(), file.sha256()));
         return node;
     }
 
@@ -78,6 +103,8 @@ public final class FleetJson {
                 .put("shard", cluster.shard())
                 .put("took", cluster.took().toMillis() / 1000.0);
         cluster.runs().forEach(node.putArray("runs")::add);
+        cluster.supersededRuns()
+                .forEach(run -> node.withArrayProperty("superseded_runs").add(run));
         EventJson events = new EventJson(secrets);
         cluster.failure().ifPresent(failure -> node.set("failure", events.failure(failure)));
         return node.set("next", events.commands(cluster.next()));
@@ -93,8 +120,9 @@ public final class FleetJson {
                         readRequest(node),
                         readPolicy(node.path("policy")),
                         node.path("shards").asInt(),
-                        node.path("by").asText());
-            case "resumed" -> new FleetEntry.Resumed(at, readPolicy(node.path("policy")));
+                        node.path("by").asText(),
+                        readRevision(node));
+            case "resumed" -> new FleetEntry.Resumed(at, readPolicy(node.path("policy")), readRevision(node));
             case "updated" ->
                 new FleetEntry.Updated(
                         at,
@@ -130,9 +158,15 @@ public final class FleetJson {
                 node.path("wave").asInt(),
                 node.path("shard").asInt(),
                 texts(node.path("runs")),
+                texts(node.path("superseded_runs")),
                 Duration.ofMillis(Math.round(node.path("took").asDouble() * 1000)),
                 EventJson.readFailure(node),
                 EventJson.readCommands(node),
+                readBaseline(node));
+    }
+
+    private static ClusterBaseline readBaseline(JsonNode node) {
+        return new ClusterBaseline(
                 node.path("services")
                         .valueStream()
                         .map(service -> new RunningService(
@@ -140,7 +174,25 @@ public final class FleetJson {
                                 service.path("unit").asText(),
                                 service.path("member").asBoolean(),
                                 service.path("restarts").asInt()))
-                        .toList());
+                        .toList(),
+                Set.copyOf(texts(node.path("cluster_ids"))),
+                readRevision(node),
+                node.optional("footprint")
+                        .map(digests -> new Footprint(digests.propertyStream()
+                                .collect(Collectors.toMap(
+                                        entry -> Long.valueOf(entry.getKey()),
+                                        entry -> entry.getValue().asText())))));
+    }
+
+    private static Optional<Revision> readRevision(JsonNode parent) {
+        return parent.optional("revision")
+                .map(node -> new Revision(
+                        node.path("id").asText(),
+                        node.path("files")
+                                .propertyStream()
+                                .map(file -> new Plan.FileHash(
+                                        file.getKey(), file.getValue().asText()))
+                                .toList()));
     }
 
     private static List<String> texts(JsonNode array) {

@@ -4,11 +4,8 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.text.KnownSecrets;
 import dev.rappel.engine.text.SecretsFile;
-import java.io.BufferedInputStream;
 import java.io.ByteArrayOutputStream;
-import java.io.FileInputStream;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.RandomAccessFile;
 import java.nio.channels.FileLock;
 import java.nio.charset.StandardCharsets;
@@ -77,13 +74,15 @@ public final class FleetLog implements AutoCloseable {
     public static Optional<RecordedFleet> read(Path directory) throws Failure {
         try {
             Reader reader = new Reader(file(directory));
-            Optional<FleetState> state = reader.catchUpUnlocked(); if (state.isEmpty()) {
+            Optional<FleetState> state = reader.catchUpUnlocked();
+            if (state.isEmpty()) {
                 return Optional.empty();
             }
             // A shard that ends between the two reads must not look killed.
             Set<Integer> running =
                     FleetLocks.runningShards(directory, state.get().start().shards());
-            return Optional.of(new RecordedFleet(directory, reader.catchUpUnlocked().orElseThrow(), running));
+            return Optional.of(
+                    new RecordedFleet(directory, reader.catchUpUnlocked().orElseThrow(), running));
         } catch (IOException e) {
             throw Failure.of(Failure.Kind.INVALID, "cannot read " + file(directory))
                     .why(describe(e))
@@ -97,8 +96,8 @@ public final class FleetLog implements AutoCloseable {
 
     /** Returns the state after the entries of all shards; empty if the run has not started. */
     public Optional<FleetState> state() throws Failure {
- return access(_ -> Optional.empty());
-}
+        return access(_ -> Optional.empty());
+    }
 
     /** Writes the first entry, unless another shard has done so. */
     public FleetState start(FleetEntry.Started started) throws Failure {
@@ -123,7 +122,8 @@ public final class FleetLog implements AutoCloseable {
         return access(decide).orElseThrow();
     }
 
-    private synchronized Optional<FleetState> access(Function<Optional<FleetState>, Optional<FleetEntry>> decide) throws Failure {
+    private synchronized Optional<FleetState> access(Function<Optional<FleetState>, Optional<FleetEntry>> decide)
+            throws Failure {
         // Not a FileChannel, which an interrupt would close.
         try (FileLock _ = locks.lockForWriting(WRITE_TIMEOUT);
                 RandomAccessFile file = new RandomAccessFile(file(directory).toFile(), "rw")) {
@@ -167,7 +167,7 @@ public final class FleetLog implements AutoCloseable {
     private static final class Reader {
         private static final int CHUNK_BYTES = 8192;
 
- private final ObjectMapper mapper = new ObjectMapper();
+        private final ObjectMapper mapper = new ObjectMapper();
         private final Path file;
         private Optional<FleetState> state = Optional.empty();
         private long position;

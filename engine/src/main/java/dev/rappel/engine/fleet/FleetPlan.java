@@ -11,12 +11,31 @@ import java.util.SequencedMap;
 /**
  * What planning has found on each cluster.
  *
+ * @param divided the services' clusters that {@code --each} divides
  * @param took how long planning took
  */
-public record FleetPlan(FleetRequest request, List<Cluster> clusters, List<String> sharedHosts, Duration took) {
+public record FleetPlan(
+        FleetRequest request, List<Cluster> clusters, List<String> sharedHosts, List<Divided> divided, Duration took) {
     public FleetPlan {
         clusters = List.copyOf(clusters);
         sharedHosts = List.copyOf(sharedHosts);
+        divided = List.copyOf(divided);
+    }
+
+    /**
+     * Clusters of the fleet that a service reports to be one.
+     *
+     * @param clusterId see {@link HostMembersProbe#clusterIds}
+     */
+    public record Divided(String clusterId, List<String> parts) {
+        public Divided {
+            parts = List.copyOf(parts);
+        }
+
+        /** @param each {@code --each} */
+        public String describe(String each) {
+            return "--each " + each + " divides one cluster (" + clusterId + ") into " + String.join(", ", parts);
+        }
     }
 
     /**

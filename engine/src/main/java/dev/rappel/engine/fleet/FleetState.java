@@ -28,11 +28,13 @@ public final class FleetState {
     private final SequencedMap<String, ClusterRecord> clusters = new LinkedHashMap<>();
     private final SequencedMap<String, ClusterRecord> failed = new LinkedHashMap<>();
     private RolloutPolicy policy;
+    private Optional<Revision> revision;
     private Instant last;
 
     public FleetState(FleetEntry.Started start) {
         this.start = start;
         this.policy = start.policy();
+        this.revision = start.revision();
         this.last = start.at();
         start.request().clusters().forEach(name -> clusters.put(name, ClusterRecord.waiting(name)));
     }
@@ -41,7 +43,10 @@ public final class FleetState {
         last = entry.at();
         switch (entry) {
             case FleetEntry.Started _ -> throw new IllegalArgumentException("the run has already started");
-            case FleetEntry.Resumed resumed -> policy = resumed.policy();
+            case FleetEntry.Resumed resumed -> {
+                policy = resumed.policy();
+                revision = resumed.revision();
+            }
             case FleetEntry.Updated updated -> updated.clusters().forEach(this::put);
         }
     }
@@ -63,6 +68,11 @@ public final class FleetState {
         return policy;
     }
 
+    /** Returns the inputs with which the run was started or last resumed. */
+    public synchronized Optional<Revision> revision() {
+        return revision;
+    }
+
     /** Returns the time of the last entry. */
     public synchronized Instant last() {
         return last;
@@ -74,6 +84,10 @@ public final class FleetState {
 
     public synchronized Optional<ClusterRecord> cluster(String name) {
         return Optional.ofNullable(clusters.get(name));
+    }
+
+    synchronized List<ClusterRecord> firstWave() {
+        return clusters.values().stream().filter(cluster -> cluster.wave() == 1).toList();
     }
 
     /** Returns why no further cluster may be started, if that is so. */

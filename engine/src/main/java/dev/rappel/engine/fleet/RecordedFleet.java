@@ -6,15 +6,22 @@ import dev.rappel.engine.text.KnownSecrets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * A fleet run as its log has it.
  *
  * @param runningShards the shards whose process is alive
+ * @param reversals the commands that take back the changed clusters, if they have been looked up
  */
-public record RecordedFleet(Path directory, FleetState state, Set<Integer> runningShards) {
+public record RecordedFleet(Path directory, FleetState state, Set<Integer> runningShards, List<NextCommand> reversals) {
     public RecordedFleet {
         runningShards = Set.copyOf(runningShards);
+        reversals = List.copyOf(reversals);
+    }
+
+    public RecordedFleet(Path directory, FleetState state, Set<Integer> runningShards) {
+        this(directory, state, runningShards, List.of());
     }
 
     public String name() {
@@ -43,10 +50,13 @@ public record RecordedFleet(Path directory, FleetState state, Set<Integer> runni
                 .toList();
     }
 
-    /** Returns the command that continues the run; empty if it is running or done. */
+    /** Returns the command that continues the run, then those that take it back; empty if it is running or done. */
     public List<NextCommand> next() {
         return isRunning() || isDone()
                 ? List.of()
-                : List.of(new NextCommands(request().plan(), new KnownSecrets()).resume(name()));
+                : Stream.concat(
+                                Stream.of(new NextCommands(request().plan(), new KnownSecrets()).resume(name())),
+                                reversals.stream())
+                        .toList();
     }
 }

@@ -5,6 +5,7 @@ import dev.rappel.engine.run.TimeSource;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.DurationText;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -18,7 +19,10 @@ import java.util.function.Predicate;
  * <ul>
  *   <li>The fleet has one first wave. The first shard with pending clusters claims it, and the others wait for it.
  *   <li>A wave starts only after the shard's previous wave has run, soaked and been checked.
- *   <li>No cluster starts while {@link FleetState#stopReason} is present. One that has started is always continued.
+ *   <li>Right before each later wave, the clusters of the first must be seen to have the current revision and be healthy.
+ *   <li>No cluster starts while {@link FleetState#stopReason} is present. One that has started is still continued, but
+ *       only with the revision that it started with.
+ *   <li>Clusters that have a cluster ID in common never run at the same time, even in different shards.
  *   <li>A cluster that is left untouched leaves its wave, so the first wave passes only on clusters that were changed.
  * </ul>
  */
@@ -33,14 +37,17 @@ public final class Rollout {
         /** Runs the playbook, after calling {@code gate}, and returns the result. */
         ClusterRecord change(ClusterRecord cluster, Gate gate) throws Failure, InterruptedException;
 
-        /** Checks the health of a changed cluster, which is then done or unhealthy. */
+        /** Observes a changed cluster, which is then done, unhealthy or outdated. */
         ClusterRecord check(ClusterRecord cluster) throws InterruptedException;
+
+        /** Whether the cluster's latest run had the inputs that {@link #change} applies. */
+        boolean hasCurrentRevision(ClusterRecord cluster) throws Failure;
     }
 
     /** The last check before a cluster is touched. */
     public interface Gate {
         /** Stores the record of a running cluster, or returns false if the fleet has stopped. */
-        boolean enter(ClusterRecord running) throws Failure;
+        boolean enter(ClusterRecord running) throws Failure, InterruptedException;
     }
 
     /** Receives the progress, from several threads. */
@@ -60,44 +67,49 @@ public final class Rollout {
     private final Clusters clusters;
     private final Listener listener;
     private final TimeSource time;
+    private final Duration shardTimeout;
 
-    /** @param own the names of the shard's clusters */
-    public Rollout(FleetLog log, Shard shard, Set<String> own, Clusters clusters, Listener listener, TimeSource time) {
+    /**
+     * @param own the names of the shard's clusters
+     * @param shardTimeout how long to wait for work in another shard
+     */
+    public Rollout(
+            FleetLog log,
+            Shard shard,
+            Set<String> own,
+            Clusters clusters,
+            Listener listener,
+            TimeSource time,
+            Duration shardTimeout) {
         this.log = log;
         this.shard = shard;
         this.own = Set.copyOf(own);
         this.clusters = clusters;
         this.listener = listener;
         this.time = time;
+        this.shardTimeout = shardTimeout;
     }
 
-    /**
-     * Returns when the shard has nothing left to do, or the fleet has stopped.
-     *
-     * @param firstWaveTimeout how long to wait for the first wave of another shard
-     */
-    public void run(Duration firstWaveTimeout) throws Failure, InterruptedException {
-        while (true) {
+    /** Returns when the shard has nothing left to do, or the fleet has stopped. */
+    public void run() throws Failure, InterruptedException {
+        while (state().stopReason().isEmpty()) {
+            FleetState state = state();
             OptionalInt unfinished = own(
-                            state(),
+                            state,
                             cluster -> cluster.wave() > 0 && (cluster.needsRun() || cluster.state() == State.CHANGED))
                     .stream()
                     .mapToInt(ClusterRecord::wave)
                     .min();
-            if (unfinished.isPresent()) {
+            boolean hasPending = !own(state, ClusterRecord::needsRun).isEmpty();
+            if (unfinished.isPresent() && (unfinished.getAsInt() == 1 || !hasPending || hasFirstWavePassed(state))) {
                 runWave(unfinished.getAsInt());
-            }
-            if (state().stopReason().isPresent()) {
-                change(own(state(), Rollout::wasInterrupted), state().policy().parallel(), false);
+            } else if (!hasPending) {
                 return;
-            } else if (unfinished.isEmpty()) {
-                if (own(state(), ClusterRecord::needsRun).isEmpty()) {
-                    return;
-                } else if (log.update(time.now(), this::nextWave).isEmpty()) {
-                    awaitFirstWave(firstWaveTimeout);
-                }
+            } else if (log.update(time.now(), this::nextWave).isEmpty()) {
+                awaitFirstWave();
             }
         }
+        change(own(state(), ClusterRecord::isMidRun), state().policy().parallel(), false);
     }
 
     private FleetState state() throws Failure {
@@ -110,13 +122,13 @@ public final class Rollout {
                 .toList();
     }
 
-    private static boolean wasInterrupted(ClusterRecord cluster) {
-        return cluster.state() == State.RUNNING || cluster.state() == State.INTERRUPTED;
+    private static boolean hasFirstWavePassed(FleetState state) {
+        return !state.firstWave().isEmpty() && unfinishedFirstWave(state).isEmpty();
     }
 
     private static List<ClusterRecord> unfinishedFirstWave(FleetState state) {
-        return state.clusters().stream()
-                .filter(cluster -> cluster.wave() == 1 && cluster.state() != State.DONE)
+        return state.firstWave().stream()
+                .filter(cluster -> cluster.state() != State.DONE)
                 .toList();
     }
 
@@ -125,9 +137,9 @@ public final class Rollout {
         if (!unfinishedFirstWave(state).isEmpty()) {
             return List.of();
         }
-        List<ClusterRecord> earlier = own(state, cluster -> cluster.wave() > 0);
+        List<ClusterRecord> earlier = own(state, cluster -> cluster.wave() > 0 && !cluster.needsRun());
         List<ClusterRecord> pending = own(state, ClusterRecord::needsRun);
-        int wave = state.clusters().stream().noneMatch(cluster -> cluster.wave() == 1)
+        int wave = state.firstWave().isEmpty()
                 ? 1
                 : earlier.stream().mapToInt(ClusterRecord::wave).max().orElse(1) + 1;
         return pending.stream()
@@ -136,14 +148,14 @@ public final class Rollout {
                 .toList();
     }
 
-    private void awaitFirstWave(Duration timeout) throws Failure, InterruptedException {
-        listener.waitingForFirstWave(unfinishedFirstWave(state()), timeout);
+    private void awaitFirstWave() throws Failure, InterruptedException {
+        listener.waitingForFirstWave(unfinishedFirstWave(state()), shardTimeout);
         TimeSource.Stopwatch waited = time.stopwatch();
         while (!unfinishedFirstWave(state()).isEmpty() && state().stopReason().isEmpty()) {
-            if (waited.elapsed().compareTo(timeout) >= 0) {
+            if (waited.elapsed().compareTo(shardTimeout) >= 0) {
                 throw Failure.of(
                                 Failure.Kind.LOCKED,
-                                "the first wave has not passed after " + DurationText.print(timeout))
+                                "the first wave has not passed after " + DurationText.print(shardTimeout))
                         .why("another shard runs it; this shard has touched nothing")
                         .help("follow it with: rappel status " + log.directory().getFileName()
                                 + "; raise --first-wave-timeout if it is just slow");
@@ -155,6 +167,9 @@ public final class Rollout {
     private void runWave(int wave) throws Failure, InterruptedException {
         RolloutPolicy policy = state().policy();
         Predicate<ClusterRecord> due = cluster -> cluster.wave() == wave && cluster.needsRun();
+        if (wave > 1 && !own(state(), due).isEmpty()) {
+            confirmFirstWave();
+        }
         if (!own(state(), due).isEmpty() && state().stopReason().isEmpty()) {
             listener.waveStarted(wave, own(state(), due));
             change(own(state(), due), policy.parallel(), true);
@@ -174,6 +189,24 @@ public final class Rollout {
                 .run(names(changed), name -> store(clusters.check(current(name))));
     }
 
+    /** Observes the first wave again, whichever shard ran it. A cluster that no longer passes stops the fleet. */
+    private void confirmFirstWave() throws Failure, InterruptedException {
+        new ClusterScheduler(state().policy().parallel(), _ -> Set.of()).run(names(state().firstWave()), name -> {
+            ClusterRecord canary = current(name);
+            ClusterRecord now = clusters.hasCurrentRevision(canary)
+                    ? clusters.check(canary)
+                    : canary.in(
+                            State.OUTDATED,
+                            Failure.of(
+                                            Failure.Kind.FAILED,
+                                            "the playbooks, variables or files have changed since its run")
+                                    .help("resuming the fleet applies them to the first wave first"));
+            if (now.state() != State.DONE) {
+                store(now);
+            }
+        });
+    }
+
     /** Whether a later wave depends on this one. The first wave also precedes those of other shards. */
     private boolean isFollowed(int wave) throws Failure {
         return state().clusters().stream()
@@ -185,13 +218,14 @@ public final class Rollout {
             throws Failure, InterruptedException {
         new ClusterScheduler(parallel, clusters::resources).run(names(due), name -> {
             ClusterRecord before = current(name).inWave(current(name).wave(), shard.index());
+            boolean continuesAfterStop = before.isMidRun() && clusters.hasCurrentRevision(before);
             Predicate<FleetState> allowed =
-                    state -> wasInterrupted(before) || state.stopReason().isEmpty();
+                    state -> continuesAfterStop || state.stopReason().isEmpty();
             if (allowed.test(state())) {
                 ClusterRecord after = clusters.change(before, running -> enter(running, allowed));
                 Optional<Failure> locked = after.failure().filter(failure -> failure.kind() == Failure.Kind.LOCKED);
                 // A run locks all its hosts before it changes one.
-                boolean staysDue = retriesLocked || wasInterrupted(before);
+                boolean staysDue = retriesLocked || before.isMidRun();
                 store(locked.map(cause -> staysDue ? before : before.refused(cause))
                         .orElse(after));
                 if (locked.isPresent() && !retriesLocked && staysDue) {
@@ -202,11 +236,34 @@ public final class Rollout {
         });
     }
 
-    private boolean enter(ClusterRecord running, Predicate<FleetState> allowed) throws Failure {
-        List<ClusterRecord> stored =
-                log.update(time.now(), state -> allowed.test(state) ? List.of(running) : List.of());
-        stored.forEach(listener::updated);
-        return !stored.isEmpty();
+    private boolean enter(ClusterRecord running, Predicate<FleetState> allowed) throws Failure, InterruptedException {
+        TimeSource.Stopwatch waited = time.stopwatch();
+        while (allowed.test(state())) {
+            List<ClusterRecord> stored = log.update(
+                    time.now(),
+                    state -> allowed.test(state) && runningParts(state, running).isEmpty()
+                            ? List.of(running)
+                            : List.of());
+            if (!stored.isEmpty()) {
+                listener.updated(running);
+                return true;
+            } else if (waited.elapsed().compareTo(shardTimeout) >= 0) {
+                throw Failure.of(Failure.Kind.LOCKED, "another shard is still changing a part of the same cluster")
+                        .why(String.join(", ", runningParts(state(), running)) + " has not finished after "
+                                + DurationText.print(shardTimeout));
+            }
+            time.pause(POLL_INTERVAL);
+        }
+        return false;
+    }
+
+    /** Returns the running clusters of other shards that have a cluster ID in common with this one. */
+    private List<String> runningParts(FleetState state, ClusterRecord cluster) {
+        return names(state.clusters().stream()
+                .filter(other -> other.state() == State.RUNNING && !own.contains(other.name()))
+                .filter(other -> !Collections.disjoint(
+                        other.baseline().clusterIds(), cluster.baseline().clusterIds()))
+                .toList());
     }
 
     private void store(ClusterRecord cluster) throws Failure {

@@ -198,7 +198,7 @@ public record Entry(long id, Place place, Invocation invocation, int batch, Inte
         return act.effects(Disruption.class).anyMatch(disruption -> disruption.extent() == Disruption.Extent.LASTING);
     }
 
-    private static boolean isServiceControl(Act act) {
+    public static boolean isServiceControl(Act act) {
         return act.kind() == Act.Kind.INTERRUPT || act.startsService();
     }
 

@@ -56,6 +56,31 @@ public final class FollowUps {
         return follows;
     }
 
+    /**
+     * Resolves a task as if every task that it follows had reported a change.
+     *
+     * @param plays all plays of the run
+     * @return the iterations whose other conditions hold
+     */
+    public static List<CallResolution> assumingChanges(
+            List<Play> plays, TaskEvaluation evaluation, CallResolver calls) {
+        List<String> registered = plays.stream()
+                .flatMap(play -> play.tasks().stream())
+                .flatMap(task -> task.register().stream())
+                .toList();
+        List<Expression> others = evaluation.task().conditions().stream()
+                .filter(condition -> !(condition instanceof Notification notification
+                        && !notification.notifiers().isEmpty()))
+                .filter(condition -> registered.stream().noneMatch(name -> testsChanged(List.of(condition), name)))
+                .toList();
+        return evaluation
+                .iterations()
+                .filter(iteration ->
+                        ConditionEvaluator.firstUnmet(others, iteration.names()).isEmpty())
+                .map(calls::ignoringConditions)
+                .toList();
+    }
+
     /** Whether a condition tests {@code name.changed}, or {@code changed} within a loop's {@code name.results}. */
     private static boolean testsChanged(List<Expression> conditions, String name) {
         return conditions.stream()

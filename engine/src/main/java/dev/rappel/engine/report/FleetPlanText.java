@@ -44,6 +44,12 @@ public final class FleetPlanText {
         if (!plan.sharedHosts().isEmpty()) {
             lines.addAll(names("      in no cluster: ", plan.sharedHosts()));
         }
+        for (FleetPlan.Divided divided : plan.divided()) {
+            lines.addAll(style.wrap(
+                    0,
+                    "warning: ",
+                    style.line(divided.describe(plan.request().each()) + "; they are never changed at the same time")));
+        }
         return lines;
     }
 

@@ -55,7 +55,7 @@ public final class FleetText {
                     case STUCK -> "NEEDS ATTENTION";
                     default -> "failed";
                 };
-            case UNCHANGED, RUNNING, INTERRUPTED, UNHEALTHY, DONE ->
+            case UNCHANGED, RUNNING, INTERRUPTED, UNHEALTHY, OUTDATED, DONE ->
                 cluster.state().id();
         };
     }
@@ -115,7 +115,7 @@ public final class FleetText {
             case CHANGED -> List.of(good + "changed in " + OutputSanitizer.time(cluster.took()));
             case UNCHANGED -> List.of(good + "nothing left to change");
             case DONE -> List.of(good + "still healthy");
-            case SKIPPED, INTERRUPTED, FAILED, UNHEALTHY ->
+            case SKIPPED, INTERRUPTED, FAILED, UNHEALTHY, OUTDATED ->
                 style.wrap(
                         0,
                         " " + style.paint(TextStyle.ERROR, "✗") + " " + name,

@@ -1,9 +1,9 @@
 package dev.rappel.engine.ssh;
 
-import java.time.Duration;
 import dev.rappel.engine.ssh.config.SshTarget;
 import dev.rappel.engine.ssh.keys.KeyPassphraseSource;
 import dev.rappel.engine.ssh.transport.SshConnector;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -25,7 +25,8 @@ public final class ConnectionSource implements AutoCloseable {
      * @param others resolves a host that is not among the targets, when it is first needed
      * @param lockTimeout how long a host keeps a lock without a heartbeat
      */
-    public HostConnections open(List<SshTarget> targets, Function<String, Optional<SshTarget>> others, Duration lockTimeout) {
+    public HostConnections open(
+            List<SshTarget> targets, Function<String, Optional<SshTarget>> others, Duration lockTimeout) {
         return new HostConnections(targets, others, connector, lockTimeout, () -> {});
     }
 

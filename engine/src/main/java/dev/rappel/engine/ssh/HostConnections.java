@@ -43,7 +43,9 @@ public final class HostConnections implements Hosts, AutoCloseable {
     /** @param others resolves a host that is not among the targets, when it is first needed */
     HostConnections(
             List<SshTarget> targets,
-            Function<String, Optional<SshTarget>> others, ConnectionFactory connector, Duration lockTimeout,
+            Function<String, Optional<SshTarget>> others,
+            ConnectionFactory connector,
+            Duration lockTimeout,
             Runnable onClose) {
         this.onClose = onClose;
         Semaphore connecting = new Semaphore(MAX_CONCURRENT_CONNECTS);

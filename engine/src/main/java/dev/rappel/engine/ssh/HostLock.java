@@ -1,8 +1,7 @@
 package dev.rappel.engine.ssh;
 
-import dev.rappel.engine.module.ShellResource;
-import dev.rappel.engine.value.DurationText;
 import dev.rappel.engine.module.RunAs;
+import dev.rappel.engine.module.ShellResource;
 import dev.rappel.engine.ssh.shell.OrphanedScript;
 import dev.rappel.engine.ssh.shell.RemoteCommand;
 import dev.rappel.engine.ssh.shell.SudoShell;
@@ -11,6 +10,7 @@ import dev.rappel.engine.ssh.transport.Connection;
 import dev.rappel.engine.ssh.transport.ShellQuoting;
 import dev.rappel.engine.ssh.transport.SshConnection;
 import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.value.DurationText;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -156,7 +156,9 @@ final class HostLock {
     /** @throws Failure of kind LOCKED if the lock may have expired; what the run has observed is then out of date */
     void requireUnexpired() throws Failure {
         if (heartbeat.filter(LockHeartbeat::hasLapsed).isPresent()) {
-            throw Failure.of(Failure.Kind.LOCKED, "the lock on " + connection.target().name() + " has expired")
+            throw Failure.of(
+                            Failure.Kind.LOCKED,
+                            "the lock on " + connection.target().name() + " has expired")
                     .why("rappel was suspended and sent no heartbeat, so another run may have changed the host")
                     .help("resume the run, which observes the host again; --lock-timeout allows longer pauses");
         }
@@ -183,11 +185,15 @@ final class HostLock {
                         ShellQuoting.quoted(ACQUIRE_SCRIPT),
                         word,
                         ShellQuoting.quoted(who.substring(0, Math.min(200, who.length()))),
-                        ShellQuoting.quoted("rappel_timeout=" + (expires ? timeout.toSeconds() : 0) + "\n" + HOLD_SCRIPT),
+                        ShellQuoting.quoted(
+                                "rappel_timeout=" + (expires ? timeout.toSeconds() : 0) + "\n" + HOLD_SCRIPT),
                         token,
                         ShellQuoting.quoted(RappelProcessId.current().toString()),
                         ShellQuoting.quoted(OrphanedScript.FIND),
- ShellQuoting.quoted(expires ? "; it expires " + DurationText.print(timeout) + " after its last heartbeat" : ""));
+                        ShellQuoting.quoted(
+                                expires
+                                        ? "; it expires " + DurationText.print(timeout) + " after its last heartbeat"
+                                        : ""));
         byte[] bytes = line.getBytes(StandardCharsets.UTF_8);
         int _ = exec.send(bytes, bytes.length, TIMEOUT);
         List<String> response = answer(exec, word);

@@ -1,9 +1,9 @@
 package dev.rappel.engine.ssh;
 
-import java.time.Duration;
 import dev.rappel.engine.ssh.shell.SudoShell;
 import dev.rappel.engine.ssh.transport.Connection;
 import dev.rappel.engine.text.Failure;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;

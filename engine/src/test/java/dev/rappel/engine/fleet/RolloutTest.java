@@ -29,6 +29,8 @@ import org.junit.jupiter.api.io.TempDir;
 final class RolloutTest {
     private static final Duration SOAK = Duration.ofMinutes(10);
 
+    private static final Revision REVISION = new Revision("1", List.of());
+
     @TempDir
     private Path directory;
 
@@ -48,7 +50,8 @@ final class RolloutTest {
                         new Plan("ABC", Instant.EPOCH, request, List.of(), List.of()), "cluster", List.of(clusters)),
                 new RolloutPolicy(WaveSizes.parse(waves), 1, maxFailed, SOAK),
                 shard.count(),
-                "test"));
+                "test",
+                Optional.of(REVISION)));
         return log;
     }
 
@@ -59,7 +62,8 @@ final class RolloutTest {
                         .filter(cluster -> List.of(own).contains(cluster.name()) && cluster.state() == State.WAITING)
                         .map(cluster -> cluster.in(State.PENDING))
                         .toList());
-        new Rollout(log, shard, Set.of(own), new FakeClusters(), new SilentListener(), time).run(Duration.ofSeconds(5));
+        new Rollout(log, shard, Set.of(own), new FakeClusters(), new SilentListener(), time, Duration.ofSeconds(5))
+                .run();
     }
 
     private List<String> rollOut(String waves, int maxFailed, String... clusters) throws Exception {
@@ -80,7 +84,8 @@ final class RolloutTest {
         assertThat(rollOut("1,50%", 0, "a", "b", "c", "d")).containsExactly("done 1", "done 2", "done 2", "done 3");
         assertThat(trace)
                 .containsExactly(
-                        "run a", "soak", "check a", "run b", "run c", "soak", "check b", "check c", "run d", "check d");
+                        "run a", "soak", "check a", "check a", "run b", "run c", "soak", "check b", "check c",
+                        "check a", "run d", "check d");
     }
 
     @Test
@@ -138,7 +143,7 @@ final class RolloutTest {
         try (FleetLog log = start(shard, "1,100%", 0, "a", "b")) {
             var _ = log.update(
                     Instant.EPOCH,
-                    _ -> List.of(ClusterRecord.waiting("a").inWave(1, 0).running("run")));
+                    _ -> List.of(ClusterRecord.waiting("a").inWave(1, 0).running("run", REVISION)));
 
             assertThatThrownBy(() -> rollOut(log, shard, "b"))
                     .hasMessageContaining("the first wave has not passed after 5s");
@@ -153,7 +158,7 @@ final class RolloutTest {
                     Instant.EPOCH,
                     _ -> List.of(
                             ClusterRecord.waiting("a").inWave(1, 0).in(State.FAILED, broken),
-                            ClusterRecord.waiting("b").inWave(1, 0).running("run")));
+                            ClusterRecord.waiting("b").inWave(1, 0).running("run", REVISION)));
             rollOut(log, Shard.ALL, "a", "b", "c");
         }
 
@@ -166,11 +171,53 @@ final class RolloutTest {
         try (FleetLog log = start(Shard.ALL, "1", 0, "a", "b")) {
             var _ = log.update(
                     Instant.EPOCH,
-                    _ -> List.of(ClusterRecord.waiting("a").inWave(1, 0).running("run")));
+                    _ -> List.of(ClusterRecord.waiting("a").inWave(1, 0).running("run", REVISION)));
 
             assertThatThrownBy(() -> rollOut(log, Shard.ALL, "a", "b")).hasMessage("locked");
         }
         assertThat(states()).containsExactly("interrupted 1", "pending 0");
+    }
+
+    @Test
+    void a_canary_that_breaks_after_its_check_stops_the_next_wave() throws Exception {
+        results.put("b", cluster -> {
+            unhealthy.add("a");
+            return cluster.in(State.CHANGED);
+        });
+
+        assertThat(rollOut("1", 5, "a", "b", "c")).containsExactly("unhealthy 1", "done 2", "pending 3");
+    }
+
+    @Test
+    void a_part_of_a_cluster_waits_for_the_part_that_another_shard_is_changing() throws Exception {
+        Shard shard = new Shard(1, 2);
+        Set<String> ids = Set.of("db 1");
+        try (FleetLog log = start(shard, "1,100%", 0, "canary", "rack1", "rack2")) {
+            var _ = log.update(
+                    Instant.EPOCH,
+                    _ -> List.of(
+                            ClusterRecord.waiting("canary")
+                                    .inWave(1, 0)
+                                    .running("run", REVISION)
+                                    .in(State.DONE),
+                            ClusterRecord.waiting("rack1")
+                                    .withClusterIds(ids)
+                                    .inWave(2, 0)
+                                    .running("run", REVISION),
+                            ClusterRecord.waiting("rack2").withClusterIds(ids).in(State.PENDING)));
+
+            assertThatThrownBy(() -> rollOut(log, shard, "rack2")).hasMessageContaining("a part of the same cluster");
+        }
+        assertThat(trace).contains("wait").doesNotContain("run rack2");
+    }
+
+    @Test
+    void a_log_that_has_lost_entries_is_not_written_to() throws Exception {
+        try (FleetLog log = start(Shard.ALL, "1", 0, "a")) {
+            Files.delete(FleetLog.file(directory));
+
+            assertThatThrownBy(() -> rollOut(log, Shard.ALL, "a")).hasMessageContaining("truncated");
+        }
     }
 
     @Test
@@ -197,14 +244,19 @@ final class RolloutTest {
         }
 
         @Override
-        public ClusterRecord change(ClusterRecord cluster, Rollout.Gate gate) throws Failure {
-            ClusterRecord running = cluster.running("run");
+        public ClusterRecord change(ClusterRecord cluster, Rollout.Gate gate) throws Failure, InterruptedException {
+            ClusterRecord running = cluster.running("run", REVISION);
             if (!gate.enter(running)) {
                 return cluster;
             }
             trace.add("run " + cluster.name());
             return results.getOrDefault(cluster.name(), done -> done.in(State.CHANGED))
                     .apply(running);
+        }
+
+        @Override
+        public boolean hasCurrentRevision(ClusterRecord cluster) {
+            return cluster.baseline().revision().equals(Optional.of(REVISION));
         }
 
         @Override
@@ -232,19 +284,5 @@ final class RolloutTest {
             trace.add(duration.equals(SOAK) ? "soak" : "wait");
             passed = passed.plus(duration);
         }
-    }
-
-    private static final class SilentListener implements Rollout.Listener {
-        @Override
-        public void waveStarted(int wave, List<ClusterRecord> clusters) {}
-
-        @Override
-        public void updated(ClusterRecord cluster) {}
-
-        @Override
-        public void soaking(int wave, Duration duration) {}
-
-        @Override
-        public void waitingForFirstWave(List<ClusterRecord> clusters, Duration timeout) {}
     }
 }

@@ -72,6 +72,25 @@ public record Play(
                 span);
     }
 
+    /** Returns a copy that does not allow an outage, so that the service guards apply. */
+    public Play guarded() {
+        return new Play(
+                name,
+                pattern,
+                hosts,
+                names,
+                become,
+                strategy,
+                tags,
+                ignoreUnreachable,
+                false,
+                ifStopped,
+                importConditions,
+                tasks,
+                listeners,
+                span);
+    }
+
     /** Returns the addresses, by host name, of the hosts that match the pattern but are not in {@link #hosts}. */
     public SequencedMap<String, String> excludedHosts() {
         SequencedMap<String, String> addresses = names.addresses(pattern, span);

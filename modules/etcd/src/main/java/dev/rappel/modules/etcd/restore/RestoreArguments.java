@@ -3,6 +3,7 @@ package dev.rappel.modules.etcd.restore;
 import dev.rappel.engine.module.ArgumentTextKind;
 import dev.rappel.engine.module.InterpretedAs;
 import dev.rappel.engine.module.QueriesExcludedHosts;
+import dev.rappel.engine.module.RestoresClusterData;
 import dev.rappel.engine.value.DefaultFromVariable;
 import dev.rappel.engine.value.DefaultValue;
 import dev.rappel.engine.value.Doc;
@@ -45,4 +46,4 @@ public record RestoreArguments(
         Duration deadline,
 
         @FlattenedRecord MemberAccess access)
-        implements QueriesExcludedHosts {}
+        implements QueriesExcludedHosts, RestoresClusterData {}

@@ -3,6 +3,7 @@ package dev.rappel.modules.etcd.restore;
 import dev.rappel.engine.module.ArgumentTextKind;
 import dev.rappel.engine.module.InterpretedAs;
 import dev.rappel.engine.module.QueriesExcludedHosts;
+import dev.rappel.engine.module.RestoresClusterData;
 import dev.rappel.engine.value.DefaultFromVariable;
 import dev.rappel.engine.value.DefaultValue;
 import dev.rappel.engine.value.Doc;
@@ -28,4 +29,4 @@ public record RestorePreflightArguments(
         Optional<String> fromCluster,
 
         @FlattenedRecord MemberAccess access)
-        implements QueriesExcludedHosts {}
+        implements QueriesExcludedHosts, RestoresClusterData {}

@@ -1,0 +1,169 @@
+package dev.rappel.cli.fleet;
+
+import dev.rappel.cli.session.PlanCreation;
+import dev.rappel.cli.session.PlaybookSession;
+import dev.rappel.cli.session.RunHistory;
+import dev.rappel.engine.event.RecordedRun;
+import dev.rappel.engine.fleet.ClusterRecord;
+import dev.rappel.engine.fleet.ClusterRecord.State;
+import dev.rappel.engine.fleet.FootprintProbe;
+import dev.rappel.engine.fleet.PlaybookServices;
+import dev.rappel.engine.fleet.Reassessment;
+import dev.rappel.engine.fleet.Revision;
+import dev.rappel.engine.fleet.RunningService;
+import dev.rappel.engine.fleet.ServiceHealth;
+import dev.rappel.engine.ledger.Entry;
+import dev.rappel.engine.ledger.Ledger;
+import dev.rappel.engine.plan.LearnedValues;
+import dev.rappel.engine.plan.PlanRequest;
+import dev.rappel.engine.text.Failure;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * Observes whether single clusters have their change and are healthy: before a run, right after it, and later.
+ *
+ * @param revision the inputs that all clusters of this process have in common
+ */
+record ClusterChecks(ClusterSessions sessions, FleetPlanner.EarlierRuns earlier, RunHistory history, Revision revision)
+        implements Reassessment.Observer {
+    private static final int MAX_LISTED_CHANGES = 10;
+
+    static PlaybookServices services(PlanCreation.Result.Created made) {
+        return new PlaybookServices(made.session().engine(), made.session().plays(), made.plan(), made.learnedValues());
+    }
+
+    /** Returns the failure of a cluster that has not been run, but already has the change and is unhealthy. */
+    static Optional<Failure> failureBeforeRun(PlanCreation.Result.Created made) throws Failure, InterruptedException {
+        List<String> problems = services(made).problemsWithChange();
+        return problems.isEmpty() ? Optional.empty() : Optional.of(unhealthyWithChange(problems, made.session()));
+    }
+
+    static Failure unhealthyWithChange(List<String> problems, PlaybookSession session) {
+        String exclusion = session.inventory().hosts().stream()
+                .map(host -> "!" + host.name())
+                .collect(Collectors.joining(","));
+        return session.secrets()
+                .mask(Failure.of(Failure.Kind.FAILED, "the cluster already has this change, and is unhealthy")
+                        .why(String.join("\n", problems))
+                        .help(
+                                "the change may be the cause; repair or revert the cluster, or start a run that excludes it: "
+                                        + PlanRequest.quote(List.of("-l", exclusion))));
+    }
+
+    static ServiceHealth health(PlaybookSession session, List<RunningService> units)
+            throws Failure, InterruptedException {
+        return ServiceHealth.observe(session.engine(), session.plays(), units);
+    }
+
+    /** Returns the ledger that a cluster's runs have left. */
+    Ledger ledger(ClusterRecord cluster) throws Failure {
+        Optional<RecordedRun> run = earlier.of(cluster);
+        return run.isEmpty() ? Ledger.EMPTY : run.get().ledger(sessions.secrets());
+    }
+
+    FootprintProbe probe(PlaybookSession session, Optional<LearnedValues> values) {
+        return new FootprintProbe(
+                session.engine(),
+                session.loaded().playbooks(),
+                sessions.secrets().key(),
+                values);
+    }
+
+    @Override
+    public ClusterRecord check(ClusterRecord cluster) throws InterruptedException {
+        try {
+            Optional<RecordedRun> run = earlier.of(cluster);
+            if (run.isEmpty() || run.get().isUndo()) {
+                return outdated(
+                        cluster,
+                        run.map(undo -> "it was undone by " + undo.name()).orElse("the journal of its run is gone"));
+            }
+            return sessions.connect(cluster.name(), run, session -> check(cluster, session));
+        } catch (Failure failure) {
+            return unhealthy(cluster, failure.getMessage());
+        }
+    }
+
+    private ClusterRecord check(ClusterRecord cluster, PlaybookSession session) throws Failure, InterruptedException {
+        List<Entry> missing = probe(session, Optional.empty())
+                .missing(session.calls().ledger(), cluster.baseline().footprint());
+        if (!missing.isEmpty()) {
+            return outdated(
+                    cluster,
+                    missing.stream()
+                            .limit(MAX_LISTED_CHANGES)
+                            .map(entry ->
+                                    entry.on() + ": " + entry.acts().getLast().subject() + " is not as the run left it")
+                            .distinct()
+                            .collect(Collectors.joining("\n")));
+        }
+        ServiceHealth now = health(session, cluster.services());
+        List<String> problems = now.problems(cluster.services());
+        return problems.isEmpty()
+                ? cluster.in(State.DONE)
+                : unhealthy(cluster.expecting(now.recount(cluster.services())), String.join("\n", problems));
+    }
+
+    private ClusterRecord outdated(ClusterRecord cluster, String why) {
+        return cluster.in(
+                State.OUTDATED,
+                sessions.secrets()
+                        .mask(Failure.of(Failure.Kind.FAILED, "the cluster no longer has the change")
+                                .why(why)
+                                .help("resuming the fleet plans the cluster again, and applies the change")));
+    }
+
+    private ClusterRecord unhealthy(ClusterRecord cluster, String why) {
+        return cluster.in(
+                State.UNHEALTHY,
+                sessions.secrets()
+                        .mask(Failure.of(Failure.Kind.FAILED, "the cluster has not stayed healthy after its change")
+                                .why(why)
+                                .help("nothing was rolled back; resuming the fleet checks the cluster again")));
+    }
+
+    /** Returns the inputs of a cluster's latest run. For the log of an older version, its journal has the files. */
+    Revision revisionOf(ClusterRecord cluster) throws Failure {
+        Optional<Revision> recorded = cluster.baseline().revision();
+        return recorded.isPresent()
+                ? recorded.get()
+                : revision.forCluster(
+                        earlier.of(cluster).map(run -> run.plan().files()).orElse(List.of()));
+    }
+
+    @Override
+    public boolean hasCurrentRevision(ClusterRecord cluster) throws Failure {
+        Revision applied = revisionOf(cluster);
+        return applied.id().equals(revision.id()) && applied.editedFiles().isEmpty();
+    }
+
+    @Override
+    public boolean hasNewWork(ClusterRecord cluster) throws Failure, InterruptedException {
+        Optional<RecordedRun> completed = earlier.of(cluster).filter(RecordedRun::isDone);
+        try {
+            return completed.isPresent()
+                    && sessions.plan(
+                            cluster.name(), completed, made -> made.plan().hasPendingWork());
+        } catch (Failure unknown) {
+            // Starting over is right whatever the edits are.
+            return true;
+        }
+    }
+
+    @Override
+    public boolean mayHaveBeenOverwritten(ClusterRecord cluster) throws Failure {
+        Optional<RecordedRun> run = earlier.of(cluster);
+        Set<String> hosts = ledger(cluster).entries().stream()
+                .filter(entry -> entry.isIrrevocablyDone() && entry.ranProgram())
+                .map(Entry::on)
+                .collect(Collectors.toSet());
+        return run.isPresent()
+                && !hosts.isEmpty()
+                && history.since(run.get().last()).stream()
+                        .anyMatch(later -> later.hosts().stream()
+                                .anyMatch(host -> host.changed() > 0 && hosts.contains(host.host())));
+    }
+}
