@@ -35,7 +35,6 @@ import org.junit.jupiter.api.io.TempDir;
 final class RolloutPropertyTest {
     private static final int SEEDS = Integer.getInteger("rollout.seeds", 150);
     private static final List<String> NAMES = List.of("a", "b", "c", "d", "e", "f");
-    private static final Failure BROKEN = Failure.of(Failure.Kind.FAILED, "broken");
 
     @TempDir
     private Path directory;
@@ -68,6 +67,7 @@ final class RolloutPropertyTest {
         private final Set<String> broken = new HashSet<>();
         private final List<String> trace = new ArrayList<>();
         private final List<String> violations = new ArrayList<>();
+        private final Failure failure = Failure.of(Failure.Kind.FAILED, "broken");
         private int files = 1;
         private int runNumber;
         private int laterChanges;
@@ -101,8 +101,8 @@ final class RolloutPropertyTest {
                     new Attempt(log, shard).run(resumes);
                 } catch (Killed killed) {
                     trace.add("killed");
-                } catch (Failure failure) {
-                    assertThat(failure.kind()).as(failure.getMessage()).isEqualTo(Failure.Kind.LOCKED);
+                } catch (Failure timedOut) {
+                    assertThat(timedOut.kind()).as(timedOut.getMessage()).isEqualTo(Failure.Kind.LOCKED);
                 }
                 disturb();
                 files += oneIn(4) ? 1 : 0;
@@ -184,7 +184,7 @@ final class RolloutPropertyTest {
                 if (oneIn(15)) {
                     return cluster.refused(Failure.of(Failure.Kind.UNREACHABLE, "unreachable"));
                 } else if (!cluster.isStarted() && has(cluster.name(), release)) {
-                    return broken.contains(cluster.name()) ? cluster.failedCanary(BROKEN) : cluster.unchanged();
+                    return broken.contains(cluster.name()) ? cluster.failedCanary(failure) : cluster.unchanged();
                 }
                 return cluster.in(cluster.isMidRun() ? State.INTERRUPTED : State.PENDING);
             }
@@ -229,7 +229,7 @@ final class RolloutPropertyTest {
                 }
                 mayBeKilled();
                 if (oneIn(12)) {
-                    return running.in(State.FAILED, BROKEN);
+                    return running.in(State.FAILED, failure);
                 }
                 installed.put(name, release);
                 broken.remove(name);
@@ -244,9 +244,9 @@ final class RolloutPropertyTest {
                 int applied = Integer.parseInt(
                         cluster.baseline().revision().orElseThrow().id());
                 if (!has(cluster.name(), applied)) {
-                    return cluster.in(State.OUTDATED, BROKEN);
+                    return cluster.in(State.OUTDATED, failure);
                 }
-                return broken.contains(cluster.name()) ? cluster.in(State.UNHEALTHY, BROKEN) : cluster.in(State.DONE);
+                return broken.contains(cluster.name()) ? cluster.in(State.UNHEALTHY, failure) : cluster.in(State.DONE);
             }
 
             @Override
