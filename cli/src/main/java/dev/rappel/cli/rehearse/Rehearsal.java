@@ -87,13 +87,14 @@ record Rehearsal(
         if (!playbook.isDone()) {
             return new Observations.Coverage(unplannable, List.of(), List.of());
         }
+        Optional<RecordedRun> run = playbook.run().map(runs::unsealed);
         Optional<Plan> expected = production instanceof ProductionPlan.Planned(Plan plan)
                 ? Optional.of(plan)
-                : playbook.run().map(RecordedRun::plan);
+                : run.map(RecordedRun::plan);
         return new Observations.Coverage(
                 unplannable,
-                expected.map(plan -> MissingChanges.of(plan, playbook.run())).orElse(List.of()),
-                playbook.run().isPresent() ? notRestarted(playbook.run().get()) : List.of());
+                expected.map(plan -> MissingChanges.of(plan, run)).orElse(List.of()),
+                run.isPresent() ? notRestarted(run.get()) : List.of());
     }
 
     private List<String> notRestarted(RecordedRun run) throws Failure, InterruptedException {

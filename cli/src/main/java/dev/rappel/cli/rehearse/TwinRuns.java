@@ -86,6 +86,11 @@ record TwinRuns(
         return outcome(title, RecordedRun.read(directory.resolve("journal.jsonl")), ended.failure());
     }
 
+    /** Restores the paths and names of a run in which a secret happens to occur. */
+    RecordedRun unsealed(RecordedRun run) {
+        return run.unsealed(output.secrets());
+    }
+
     private RunOutcome notRun(String title, Failure failure) {
         return outcome(title, Optional.empty(), Optional.of(output.secrets().mask(failure)));
     }

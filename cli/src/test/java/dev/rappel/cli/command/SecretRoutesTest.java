@@ -4,6 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rappel.cli.ansible.LocalRuns;
 import dev.rappel.cli.ansible.LocalRuns.Outcome;
+import dev.rappel.cli.session.RunHistory;
+import dev.rappel.cli.session.StateDirectory;
+import dev.rappel.engine.module.Act;
+import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.text.KnownSecrets;
+import dev.rappel.engine.text.SecretsFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -123,6 +129,10 @@ final class SecretRoutesTest {
     }
 
     private Outcome playbook(String command, String... options) throws InterruptedException {
+        return rappel(arguments(command, options).toArray(String[]::new));
+    }
+
+    private List<String> arguments(String command, String... options) {
         List<String> arguments =
                 new ArrayList<>(List.of(command, site + "/p.yml", "--ansible", "-i", site + "/hosts.ini"));
         Stream.of(
@@ -133,7 +143,7 @@ final class SecretRoutesTest {
                         "indirect=planted-indirect")
                 .forEach(extra -> arguments.addAll(List.of("-e", extra)));
         arguments.addAll(List.of(options));
-        return rappel(arguments.toArray(String[]::new));
+        return arguments;
     }
 
     /** Runs the command that the output offers under this label. */
@@ -156,6 +166,18 @@ final class SecretRoutesTest {
     private List<Path> secretsFiles() throws IOException {
         return storedFiles().stream()
                 .filter(file -> file.toString().endsWith(".secrets"))
+                .toList();
+    }
+
+    /** Reads the journal as a rehearsal does to compare it with production's plan. */
+    private List<String> subjectsOfOnlyRun() throws Failure {
+        StateDirectory state = new StateDirectory(home.resolve(".local/state/rappel"));
+        RunHistory.Entry entry = RunHistory.of(state).recent().getFirst();
+        KnownSecrets secrets = state.newSecrets();
+        new SecretsFile(entry.journal(), secrets).load();
+        return entry.run().unsealed(secrets).entries().stream()
+                .flatMap(change -> change.acts().stream())
+                .map(Act::subject)
                 .toList();
     }
 
@@ -233,6 +255,45 @@ final class SecretRoutesTest {
         assertDelivered("two");
         assertThat(secretsFiles()).anyMatch(file -> file.endsWith("fleet.jsonl.secrets"));
         assertNothingLeaked();
+    }
+
+    @Test
+    void a_named_fleet_run_is_not_continued_with_another_secret() throws Exception {
+        String[] options = {"-y", "--each", "cluster", "--name", "patch", "--no-rollback"};
+        playbook("run", options).expect(9);
+
+        assertThat(LocalRuns.rappel(
+                                home,
+                                arguments("run", options).stream()
+                                        .map(argument -> argument.replace("planted-plain", "planted-other"))
+                                        .toArray(String[]::new))
+                        .expect(4)
+                        .err())
+                .contains("other options")
+                .doesNotContain("planted-");
+    }
+
+    @Test
+    void a_password_that_is_also_a_directory_name_changes_no_decision() throws Exception {
+        Files.createDirectory(site.resolve("postgres"));
+        write("postgres/conf", "old\n");
+        write("p.yml", """
+                - hosts: one
+                  tasks:
+                    - copy: {dest: @/postgres/conf, content: new}
+                    - shell: {cmd: echo ran >>@/postgres/runs}
+                    - shell: {cmd: test -e @/ready}
+                """);
+        Outcome stopped = rappel(
+                "run", "-y", "--no-rollback", site + "/p.yml", "-i", site + "/hosts.ini", "-e", "db_password=postgres");
+        assertThat(stopped.expect(9).text()).doesNotContain("postgres");
+        assertThat(subjectsOfOnlyRun()).contains(site + "/postgres/conf");
+        write("ready", "");
+
+        follow(stopped, "resume").expect(0);
+        follow(stopped, "undo").expect(0);
+
+        assertThat(read("postgres/runs") + read("postgres/conf")).isEqualTo("ran\nold\n");
     }
 
     @Test

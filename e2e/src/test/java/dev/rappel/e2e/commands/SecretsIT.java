@@ -1,6 +1,7 @@
 package dev.rappel.e2e.commands;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.contentOf;
 
 import dev.rappel.lab.process.LocalCommand;
 import dev.rappel.testkit.LabTest;
@@ -142,6 +143,42 @@ final class SecretsIT {
 
         results.forEach(r -> hidden(r.words().toString(), r.out() + r.err()));
         nothingIsLeftBehind();
+    }
+
+    @Test
+    void a_value_that_is_only_named_like_a_secret_is_in_no_process_list_and_only_in_the_secrets_file()
+            throws Exception {
+        site.write("named.yml", """
+                - hosts: host1
+                  become: true
+                  tasks:
+                    - command:
+                        argv: [/bin/sh, -c, 'cat - /proc/self/environ >/srv/input; cat /proc/[0-9]*/cmdline >/srv/processes; :']
+                        environment: {PGPASSWORD: "{{plain}}"}
+                        stdin: "{{api_token}}"
+                """);
+
+        LocalCommand.Result run = site.rappel(
+                        "run",
+                        "--yes",
+                        "-v",
+                        "named.yml",
+                        "-i",
+                        "hosts.yml",
+                        "-e",
+                        "plain=made-up-one api_token=made-up-two")
+                .run();
+
+        assertThat(run.status()).as(run.out() + run.err()).isZero();
+        assertThat(site.on("host1", "tr '\\0' ' ' </srv/input")).contains("made-up-one", "made-up-two");
+        assertThat(site.on("host1", "tr '\\0' ' ' </srv/processes"))
+                .contains("sshd")
+                .doesNotContain("made-up");
+        assertThat(run.out() + run.err()).doesNotContain("made-up");
+        assertThat(leftBehind())
+                .filteredOn(file ->
+                        contentOf(file.toFile(), StandardCharsets.ISO_8859_1).contains("made-up"))
+                .containsExactly(site.lastRun().resolve("journal.jsonl.secrets"));
     }
 
     /** The second is cut where it is shown, in the middle of the secret. */

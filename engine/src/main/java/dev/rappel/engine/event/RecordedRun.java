@@ -8,6 +8,7 @@ import dev.rappel.engine.module.RollbackRecipe;
 import dev.rappel.engine.plan.Outlines;
 import dev.rappel.engine.plan.Plan;
 import dev.rappel.engine.plan.PlayPlan;
+import dev.rappel.engine.plan.ValueJson;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.text.KnownSecrets;
 import dev.rappel.engine.text.SecretsFile;
@@ -152,6 +153,15 @@ public record RecordedRun(Event.RunStarted start, List<Event> events) {
                     .help("restore it, or run the playbook again, which repeats its commands");
         }
         return restored;
+    }
+
+    /** Returns this run with the known secrets restored in all events, for comparing it with what is in memory. */
+    public RecordedRun unsealed(KnownSecrets secrets) {
+        EventJson json = EventJson.forJournal(secrets);
+        List<Event> restored = events.stream()
+                .map(event -> EventJson.read(ValueJson.unseal(json.write(event), secrets)))
+                .toList();
+        return new RecordedRun((Event.RunStarted) restored.getFirst(), restored);
     }
 
     /** Restores the secrets in a stored ledger that have become known since it was read. */

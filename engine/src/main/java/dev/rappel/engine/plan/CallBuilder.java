@@ -128,7 +128,8 @@ final class CallBuilder<A extends Record> {
         if (SecretTexts.isIn(value)) {
             secret.add(name);
         }
-        NamedSecrets.register(name, value, secrets);
+        // A module declares which of its own arguments are secret, whatever their names.
+        NamedSecrets.register(declared ? "" : name, value, secrets);
         (declared ? given : others).put(name, value);
     }
 

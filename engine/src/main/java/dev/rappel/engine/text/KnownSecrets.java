@@ -152,9 +152,11 @@ public final class KnownSecrets implements SecretSink {
 
     /** Whether a text has a secret that no {@link SecretsFile} holds, so that the operator must pass it again. */
     public boolean needsInput(String text) {
-        String withoutKept = Seal.replaceAll(sealing().mask(text), seal -> seal.kept() ? "" : seal.text());
+        String sealed = sealing().mask(text);
+        String withoutKept = Seal.replaceAll(sealed, seal -> seal.kept() ? "" : seal.text());
+        // A kept value may contain a marked secret.
         return withoutKept.contains(SecretMasker.MASK)
-                || registry.markedMasker().findsSecretIn(text);
+                || (!sealed.equals(text) && registry.markedMasker().findsSecretIn(text));
     }
 
     /** Whether a sealed text lacks a value that its {@link SecretsFile} should have provided. */
