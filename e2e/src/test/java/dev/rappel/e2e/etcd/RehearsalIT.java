@@ -310,6 +310,14 @@ final class RehearsalIT {
                         .status())
                 .isZero();
         assertThat(rehearse(roll, from, "etcd-health").status()).isZero();
+        String started = "- hosts: etcd1\n  become: true\n  tasks:\n    - systemd: {name: etcd, state: started}\n";
+        String restarted = started + "    - systemd: {name: etcd, state: restarted}\n";
+        assertThat(rehearse(roll, from, roll.written("started.yml", started).toString())
+                        .status())
+                .isEqualTo(10);
+        assertThat(rehearse(roll, from, roll.written("restarted.yml", restarted).toString())
+                        .status())
+                .isZero();
     }
 
     /** Starts a cluster with TLS, authentication and data. Its inventory has a host that is not a member. */
