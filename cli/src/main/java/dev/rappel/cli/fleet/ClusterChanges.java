@@ -64,13 +64,11 @@ record ClusterChanges(
 
     private ClusterRecord change(ClusterRecord cluster, PlanCreation.Result.Created made, Rollout.Gate gate)
             throws Failure, InterruptedException {
-        if (!cluster.isStarted()) {
-            Optional<Failure> unhealthy = ClusterChecks.failureBeforeRun(made);
-            if (unhealthy.isPresent()) {
-                return cluster.failedCanary(unhealthy.get());
-            } else if (!made.plan().mayChange()) {
-                return cluster.unchanged();
-            }
+        Optional<ClusterRecord> failed = ClusterChecks.failedBeforeRun(sessions, cluster, made);
+        if (failed.isPresent()) {
+            return failed.get();
+        } else if (!cluster.isStarted() && !made.plan().mayChange()) {
+            return cluster.unchanged();
         }
         sessions.requireApproved(approved.get(cluster.name()), made.plan());
         List<RunningService> before = cluster.isStarted()
@@ -160,9 +158,7 @@ record ClusterChanges(
             return observed;
         }
         List<String> problems = health.problems(expected);
-        return problems.isEmpty()
-                ? observed.unchanged()
-                : observed.failedCanary(ClusterChecks.unhealthyWithChange(problems, made.session()));
+        return problems.isEmpty() ? observed.unchanged() : ClusterChecks.failedCanary(sessions, observed, problems);
     }
 
     private ClusterRecord withFootprint(ClusterRecord cluster, PlanCreation.Result.Created made, Ledger ledger)

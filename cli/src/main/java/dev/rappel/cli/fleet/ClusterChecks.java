@@ -15,7 +15,6 @@ import dev.rappel.engine.fleet.ServiceHealth;
 import dev.rappel.engine.ledger.Entry;
 import dev.rappel.engine.ledger.Ledger;
 import dev.rappel.engine.plan.LearnedValues;
-import dev.rappel.engine.plan.PlanRequest;
 import dev.rappel.engine.text.Failure;
 import java.util.List;
 import java.util.Optional;
@@ -35,22 +34,22 @@ record ClusterChecks(ClusterSessions sessions, FleetPlanner.EarlierRuns earlier,
         return new PlaybookServices(made.session().engine(), made.session().plays(), made.plan(), made.learnedValues());
     }
 
-    /** Returns the failure of a cluster that has not been run, but already has the change and is unhealthy. */
-    static Optional<Failure> failureBeforeRun(PlanCreation.Result.Created made) throws Failure, InterruptedException {
-        List<String> problems = services(made).problemsWithChange();
-        return problems.isEmpty() ? Optional.empty() : Optional.of(unhealthyWithChange(problems, made.session()));
+    /** Returns the record of a cluster that has not been run, if it already has the change and is unhealthy. */
+    static Optional<ClusterRecord> failedBeforeRun(
+            ClusterSessions sessions, ClusterRecord cluster, PlanCreation.Result.Created made)
+            throws Failure, InterruptedException {
+        List<String> problems = cluster.isStarted() || made.plan().isReadOnly()
+                ? List.of()
+                : services(made).problemsWithChange();
+        return problems.isEmpty() ? Optional.empty() : Optional.of(failedCanary(sessions, cluster, problems));
     }
 
-    static Failure unhealthyWithChange(List<String> problems, PlaybookSession session) {
-        String exclusion = session.inventory().hosts().stream()
-                .map(host -> "!" + host.name())
-                .collect(Collectors.joining(","));
-        return session.secrets()
-                .mask(Failure.of(Failure.Kind.FAILED, "the cluster already has this change, and is unhealthy")
-                        .why(String.join("\n", problems))
-                        .help(
-                                "the change may be the cause; repair or revert the cluster, or start a run that excludes it: "
-                                        + PlanRequest.quote(List.of("-l", exclusion))));
+    static ClusterRecord failedCanary(ClusterSessions sessions, ClusterRecord cluster, List<String> problems) {
+        Failure failure = Failure.of(Failure.Kind.FAILED, "the cluster already has this change, and is unhealthy")
+                .why(String.join("\n", problems))
+                .help("the change may be the cause; repair or revert the cluster, or start a run that excludes it: "
+                        + sessions.inventory().excludingCluster(cluster.name()));
+        return cluster.failedCanary(sessions.secrets().mask(failure));
     }
 
     static ServiceHealth health(PlaybookSession session, List<RunningService> units)

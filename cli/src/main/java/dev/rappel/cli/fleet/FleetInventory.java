@@ -99,20 +99,28 @@ final class FleetInventory {
                     .filter(host -> shared.contains(host) && !play.hosts().contains(host))
                     .toList();
             if (!unlabelled.isEmpty() && selected.stream().anyMatch(host -> !shared.contains(host.name()))) {
-                String exclusion = Stream.concat(
-                                input.request().limit().stream(),
-                                unlabelled.stream().map("!"::concat))
-                        .collect(Collectors.joining(","));
                 throw Failure.of(
                                 Failure.Kind.INVALID,
                                 "`hosts: " + play.pattern() + "` selects hosts that are in no cluster: "
                                         + String.join(", ", unlabelled))
                         .why("--each " + input.each() + " would leave them out ("
                                 + play.span().at() + "); nothing was touched")
-                        .help("assign them to a cluster, or exclude them: "
-                                + PlanRequest.quote(List.of("-l", exclusion)));
+                        .help("assign them to a cluster, or exclude them: " + excluding(unlabelled));
             }
         }
+    }
+
+    /** Returns the {@code -l} option that selects what is selected now, except these hosts. */
+    private String excluding(List<String> hosts) {
+        String pattern = Stream.concat(
+                        input.request().limit().stream(), hosts.stream().map("!"::concat))
+                .collect(Collectors.joining(","));
+        return PlanRequest.quote(List.of("-l", pattern));
+    }
+
+    /** Returns the {@code -l} option that selects what is selected now, except a cluster. */
+    String excludingCluster(String cluster) {
+        return excluding(fleet.hosts(cluster).stream().map(Host::name).toList());
     }
 
     /** Identifies the inputs that all clusters have in common, as the session of one of them has read them. */

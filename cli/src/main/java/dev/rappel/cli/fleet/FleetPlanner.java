@@ -184,10 +184,9 @@ final class FleetPlanner {
                 sessions.inventory().foreign(cluster.name(), made.session().hosts());
         List<ObservedResult> results = made.observedResults();
         try {
-            Optional<Failure> unhealthy =
-                    cluster.isStarted() || plan.isReadOnly() ? Optional.empty() : ClusterChecks.failureBeforeRun(made);
-            if (unhealthy.isPresent()) {
-                return new Decision(cluster.failedCanary(unhealthy.get()), results);
+            Optional<ClusterRecord> failed = ClusterChecks.failedBeforeRun(sessions, cluster, made);
+            if (failed.isPresent()) {
+                return new Decision(failed.get(), results);
             }
             ClusterSessions.requireRunnable(made, resumed);
             if (!cluster.isStarted() && (plan.isReadOnly() || !plan.mayChange())) {

@@ -173,8 +173,8 @@ public final class FleetRun {
                     .map(cluster -> cluster.inWave(cluster.wave(), job.shard().index()))
                     .toList();
             List<Reassessment.Result> assessed = job.retriesFailed()
-                    ? new Reassessment(checks).of(records, policy.parallel())
-                    : Reassessment.continuing(records);
+                    ? new Reassessment(checks).forResume(records, policy.parallel())
+                    : new Reassessment(checks).forRepeat(records, policy.parallel());
             FleetPlanner planner = new FleetPlanner(sessions, plans, RestoreSources.of(sessions, survey.plays()), view)
                     .forRun(runner, job.saved().map(ClusterPlans.Saved::plans), this::earlierRun);
             FleetPlan plan = planner.plan(
@@ -210,7 +210,9 @@ public final class FleetRun {
                                     plan.records().stream(),
                                     assessed.stream()
                                             .filter(result -> !result.needsPlan())
-                                            .map(Reassessment.Result::cluster))
+                                            .map(Reassessment.Result::cluster)
+                                            // Another shard may have found a canary unhealthy in the meantime.
+                                            .filter(cluster -> cluster.state() != ClusterRecord.State.DONE))
                             .toList());
             view.started(
                     opened.directory(),

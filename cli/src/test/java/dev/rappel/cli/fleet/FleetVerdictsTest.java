@@ -186,6 +186,14 @@ final class FleetVerdictsTest {
     }
 
     @Test
+    void a_finished_run_is_not_done_again_after_a_cluster_was_reverted() throws Exception {
+        run("--name job").expect(0);
+        write("c.conf", "old");
+
+        assertThat(run("--name job").expect(3).out()).containsPattern("c +outdated");
+    }
+
+    @Test
     void the_printed_commands_take_back_a_stopped_fleet() throws Exception {
         List<String> commands = printed(stoppedRun(""), "undo: +rappel (.*)");
         assertThat(printed(rappel("status job"), "undo: +rappel (.*)"))

@@ -35,15 +35,24 @@ public record Reassessment(Observer observer) {
     /** A cluster's record, and whether it has to be planned. */
     public record Result(ClusterRecord cluster, boolean needsPlan) {}
 
-    /** Returns the clusters that a repeated command plans: those that it has neither finished nor failed. */
-    public static List<Result> continuing(List<ClusterRecord> clusters) {
-        return clusters.stream()
+    /**
+     * Assesses the clusters for a repeated command, which plans those that have neither finished nor failed. If there
+     * are none, it observes those that are done, because it would otherwise report a result that it has not seen.
+     */
+    public List<Result> forRepeat(List<ClusterRecord> clusters, int parallel) throws Failure, InterruptedException {
+        List<Result> open = clusters.stream()
                 .filter(cluster -> cluster.state() == State.WAITING || cluster.needsRun())
                 .map(cluster -> new Result(cluster, true))
                 .toList();
+        List<ClusterRecord> done = clusters.stream()
+                .filter(cluster -> cluster.state() == State.DONE)
+                .toList();
+        return open.isEmpty()
+                ? new Parallel(parallel).map(done, cluster -> new Result(observer.check(cluster), false))
+                : open;
     }
 
-    public List<Result> of(List<ClusterRecord> clusters, int parallel) throws Failure, InterruptedException {
+    public List<Result> forResume(List<ClusterRecord> clusters, int parallel) throws Failure, InterruptedException {
         return new Parallel(parallel).map(clusters, this::of);
     }
 

@@ -165,8 +165,8 @@ final class RolloutPropertyTest {
                         .filter(cluster -> shard.takes(cluster.name()))
                         .toList();
                 List<ClusterRecord> planned = (resumes
-                                ? new Reassessment(this).of(own, 1)
-                                : Reassessment.continuing(own))
+                                ? new Reassessment(this).forResume(own, 1)
+                                : new Reassessment(this).forRepeat(own, 1))
                         .stream()
                                 .map(result -> result.needsPlan() ? plan(result.cluster()) : result.cluster())
                                 .toList();

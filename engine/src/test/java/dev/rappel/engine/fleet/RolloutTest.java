@@ -212,6 +212,21 @@ final class RolloutTest {
     }
 
     @Test
+    void a_later_wave_provides_a_new_canary_if_the_first_has_none_left() throws Exception {
+        try (FleetLog log = start(Shard.ALL, "1,100%", 0, "a", "b", "c")) {
+            var _ = log.update(
+                    Instant.EPOCH,
+                    _ -> List.of(
+                            ClusterRecord.waiting("a").unchanged(),
+                            ClusterRecord.waiting("b").in(State.PENDING).inWave(2, 0),
+                            ClusterRecord.waiting("c").in(State.PENDING).inWave(2, 0)));
+            rollOut(log, Shard.ALL, "a", "b", "c");
+        }
+
+        assertThat(states()).containsExactly("unchanged 0", "done 1", "done 2");
+    }
+
+    @Test
     void a_log_that_has_lost_entries_is_not_written_to() throws Exception {
         try (FleetLog log = start(Shard.ALL, "1", 0, "a")) {
             Files.delete(FleetLog.file(directory));
