@@ -3,6 +3,7 @@ package dev.rappel.engine.run;
 import dev.rappel.engine.event.Event;
 import dev.rappel.engine.ledger.Entry;
 import dev.rappel.engine.ledger.Interruption;
+import dev.rappel.engine.ledger.TaskOutcome;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.plan.AffectedMember;
@@ -140,6 +141,9 @@ final class CommandTurn implements AutoCloseable {
     }
 
     private boolean awaitPeers() throws Failure, InterruptedException {
+        if (precedesRecordedFailure() && !services.batch().requestTurn(place.host(), members)) {
+            return false;
+        }
         Map<List<String>, Recorded> latest = latestInterruptions();
         for (Recorded recorded : latest.values()) {
             Interruption interruption = recorded.interruption();
@@ -166,6 +170,16 @@ final class CommandTurn implements AutoCloseable {
             requireBack(peer.identity(), () -> services.play().awaitBack(place, peer));
         }
         return true;
+    }
+
+    /** Whether another host had run ahead and failed when the resumed run was killed. That failure is replayed first. */
+    private boolean precedesRecordedFailure() {
+        return context.calls().ledger().outcomes().stream()
+                .filter(outcome -> outcome.failed().isPresent())
+                .map(TaskOutcome::place)
+                .anyMatch(failed -> failed.play() == place.play()
+                        && failed.task() > place.task()
+                        && !failed.host().equals(place.host()));
     }
 
     /** Whether a killed run has left the change's host in the middle of its play, with a member down. */

@@ -82,10 +82,9 @@ record ResumeChecks(Trace reference, Trace killed, Trace resumed, Invariant.Repo
     }
 
     private boolean hasSameOrder() {
-        boolean hasOtherTurns = reference
-                        .events(Event.PlayStarted.class)
-                        .anyMatch(started -> reference.takesTurns(started.play()))
-                && !reference.lastRun().initial().leader().equals(killed.state().leader());
+        boolean hasOtherTurns =
+                reference.events(Event.PlayStarted.class).anyMatch(started -> reference.takesTurns(started.play()))
+                        && leadersWhenPlanned(sinceStart(resumed)).distinct().count() > 1;
         if (hasOtherTurns) {
             return false;
         }
@@ -93,6 +92,11 @@ record ResumeChecks(Trace reference, Trace killed, Trace resumed, Invariant.Repo
         List<?> actual = batches(resumed);
         int common = Math.min(expected.size(), actual.size());
         return expected.subList(0, common).equals(actual.subList(0, common));
+    }
+
+    private static Stream<String> leadersWhenPlanned(Trace trace) {
+        return trace.indexesOf(Event.RunStarted.class, _ -> true)
+                .mapToObj(start -> trace.prefix(start).state().leader());
     }
 
     /** Lists the batches of the reference's run in the order in which they first started. */
