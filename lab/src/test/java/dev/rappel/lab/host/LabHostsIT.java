@@ -118,13 +118,15 @@ final class LabHostsIT {
 
     @Test
     void the_network_gives_way_to_what_is_there() throws Exception {
-        docker.command("network", "create", "--subnet", "172.30.0.0/17", "rappel-host-it-taken")
+        // Other labs may exist on this machine, so ask which subnet a new lab would get.
+        Ipv4Subnet preferred =
+                LabNetwork.make(docker, LAB, "first attempt", Optional.empty()).subnet();
+        LabHosts.down(docker, CACHE, LAB, ProgressListener.NO_OP);
+        docker.command("network", "create", "--subnet", preferred.toString(), "rappel-host-it-taken")
                 .expect();
         try {
-            assertThat(up(HostSpec.standard("n1")).host("n1").address())
-                    .startsWith("172.30.1")
-                    .satisfies(a ->
-                            assertThat(Integer.parseInt(a.split("\\.", -1)[2])).isGreaterThan(127));
+            String address = up(HostSpec.standard("n1")).host("n1").address();
+            assertThat(Ipv4Subnet.of(address).orElseThrow().overlaps(preferred)).isFalse();
         } finally {
             LabHosts.down(docker, CACHE, LAB, ProgressListener.NO_OP);
             docker.command("network", "rm", "rappel-host-it-taken").expect();
