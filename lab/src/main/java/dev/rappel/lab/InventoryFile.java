@@ -11,7 +11,6 @@ import java.nio.file.StandardCopyOption;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 import org.yaml.snakeyaml.DumperOptions;
 import org.yaml.snakeyaml.Yaml;
@@ -25,16 +24,16 @@ import org.yaml.snakeyaml.Yaml;
  */
 final class InventoryFile {
     private final RunningLab lab;
-    private final Optional<Path> next;
+    private final Map<String, String> targetVariables;
 
     /**
      * Creates the inventory writer for a lab.
      *
-     * @param next the archive of the release to upgrade or downgrade to
+     * @param targetVariables the variables that select the release to upgrade or downgrade to
      */
-    InventoryFile(RunningLab lab, Optional<Path> next) {
+    InventoryFile(RunningLab lab, Map<String, String> targetVariables) {
         this.lab = lab;
-        this.next = next;
+        this.targetVariables = targetVariables;
     }
 
     void write() throws Failure {
@@ -72,7 +71,7 @@ final class InventoryFile {
             common.put("etcd_client_key", pki.clientKey().toString());
         });
 
-        next.ifPresent(archive -> common.put("etcd_archive", archive.toString()));
+        common.putAll(targetVariables);
 
         Map<String, Object> group = new LinkedHashMap<>();
         group.put("hosts", hosts);

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
  *     number
  * @param options the options for every host
  * @param cluster the cluster to run; empty for hosts only
- * @param next a second release to fetch for a version change; its path is written to the inventory
+ * @param next a second release to fetch for a version change; the inventory selects it
  * @param services the services to install once the cluster is up
  */
 public record LabSpec(

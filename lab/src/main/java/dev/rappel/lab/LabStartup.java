@@ -3,16 +3,20 @@ package dev.rappel.lab;
 import dev.rappel.engine.module.Parallel;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.lab.cluster.ClusterSpec;
+import dev.rappel.lab.cluster.ConfigStyle;
 import dev.rappel.lab.cluster.LabCluster;
 import dev.rappel.lab.host.DockerCli;
 import dev.rappel.lab.host.LabHosts;
 import dev.rappel.lab.process.CacheDirectory;
 import dev.rappel.lab.process.ProgressListener;
+import dev.rappel.lab.release.EtcdVersion;
 import dev.rappel.lab.release.Release;
 import dev.rappel.lab.release.ReleaseArch;
+import dev.rappel.lab.release.ReleaseImage;
 import dev.rappel.lab.release.ReleaseStore;
-import java.nio.file.Path;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** Starts one lab. On failure, removes only the resources that this attempt created. */
@@ -23,7 +27,7 @@ final class LabStartup {
     private final LabSpec spec;
     private final ProgressListener progress;
     private volatile boolean booted;
-    private volatile Optional<Path> next = Optional.empty();
+    private volatile Map<String, String> targetVariables = Map.of();
 
     LabStartup(DockerCli docker, CacheDirectory cache, ReleaseStore releases, LabSpec spec, ProgressListener progress) {
         this.docker = docker;
@@ -42,7 +46,7 @@ final class LabStartup {
             for (LabService service : spec.services()) {
                 service.install(lab, progress);
             }
-            new InventoryFile(lab, next).write();
+            new InventoryFile(lab, targetVariables).write();
             succeeded = true;
             return lab;
         } finally {
@@ -65,10 +69,9 @@ final class LabStartup {
         Parallel.Piece<Object> hosts = this::boot;
         Parallel.Piece<Object> nextRelease = () -> {
             if (spec.next().isPresent()) {
-                next = Optional.of(releases.get(spec.next().get(), ReleaseArch.current(), progress)
-                        .archive());
+                targetVariables = prepareTarget(spec.next().get(), cluster.style());
             }
-            return next;
+            return targetVariables;
         };
         List<Object> results = Parallel.untilFailure(List.of(release, hosts, nextRelease));
         LabHosts ready = (LabHosts) results.get(1);
@@ -79,6 +82,20 @@ final class LabStartup {
                 ready.directory().path(),
                 progress);
         return new RunningLab(spec.name(), ready, Optional.of(running));
+    }
+
+    /** Fetches or builds all that a change to this version needs, and returns the variables that name it. */
+    private Map<String, String> prepareTarget(EtcdVersion version, ConfigStyle style)
+            throws Failure, InterruptedException {
+        Release release = releases.get(version, ReleaseArch.current(), progress);
+        Map<String, String> variables = new LinkedHashMap<>();
+        variables.put("etcd_archive", release.archive().toString());
+        Optional<ReleaseImage> image = style.image(release);
+        if (image.isPresent()) {
+            variables.put("etcd_target", version.toString());
+            variables.put("etcd_image_archive", image.get().archive().toString());
+        }
+        return variables;
     }
 
     private void cleanUp() throws Failure, InterruptedException {

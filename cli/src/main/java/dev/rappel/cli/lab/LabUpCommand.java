@@ -57,8 +57,9 @@ final class LabUpCommand implements Callable<Integer> {
     @Option(
             names = "--to",
             paramLabel = "VERSION",
-            description = "Also fetch this version for an upgrade or downgrade. The inventory sets etcd_archive to its"
-                    + " archive.")
+            description =
+                    "Also fetch this version for an upgrade or downgrade, and select it in the inventory. For members in"
+                            + " containers, also build its image.")
     private @Nullable String next;
 
     @Option(names = "--tls", description = "Use mutual TLS for peer and client connections.")
@@ -74,8 +75,8 @@ final class LabUpCommand implements Callable<Integer> {
             names = "--config",
             paramLabel = "STYLE",
             description =
-                    "How members are configured: flags (default), debian, env, file, wrapper, dropin, or kubeadm (run"
-                            + " by a kubelet).")
+                    "How members are configured: flags (default), debian, env, file, wrapper, dropin; in containers:"
+                            + " kubeadm, docker or podman.")
     private String config = ConfigStyle.FLAGS.word();
 
     @Option(

@@ -140,7 +140,10 @@ final class Downgrade34IT {
 
     /** The key format and the use of a separate WAL directory vary with the style. */
     @ParameterizedTest
-    @EnumSource(value = ConfigStyle.class, mode = EnumSource.Mode.EXCLUDE, names = "KUBEADM")
+    @EnumSource(
+            value = ConfigStyle.class,
+            mode = EnumSource.Mode.EXCLUDE,
+            names = {"KUBEADM", "DOCKER", "PODMAN"})
     void a_single_member_is_downgraded_in_every_configuration_style(ConfigStyle style) throws Exception {
         int index = List.of(ConfigStyle.values()).indexOf(style);
         KeyFormat[] formats = KeyFormat.values();

@@ -44,7 +44,10 @@ final class DowngradeStyles37IT {
     }
 
     @ParameterizedTest
-    @EnumSource(value = ConfigStyle.class, mode = EnumSource.Mode.EXCLUDE, names = "KUBEADM")
+    @EnumSource(
+            value = ConfigStyle.class,
+            mode = EnumSource.Mode.EXCLUDE,
+            names = {"KUBEADM", "DOCKER", "PODMAN"})
     void a_member_behind_a_jump_host_is_downgraded(ConfigStyle style) throws Exception {
         int index = List.of(ConfigStyle.values()).indexOf(style);
         KeyFormat keys = index % 2 == 0 ? KeyFormat.PKCS1 : KeyFormat.SEC1;

@@ -8,7 +8,7 @@ import dev.rappel.lab.cluster.KeyFormat;
 import dev.rappel.lab.cluster.TlsMode;
 import dev.rappel.lab.host.HostOptions;
 import dev.rappel.lab.host.LabHost;
-import dev.rappel.lab.kubeadm.NodePackageCache;
+import dev.rappel.lab.kubeadm.KubeadmEtcdHost;
 import dev.rappel.lab.load.LoadClient;
 import dev.rappel.lab.load.LoadReport;
 import dev.rappel.lab.process.LocalCommand;
@@ -60,7 +60,8 @@ final class StaticPodIT {
                 "-e",
                 "etcd_target=" + version,
                 "-e",
-                "etcd_image_archive=" + NodePackageCache.ofThisUser().image(site.release(version))));
+                "etcd_image_archive="
+                        + KubeadmEtcdHost.image(site.release(version)).archive()));
         arguments.addAll(Arrays.asList(more));
         return arguments.toArray(String[]::new);
     }

@@ -44,7 +44,7 @@ import org.junit.jupiter.api.TestInstance;
 final class Styles34IT {
     private static final String LAB = "e2e34-styles";
     private static final ConfigStyle[] STYLES = Arrays.stream(ConfigStyle.values())
-            .filter(style -> style != ConfigStyle.KUBEADM)
+            .filter(style -> !style.isContainerized())
             .toArray(ConfigStyle[]::new);
 
     private final LabLifecycle labs = LabLifecycle.ofThisUser();

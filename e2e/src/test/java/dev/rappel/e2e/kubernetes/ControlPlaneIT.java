@@ -10,7 +10,7 @@ import dev.rappel.e2e.etcd.TestRoll;
 import dev.rappel.e2e.etcd.TestSite;
 import dev.rappel.lab.cluster.CertificateAuthority;
 import dev.rappel.lab.cluster.KeyFormat;
-import dev.rappel.lab.kubeadm.NodePackageCache;
+import dev.rappel.lab.kubeadm.KubeadmEtcdHost;
 import dev.rappel.testkit.LabTest;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -76,7 +76,7 @@ final class ControlPlaneIT {
         String pinned = exec(roll, "etcd1", "cat " + MANIFESTS + "etcd.yaml");
         String target = "-eetcd_target=" + TestSite.NEW;
         String archive = "-eetcd_image_archive="
-                + NodePackageCache.ofThisUser().image(site.site().release(TestSite.NEW));
+                + KubeadmEtcdHost.image(site.site().release(TestSite.NEW)).archive();
 
         assertThat(run(roll, BLOCKED, DOWNGRADE, target)).contains("cannot pull registry.k8s.io/etcd:3.6.14-0");
         assertThat(run(roll, BLOCKED, DOWNGRADE, "-eetcd_target=3.6.17", archive))

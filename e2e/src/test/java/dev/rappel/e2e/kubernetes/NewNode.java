@@ -28,7 +28,7 @@ record NewNode(LabHost host) {
         try (ProgressListener.Step step = ProgressListener.NO_OP.start(name)) {
             new KubeadmEtcdHost(host).install(release, step);
         }
-        Path images = NodePackageCache.ofThisUser().image(release).resolveSibling("control-plane");
+        Path images = NodePackageCache.ofThisUser().controlPlaneDirectory();
         try (DirectoryStream<Path> archives = Files.newDirectoryStream(images, "*.tar")) {
             for (Path archive : archives) {
                 host.put(archive, "/root/" + archive.getFileName(), "644", "root:root");

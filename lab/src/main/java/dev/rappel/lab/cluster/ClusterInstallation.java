@@ -74,7 +74,7 @@ final class ClusterInstallation {
         MemberInstallation installation = new MemberInstallation(spec, pki, release, newToken(), timeout);
         List<LabMember> all = placedMembers.stream().map(PlacedMember::member).toList();
         Parallel.untilFailure(placedMembers, placed -> {
-            installation.install(placed.host(), step);
+            installation.install(placed, step);
             installation.begin(placed, all, MemberOptions.InitialClusterState.NEW);
             return placed;
         });
@@ -108,7 +108,7 @@ final class ClusterInstallation {
             throws Failure, InterruptedException {
         step.now("adding " + host.name() + " as a learner");
         PlacedMember learner = place(cluster.spec(), host, true);
-        installation.install(host, step);
+        installation.install(learner, step);
         add(cluster, learner.member(), installation.timeout());
         List<PlacedMember> placedMembers = new ArrayList<>(cluster.placedMembers());
         placedMembers.add(learner);

@@ -7,7 +7,8 @@ public enum EtcdFault {
     /**
      * Replaces the binary with one that exits with status 127 and a glibc version error, like a
      * binary built for another distribution. The running process is unaffected; the next start
-     * fails. Lasts until undone.
+     * fails. Under a container engine, the image's tag is moved to an image whose binary cannot be
+     * executed. Lasts until undone.
      */
     BROKEN_BINARY("broken-binary"),
     /** Sends SIGKILL once. The unit's {@code Restart=} decides what happens next. */

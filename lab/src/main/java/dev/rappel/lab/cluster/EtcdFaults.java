@@ -1,7 +1,10 @@
 package dev.rappel.lab.cluster;
 
+import dev.rappel.engine.module.ShellResource;
 import dev.rappel.engine.text.Failure;
+import dev.rappel.lab.process.LocalCommand;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
@@ -12,38 +15,11 @@ import java.util.Set;
  * another process can list and undo them.
  */
 public final class EtcdFaults {
-    private static final String BREAK_BINARY = """
-        set -eu
-        etcd=$1
-        [ ! -e "$etcd.rappel-original" ] || exit 0
-        printf '%s\\n' '#!/bin/sh' \\
-          "echo \\"$etcd: /lib/x86_64-linux-gnu/libc.so.6: version \\\\\\`GLIBC_2.99' not found (required by $etcd)\\" >&2" \\
-          'exit 127' >"$etcd.part"
-        chmod 0755 "$etcd.part"
-        # The original stays the same file under another name, so that the process which runs it
-        # is still seen to run it. Between the two there is never no etcd at all.
-        ln "$etcd" "$etcd.rappel-original"
-        mv "$etcd.part" "$etcd"
-        """;
-
-    private static final String RESTORE_BINARY = """
-        set -eu
-        [ ! -e "$1.rappel-original" ] || mv "$1.rappel-original" "$1"
-        """;
-
     private static final String START_IF_DOWN = """
         systemctl is-active --quiet etcd || {
           systemctl reset-failed etcd
           systemctl restart --no-block etcd
         }
-        """;
-
-    private static final String LIST_FAULTS = """
-        [ ! -e "$1.rappel-original" ] || echo broken-binary
-        pid=$(systemctl show --value --property=MainPID etcd)
-        if [ "$pid" != 0 ] && grep -q '^State:[[:space:]]*T' "/proc/$pid/status"; then
-          echo freeze-etcd
-        fi
         """;
 
     private final LabCluster cluster;
@@ -56,9 +32,9 @@ public final class EtcdFaults {
     public void inject(String member, EtcdFault fault) throws Failure, InterruptedException {
         PlacedMember placed = cluster.placedMember(member);
         switch (fault) {
-            case BROKEN_BINARY -> placed.expect("breaking etcd's binary", BREAK_BINARY, etcd());
-            case KILLED -> placed.expect("killing etcd", "systemctl kill --signal=KILL etcd");
-            case FROZEN -> placed.expect("freezing etcd", "systemctl kill --signal=STOP etcd");
+            case BROKEN_BINARY -> run(placed, "breaking etcd's binary", "break");
+            case KILLED -> run(placed, "killing etcd", "signal", "KILL");
+            case FROZEN -> run(placed, "freezing etcd", "signal", "STOP");
         }
     }
 
@@ -66,9 +42,9 @@ public final class EtcdFaults {
     public void undo(String member, EtcdFault fault, Duration timeout) throws Failure, InterruptedException {
         PlacedMember placed = cluster.placedMember(member);
         switch (fault) {
-            case BROKEN_BINARY -> placed.expect("restoring etcd's binary", RESTORE_BINARY, etcd());
+            case BROKEN_BINARY -> run(placed, "restoring etcd's binary", "restore");
             case KILLED -> {}
-            case FROZEN -> placed.expect("resuming etcd", "systemctl kill --signal=CONT etcd");
+            case FROZEN -> run(placed, "resuming etcd", "signal", "CONT");
         }
         placed.expect("starting etcd", START_IF_DOWN);
         // Accept any version: a playbook run may have changed it.
@@ -77,8 +53,7 @@ public final class EtcdFaults {
 
     /** Returns the persistent faults that are active on the member. */
     public Set<EtcdFault> active(String member) throws Failure, InterruptedException {
-        List<String> names = cluster.placedMember(member)
-                .expect("checking for faults", LIST_FAULTS, etcd())
+        List<String> names = run(cluster.placedMember(member), "checking for faults", "list")
                 .out()
                 .lines()
                 .toList();
@@ -89,7 +64,21 @@ public final class EtcdFaults {
         return faults;
     }
 
-    private String etcd() {
-        return MemberFileLayout.of(cluster.spec().style()).etcd();
+    /** Runs an action of the fault script for the cluster's style. */
+    private LocalCommand.Result run(PlacedMember placed, String what, String... action)
+            throws Failure, InterruptedException {
+        ConfigStyle style = cluster.spec().style();
+        MemberFileLayout layout = MemberFileLayout.of(style);
+        Optional<ContainerEngine> engine = style.engine();
+        List<String> arguments = new ArrayList<>();
+        if (engine.isPresent()) {
+            String definition = style == ConfigStyle.DOCKER ? layout.etcd() : layout.unitFile();
+            arguments.addAll(List.of(engine.get().command(), engine.get().repository(), definition));
+        } else {
+            arguments.add(layout.etcd());
+        }
+        arguments.addAll(List.of(action));
+        String script = engine.isPresent() ? "container-faults.sh" : "unit-faults.sh";
+        return placed.expect(what, ShellResource.text(EtcdFaults.class, script), arguments.toArray(String[]::new));
     }
 }

@@ -164,7 +164,7 @@ public final class LabCluster {
                             + " && systemctl daemon-reload");
             MemberInstallation installation =
                     new MemberInstallation(spec.style(ConfigStyle.KUBEADM), pki, release, token, STARTUP_TIMEOUT);
-            installation.install(placed.host(), step);
+            installation.install(placed, step);
             installation.begin(placed, members(), MemberOptions.InitialClusterState.JOINS);
             installation.readiness().await(List.of(placed), step);
             step.done();

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -14,6 +15,10 @@ import java.util.stream.Collectors;
 final class MemberConfigFiles {
     /** The options that the RHEL and Fedora wrapper passes as flags. */
     private static final Set<String> WRAPPER_FLAGS = Set.of("name", "data-dir", "listen-client-urls");
+
+    /** Where the Podman style mounts the host's directories. */
+    private static final Map<String, String> PODMAN_TARGETS = Map.of(
+            "/var/lib/etcd", "/etcd-data", MemberFileLayout.WAL_HOME, "/etcd-wal", MemberFileLayout.PKI, "/etcd-certs");
 
     private final ClusterSpec spec;
     private final MemberFileLayout layout;
@@ -35,6 +40,8 @@ final class MemberConfigFiles {
             case WRAPPER -> files.wrapper();
             case DROPIN -> files.dropin();
             case KUBEADM -> List.of();
+            case DOCKER -> files.docker();
+            case PODMAN -> files.podman();
         };
     }
 
@@ -98,7 +105,8 @@ final class MemberConfigFiles {
             """.formatted(restart())));
     }
 
-    private List<InstalledFile> env() {
+    /** Returns kubespray's {@code /etc/etcd.env}. */
+    private InstalledFile environmentFile() {
         Map<String, String> variables = variables(options);
         // kubespray writes these for every version; 3.6 and 3.7 warn about the ones they removed.
         variables.putIfAbsent("ETCD_METRICS", "basic");
@@ -111,11 +119,13 @@ final class MemberConfigFiles {
             variables.put("ETCDCTL_KEY", MemberFileLayout.PKI + "/server-key.pem");
             variables.put("ETCDCTL_CERT", MemberFileLayout.PKI + "/server.pem");
         }
-        return List.of(
-                InstalledFile.ofRoot(
-                        "/etc/etcd.env",
-                        "# Environment file for etcd v" + spec.version() + "\n" + joined(variables, "%s=%s\n")),
-                unit("""
+        return InstalledFile.ofRoot(
+                "/etc/etcd.env",
+                "# Environment file for etcd v" + spec.version() + "\n" + joined(variables, "%s=%s\n"));
+    }
+
+    private List<InstalledFile> env() {
+        return List.of(environmentFile(), unit("""
                     [Unit]
                     Description=etcd
                     After=network.target
@@ -235,6 +245,100 @@ final class MemberConfigFiles {
             WantedBy=multi-user.target
             """));
         return files;
+    }
+
+    private List<InstalledFile> docker() {
+        String name = options.get("name");
+        String script = """
+            #!/bin/bash
+            /usr/bin/docker run \\
+              --restart=on-failure:5 \\
+              --env-file=/etc/etcd.env \\
+              --net=host \\
+            %s  --name=%s \\
+              %s \\
+              /usr/local/bin/etcd \\
+              "$@"
+            """.formatted(
+                joined(mounts(), "  -v %1$s:%1$s:%2$s \\\n"), name, ContainerEngine.DOCKER.imageName(spec.version()));
+        return List.of(environmentFile(), new InstalledFile(layout.etcd(), "0750", "root", script), unit("""
+            [Unit]
+            Description=etcd docker wrapper
+            Wants=docker.socket
+            After=docker.service
+
+            [Service]
+            User=root
+            EnvironmentFile=-/etc/etcd.env
+            ExecStartPre=-/usr/bin/docker rm -f %1$s
+            ExecStart=/usr/local/bin/etcd
+            ExecStop=/usr/bin/docker stop %1$s
+            Restart=%2$s
+            RestartSec=15s
+
+            [Install]
+            WantedBy=multi-user.target
+            """.formatted(
+                        name, restart())));
+    }
+
+    private List<InstalledFile> podman() {
+        Map<String, String> volumes = new LinkedHashMap<>();
+        Map<String, String> arguments = new LinkedHashMap<>(options);
+        mounts().forEach((source, mode) -> {
+            String target = Objects.requireNonNull(PODMAN_TARGETS.get(source));
+            volumes.put(source, target + ":" + mode + ",Z");
+            arguments.replaceAll((_, value) ->
+                    (value + "/").startsWith(source + "/") ? target + value.substring(source.length()) : value);
+        });
+        return List.of(unit("""
+            [Unit]
+            Description=etcd in a Podman container
+            Wants=network-online.target
+            After=network-online.target
+            RequiresMountsFor=%%t/containers
+
+            [Service]
+            Type=notify
+            NotifyAccess=all
+            Environment=PODMAN_SYSTEMD_UNIT=%%n
+            ExecStartPre=/bin/rm -f %%t/%%n.ctr-id
+            ExecStart=/usr/bin/podman run \\
+              --cidfile=%%t/%%n.ctr-id \\
+              --cgroups=no-conmon \\
+              --sdnotify=conmon \\
+              --rm --replace --detach \\
+              --name etcd \\
+              --network host \\
+            %s%s  %s \\
+              /usr/local/bin/etcd \\
+              %s
+            ExecStop=/usr/bin/podman stop --ignore --cidfile=%%t/%%n.ctr-id
+            ExecStopPost=/usr/bin/podman rm --force --ignore --cidfile=%%t/%%n.ctr-id
+            Restart=%s
+            TimeoutStopSec=70
+
+            [Install]
+            WantedBy=multi-user.target
+            """.formatted(
+                        joined(volumes, "  --volume %s:%s \\\n"),
+                        joined(spec.environment(), "  --env %s=%s \\\n"),
+                        ContainerEngine.PODMAN.imageName(spec.version()),
+                        arguments(arguments, " \\\n  "),
+                        restart())));
+    }
+
+    /** Returns the host's directories that a container needs, each with its mount mode. */
+    private Map<String, String> mounts() {
+        Map<String, String> mounts = new LinkedHashMap<>();
+        mounts.put(layout.dataDir(), "rw");
+        if (spec.separateWal()) {
+            mounts.put(MemberFileLayout.WAL_HOME, "rw");
+        }
+        if (spec.tls() instanceof TlsMode.Mutual) {
+            mounts.put(MemberFileLayout.PKI, "ro");
+        }
+        return mounts;
     }
 
     private InstalledFile unit(String text) {

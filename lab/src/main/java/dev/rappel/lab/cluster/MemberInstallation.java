@@ -36,10 +36,14 @@ record MemberInstallation(
     }
 
     /** Installs the files that are identical for all members. */
-    void install(LabHost host, ProgressListener.Step step) throws Failure, InterruptedException {
-        copyBinaries(host);
+    void install(PlacedMember placed, ProgressListener.Step step) throws Failure, InterruptedException {
+        copyBinaries(placed.host());
         if (spec.style() == ConfigStyle.KUBEADM) {
-            new KubeadmEtcdHost(host).install(release, step);
+            new KubeadmEtcdHost(placed.host()).install(release, step);
+        }
+        Optional<ContainerEngine> engine = spec.style().engine();
+        if (engine.isPresent()) {
+            engine.get().install(placed, release, step);
         }
     }
 
@@ -52,7 +56,10 @@ record MemberInstallation(
         args.addAll(List.of("sh", "-c", PACK_INTO, "sh", host.container()));
         args.addAll(List.of(
                 LabMemberScripts.UNPACK, MemberFileLayout.of(spec.style()).binDir()));
-        args.addAll(List.of(release.directory().toString(), "etcd", "etcdctl"));
+        args.addAll(List.of(release.directory().toString(), "etcdctl"));
+        if (spec.style().engine().isEmpty()) {
+            args.add("etcd");
+        }
         release.etcdutl().ifPresent(_ -> args.add("etcdutl"));
         LocalCommand.Result result =
                 LocalCommand.of(args).within(Duration.ofMinutes(2)).run();

@@ -17,10 +17,12 @@ public record MemberVariables(String host, Map<String, String> vars) {
         vars.put("etcd_client_url", member.clientUrl());
         vars.put("etcd_peer_url", member.peerUrl());
         vars.put("etcd_version", spec.version().toString());
-        if (spec.style() != ConfigStyle.KUBEADM) {
+        if (!spec.style().isContainerized()) {
             vars.put("etcd_unit", MemberFileLayout.UNIT);
         }
-        vars.put("etcd_binary", layout.etcd());
+        if (spec.style().engine().isEmpty()) {
+            vars.put("etcd_binary", layout.etcd());
+        }
         vars.put("etcd_data_dir", layout.dataDir());
         MemberFileLayout.walDir(spec).ifPresent(dir -> vars.put("etcd_wal_dir", dir));
         vars.put("etcd_config_style", spec.style().word());

@@ -31,7 +31,8 @@ record PlacedMember(LabMember member, LabHost host) {
         return check(what, host.exec(script, arguments));
     }
 
-    private LocalCommand.Result check(String what, LocalCommand.Result result) throws Failure {
+    /** Requires that a command on the host has succeeded. */
+    LocalCommand.Result check(String what, LocalCommand.Result result) throws Failure {
         if (!result.ok()) {
             throw Failure.of(Failure.Kind.FAILED, host.name() + ": " + what + " failed")
                     .why("exit status " + result.status())

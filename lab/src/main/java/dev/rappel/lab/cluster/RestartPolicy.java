@@ -16,9 +16,9 @@ public enum RestartPolicy {
             case ON_FAILURE -> "on-failure";
             case OF_STYLE ->
                 switch (style) {
-                    case FLAGS, FILE, WRAPPER -> "on-failure";
+                    case FLAGS, FILE, WRAPPER, PODMAN -> "on-failure";
                     case DEBIAN -> "on-abnormal";
-                    case ENV, DROPIN, KUBEADM -> "always";
+                    case ENV, DROPIN, KUBEADM, DOCKER -> "always";
                 };
         };
     }

@@ -5,6 +5,7 @@ import dev.rappel.lab.host.LabHost;
 import dev.rappel.lab.process.LocalCommand;
 import dev.rappel.lab.process.ProgressListener;
 import dev.rappel.lab.release.Release;
+import dev.rappel.lab.release.ReleaseImage;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -32,11 +33,20 @@ public final class KubeadmEtcdHost {
         this.host = host;
     }
 
+    /** Returns the release's image under the name that kubeadm gives it. */
+    public static ReleaseImage image(Release release) {
+        return new ReleaseImage(release, "registry.k8s.io/etcd:" + tag(release));
+    }
+
+    private static String tag(Release release) {
+        return release.version() + "-0";
+    }
+
     /** Installs kubelet, kubeadm, containerd and the release's etcd image. */
     public void install(Release release, ProgressListener.Step step) throws Failure, InterruptedException {
         NodePackageCache packages = NodePackageCache.get(host, step);
-        String image = packages.image(release).getFileName().toString();
-        stage(packages.directory(), "bin", "debs", "pause.tar", image);
+        stage(packages.directory(), "bin", "debs", "pause.tar");
+        host.put(image(release).archive(), STAGING_DIR + "/etcd.tar", "0644", "root:root");
         runChecked("installing a kubelet", host.script(NodePackageCache.text("node.sh"), STAGING_DIR));
         runChecked("installing a kubelet", host.script("rm -rf \"$1\"", STAGING_DIR));
     }
@@ -49,7 +59,7 @@ public final class KubeadmEtcdHost {
      */
     public void start(Release release, byte[] files, Map<String, String> options) throws Failure, InterruptedException {
         List<String> args = new ArrayList<>(List.of(host.name(), host.address()));
-        args.add(release.version() + "-0");
+        args.add(tag(release));
         options.forEach((name, value) -> args.add(name + "=" + value));
         runChecked(
                 "starting a static pod",

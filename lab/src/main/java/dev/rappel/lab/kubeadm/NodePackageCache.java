@@ -5,7 +5,6 @@ import dev.rappel.lab.host.LabHost;
 import dev.rappel.lab.process.CacheDirectory;
 import dev.rappel.lab.process.LocalCommand;
 import dev.rappel.lab.process.ProgressListener;
-import dev.rappel.lab.release.Release;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -55,7 +54,7 @@ public final class NodePackageCache {
         NodePackageCache packages = ofThisUser();
         packages.downloadOnce(
                 "control-plane-ready-", "the control plane", step, "control-plane-packages.sh", KUBERNETES_VERSION);
-        return packages.directory.resolve("control-plane");
+        return packages.controlPlaneDirectory();
     }
 
     private void downloadOnce(
@@ -79,25 +78,13 @@ public final class NodePackageCache {
         return new NodePackageCache(CacheDirectory.ofThisUser().root().resolve("kubernetes"));
     }
 
+    /** Returns the directory of kubectl and the control plane's images. */
+    public Path controlPlaneDirectory() {
+        return directory.resolve("control-plane");
+    }
+
     Path directory() {
         return directory;
-    }
-
-    /** Returns the name of the Kubernetes image for this release. */
-    public static String imageName(Release release) {
-        return "registry.k8s.io/etcd:" + release.version() + "-0";
-    }
-
-    /** Returns the release's image as an archive in {@code docker save} format. */
-    public Path image(Release release) throws Failure, InterruptedException {
-        Path archive = directory.resolve("etcd-" + release.version() + ".tar");
-        // Hosts request the image concurrently.
-        synchronized (NodePackageCache.class) {
-            if (!Files.exists(archive)) {
-                run("image.sh", imageName(release), release.directory().toString(), archive.toString());
-            }
-        }
-        return archive;
     }
 
     private void run(String script, String... arguments) throws Failure, InterruptedException {

@@ -2,8 +2,8 @@ package dev.rappel.lab.patroni;
 
 import dev.rappel.engine.module.Parallel;
 import dev.rappel.engine.text.Failure;
+import dev.rappel.lab.host.DebianPackages;
 import dev.rappel.lab.host.LabHost;
-import dev.rappel.lab.process.CacheDirectory;
 import dev.rappel.lab.process.LocalCommand;
 import dev.rappel.lab.process.ProgressListener;
 import java.io.IOException;
@@ -20,7 +20,8 @@ import java.util.stream.Collectors;
 
 /** Creates a Patroni cluster with the scope {@code pg}, whose members are named after their hosts. */
 public final class PatroniCluster {
-    private static final Duration PACKAGE_TIMEOUT = Duration.ofMinutes(15);
+    private static final DebianPackages PACKAGES =
+            new DebianPackages("patroni", List.of("patroni", "python3-etcd", "postgresql"));
     private static final Duration STARTUP_TIMEOUT = Duration.ofMinutes(3);
 
     private PatroniCluster() {}
@@ -59,30 +60,8 @@ public final class PatroniCluster {
     }
 
     private static void installPackages(LabHost host, ProgressListener.Step step) throws Failure, InterruptedException {
-        if (!host.exec("command -v patroni").ok()) {
-            Path archive = packages(host, step);
-            step.now("installing the packages");
-            expect(
-                    "install Patroni on " + host.name(),
-                    host.script(script("install.sh")).input(archive).within(PACKAGE_TIMEOUT));
-        }
-    }
-
-    /** Returns the cached archive of the packages that the host lacks, which depend on those that it has. */
-    private static synchronized Path packages(LabHost host, ProgressListener.Step step)
-            throws Failure, InterruptedException {
-        String installed = expect("list the packages of " + host.name(), host.script("dpkg-query -W | sha256sum"))
-                .out()
-                .substring(0, 12);
-        Path archive = CacheDirectory.ofThisUser().root().resolve("patroni").resolve("debs-" + installed + ".tar");
-        if (!Files.exists(archive)) {
-            step.now("downloading the packages (once)");
-            expect(
-                    "download Patroni and PostgreSQL",
-                    LocalCommand.of("sh", "-c", script("download.sh"), "sh", host.container(), archive.toString())
-                            .within(PACKAGE_TIMEOUT));
-        }
-        return archive;
+        host.putText("create_main_cluster = false\n", "/etc/postgresql-common/createcluster.conf", "0644", "root:root");
+        PACKAGES.install(host, step);
     }
 
     private static Path start(LabHost host, String role) throws Failure, InterruptedException {

@@ -21,6 +21,11 @@ public record CacheDirectory(Path root) {
         return root.resolve("images");
     }
 
+    /** Returns the directory of the Debian packages that are installed on the hosts of some labs. */
+    public Path packages() {
+        return root.resolve("packages");
+    }
+
     /** Returns the directory of the lock files of running rehearsals. */
     public Path twinLocks() {
         return root.resolve("twin-locks");

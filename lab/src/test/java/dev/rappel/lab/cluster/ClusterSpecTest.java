@@ -31,7 +31,7 @@ final class ClusterSpecTest {
     @Test
     void an_unknown_style_or_key_form_is_told_the_known_ones() {
         assertThat(usage(() -> ConfigStyle.of("yaml")).help())
-                .isEqualTo("use one of: flags, debian, env, file, wrapper, dropin, kubeadm");
+                .isEqualTo("use one of: flags, debian, env, file, wrapper, dropin, kubeadm, docker, podman");
         assertThat(usage(() -> KeyFormat.of("der")).help()).isEqualTo("use one of: pkcs8, pkcs1, sec1");
     }
 

@@ -11,6 +11,7 @@ import dev.rappel.lab.release.Release;
 import dev.rappel.testkit.LabTest;
 import java.nio.file.Files;
 import java.time.Duration;
+import java.util.EnumSet;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -230,7 +231,7 @@ final class LabClusterIT {
         String list = "getent passwd etcd; find /etc /usr/bin /usr/local/bin /usr/lib/systemd/system"
                 + " /var/lib -xdev \\( -name '*etcd*' -o -path '/etc/etcd*' \\)";
         String before = host.exec(list).out();
-        for (ConfigStyle style : ConfigStyle.values()) {
+        for (ConfigStyle style : EnumSet.complementOf(EnumSet.of(ConfigStyle.DOCKER, ConfigStyle.PODMAN))) {
             Release release = lab.release("3.7");
             LabCluster cluster = start(
                     ClusterSpec.of(1, release.version())

@@ -69,8 +69,10 @@ final class MemberConfigFilesTest {
             if (style == ConfigStyle.FILE && !file.path().endsWith(".service")) {
                 continue;
             }
+            String withoutEngineOptions =
+                    file.text().replaceAll("(?s)/usr/bin/(docker|podman) .*?(?=/usr/local/bin/etcd |\n[A-Z])", "");
             for (String line :
-                    file.text().lines().filter(l -> !l.startsWith("#")).toList()) {
+                    withoutEngineOptions.lines().filter(l -> !l.startsWith("#")).toList()) {
                 Pattern.compile("--([a-z-]+)=").matcher(line).results().forEach(found -> given.add(found.group(1)));
                 Pattern.compile("(?:^|Environment=\"?)(ETCD_[A-Z_]+)=")
                         .matcher(line)

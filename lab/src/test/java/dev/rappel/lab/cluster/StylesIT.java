@@ -62,7 +62,10 @@ final class StylesIT {
     }
 
     @ParameterizedTest
-    @EnumSource(value = ConfigStyle.class, mode = EnumSource.Mode.EXCLUDE, names = "KUBEADM")
+    @EnumSource(
+            value = ConfigStyle.class,
+            mode = EnumSource.Mode.EXCLUDE,
+            names = {"KUBEADM", "DOCKER", "PODMAN"})
     void every_minor_runs_configured_so(ConfigStyle style) throws Exception {
         Parallel.untilFailure(IntStream.range(0, MINORS.size()).boxed().toList(), i -> {
             runs(style, lab.host(i), releases.get(i), STYLES.indexOf(style) + i);

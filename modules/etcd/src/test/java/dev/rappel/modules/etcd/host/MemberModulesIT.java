@@ -137,7 +137,10 @@ final class MemberModulesIT {
     }
 
     @ParameterizedTest
-    @EnumSource(value = ConfigStyle.class, mode = EnumSource.Mode.EXCLUDE, names = "KUBEADM")
+    @EnumSource(
+            value = ConfigStyle.class,
+            mode = EnumSource.Mode.EXCLUDE,
+            names = {"KUBEADM", "DOCKER", "PODMAN"})
     void a_member_is_changed_and_a_binary_that_does_not_serve_is_rolled_back(ConfigStyle style) throws Exception {
         boot(style);
 
@@ -260,7 +263,10 @@ final class MemberModulesIT {
 
     /** Options that 3.6 lacks are removed by the downgrade and restored by the rollback. */
     @ParameterizedTest
-    @EnumSource(value = ConfigStyle.class, mode = EnumSource.Mode.EXCLUDE, names = "KUBEADM")
+    @EnumSource(
+            value = ConfigStyle.class,
+            mode = EnumSource.Mode.EXCLUDE,
+            names = {"KUBEADM", "DOCKER", "PODMAN"})
     void a_configuration_comes_back_as_it_was(ConfigStyle style) throws Exception {
         boot(style);
         ModuleCall<ConfigTranslationArguments> down = config("3.7", "3.6.14");
