@@ -9,13 +9,16 @@ import java.util.SequencedMap;
 public final class InitialCluster {
     private InitialCluster() {}
 
-    /** Returns the peer URLs by member name, ignoring entries without a name. */
+    /**
+     * Returns the peer URLs by member name, ignoring entries without a name. Stray quotes are dropped: a member
+     * with data never parses the option, so a template's mistake can go unnoticed for years.
+     */
     public static SequencedMap<String, List<String>> peerUrls(String option) {
         SequencedMap<String, List<String>> urls = new LinkedHashMap<>();
-        for (String entry : option.split(",", -1)) {
+        for (String entry : option.replaceAll("\\\\*[\"']", "").split(",", -1)) {
             String[] parts = entry.strip().split("=", 2);
             if (parts.length == 2) {
-                urls.computeIfAbsent(parts[0], _ -> new ArrayList<>()).add(parts[1]);
+                urls.computeIfAbsent(parts[0].strip(), _ -> new ArrayList<>()).add(parts[1].strip());
             }
         }
         return urls;

@@ -242,9 +242,19 @@ record ExcludedMemberProbe(
                         member.toString(),
                         "the cluster may still be serving: this member is not part of the restore, and could not be probed: "
                                 + detail,
-                        "allow TCP forwarding in the sshd of %s, or add the member's host to the inventory and make it reachable over SSH"
-                                .formatted(member.via().host())));
+                        probeHelp()));
             case NO_QUORUM, STOPPED, REFUSED, UNREACHABLE -> Optional.empty();
         };
+    }
+
+    private String probeHelp() {
+        String via = member.via().host();
+        String help =
+                "allow TCP forwarding in the sshd of %s, or add the member's host to the inventory and make it reachable over SSH"
+                        .formatted(via);
+        return member.source() == ExcludedMember.Source.CONFIGURATION
+                ? "this URL is from initial-cluster on %s: correct it there if it is wrong; otherwise %s"
+                        .formatted(via, help)
+                : help;
     }
 }

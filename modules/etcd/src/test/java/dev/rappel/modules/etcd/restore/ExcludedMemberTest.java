@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.PortReason;
 import dev.rappel.engine.text.Failure;
+import dev.rappel.modules.etcd.cluster.InitialCluster;
 import dev.rappel.modules.etcd.cluster.MemberAccess;
 import dev.rappel.modules.etcd.restore.ExcludedMemberProbe.Finding;
 import dev.rappel.modules.etcd.rpc.MemberStatus;
@@ -96,5 +97,27 @@ final class ExcludedMemberTest {
         MemberStatus status = new MemberStatus(
                 1, cluster, "3.6.14", 1, 2, 9, 9, 9, 0, 0, false, List.of(), Optional.empty(), Optional.empty());
         return new ExcludedMemberProbe(member, Finding.SERVES, Optional.of(status), List.of(listed(lists)), "");
+    }
+
+    @Test
+    void stray_quotes_in_initial_cluster_name_no_further_member() {
+        for (String option : List.of(
+                "a=\"http://a:2380\",b=\"http://b:2380\"",
+                "\"a=http://a:2380,b=http://b:2380\"",
+                "'a=http://a:2380', 'b=http://b:2380'",
+                "a=\\\"http://a:2380\\\",b=\\\"http://b:2380\\\"")) {
+            assertThat(InitialCluster.peerUrls(option))
+                    .as(option)
+                    .isEqualTo(Map.of("a", List.of("http://a:2380"), "b", List.of("http://b:2380")));
+        }
+    }
+
+    @Test
+    void a_configured_url_that_cannot_be_probed_is_traced_to_its_option() {
+        assertThat(ExcludedMemberProbe.withoutStatus(excluded.get(1), Finding.NOT_PROBED, "")
+                        .problem(hosts)
+                        .orElseThrow()
+                        .help())
+                .contains("initial-cluster on a");
     }
 }
