@@ -7,6 +7,7 @@ import dev.rappel.modules.ScriptFactory;
 import dev.rappel.modules.etcd.config.ParsedPodManifest;
 import dev.rappel.modules.etcd.host.member.DiscoveredMember;
 import dev.rappel.modules.etcd.host.member.MemberScripts;
+import dev.rappel.modules.etcd.snapshot.RestoreCommand;
 import dev.rappel.modules.etcd.version.MinorVersion;
 import java.util.List;
 import java.util.Optional;
@@ -16,9 +17,6 @@ record PodRestoreTool(String image, VersionNumber version) {
     /** The shell functions that {@link #command} needs. */
     static final String FUNCTIONS =
             MemberScripts.POD_FUNCTIONS + ScriptFactory.text(PodRestoreTool.class, "pod-tool.sh");
-
-    private static final VersionNumber FIRST_BUMPING =
-            VersionNumber.parse("3.5.10").orElseThrow();
 
     /** Returns empty for a unit, and for an image of unknown version. */
     static Optional<PodRestoreTool> of(DiscoveredMember member) {
@@ -34,7 +32,7 @@ record PodRestoreTool(String image, VersionNumber version) {
     }
 
     boolean canBumpRevision() {
-        return version.compareTo(FIRST_BUMPING) >= 0;
+        return RestoreCommand.canBumpRevision(version);
     }
 
     List<String> command() {

@@ -5,17 +5,21 @@ import dev.rappel.modules.etcd.version.MinorVersion;
 import java.util.Map;
 
 /** Builds the command that restores a snapshot, using the tools of the version that took it. */
-final class RestoreCommand {
+public final class RestoreCommand {
     private static final MinorVersion FIRST_WITH_ETCDUTL = new MinorVersion(3, 5);
 
-    /**
-     * The first patch releases known to support {@code --bump-revision}. Only late 3.4 patches do;
-     * 3.4.32 is the oldest that a cluster can be downgraded to.
-     */
-    private static final Map<MinorVersion, Integer> CAN_BUMP =
-            Map.of(new MinorVersion(3, 4), 32, new MinorVersion(3, 5), 10);
+    /** The first patch release of each minor version with {@code --bump-revision}. From 3.6 on, all have it. */
+    private static final Map<MinorVersion, Integer> FIRST_BUMPING_PATCH =
+            Map.of(new MinorVersion(3, 4), 27, new MinorVersion(3, 5), 10);
 
     private RestoreCommand() {}
+
+    /** Whether the restore tools of this release support {@code --bump-revision}. */
+    public static boolean canBumpRevision(VersionNumber version) {
+        MinorVersion minor = MinorVersion.of(version);
+        return minor.compareTo(new MinorVersion(3, 4)) >= 0
+                && version.patch() >= FIRST_BUMPING_PATCH.getOrDefault(minor, 0);
+    }
 
     /**
      * Returns the command. It bumps the revision and marks older ones as compacted, because
@@ -33,8 +37,6 @@ final class RestoreCommand {
                 + file
                 + " --name NAME --initial-cluster NAME=PEER_URL,…"
                 + " --initial-advertise-peer-urls PEER_URL --data-dir NEW_FOLDER"
-                + (version.patch() >= CAN_BUMP.getOrDefault(minor, 0)
-                        ? " --bump-revision 1000000000 --mark-compacted"
-                        : "");
+                + (canBumpRevision(version) ? " --bump-revision 1000000000 --mark-compacted" : "");
     }
 }
