@@ -11,6 +11,8 @@
 # After an interruption, run the playbook again. The old data is kept on each host, in a directory that the run prints.
 # To return to it, stop etcd on all hosts and rename that directory to `member`.
 #
+# The revision is bumped, so that watchers notice the restore. -e etcd_restore_bump_revision=N overrides how far.
+#
 # Where etcd is a static pod, the host's kubelet and Kubernetes control plane are restarted afterwards, to drop their caches.
 #
 # Connection settings are read from each member's configuration. The example inventory documents variables such as

@@ -1,5 +1,7 @@
 package dev.rappel.modules.etcd.restore;
 
+import static dev.rappel.modules.etcd.restore.RestorePreflightArguments.BUMP_VARIABLE;
+
 import dev.rappel.engine.module.Act;
 import dev.rappel.modules.etcd.rpc.ListedMember;
 import dev.rappel.modules.etcd.rpc.MemberAlarm;
@@ -8,6 +10,7 @@ import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -96,15 +99,47 @@ final class RestoreNotices {
     }
 
     private void revisions() {
-        if (cluster.bumpRevision() == 0) {
-            add(
-                    "caches",
-                    "this etcd version is too old to bump the revision, so the revision decreases; after the restore, restart caching clients such as kube-apiserver and controllers");
+        long bump = cluster.bumpRevision();
+        List<String> lines = new ArrayList<>();
+        if (bump == 0) {
+            lines.add((cluster.requestedBump().isPresent()
+                            ? "the revision is not bumped, so it"
+                            : "the restore tool cannot bump the revision (3.4.27, 3.5.10 and their later patch releases can), so it")
+                    + " decreases; after the restore, restart caching clients such as kube-apiserver and controllers");
         } else {
-            add(
-                    "revisions",
-                    "bumped past all earlier revisions, to the Unix time in microseconds; watchers must resynchronize");
+            lines.add((cluster.requestedBump().isPresent()
+                            ? "bumped by " + bump
+                            : "bumped past all known revisions, following the clock")
+                    + "; watchers must resynchronize");
+            revisionWarning().ifPresent(lines::add);
+            if (cluster.firstRevision() >= RevisionBump.LUA_LIMIT) {
+                lines.add(
+                        "warning: revisions have more than 14 digits, so Lua clients such as APISIX miss watch events. To return to lower ones, set "
+                                + BUMP_VARIABLE + ", and restart all clients afterwards");
+            }
         }
+        if (cluster.requestedBump().filter(requested -> requested != bump).isPresent()) {
+            lines.add(
+                    "warning: " + BUMP_VARIABLE
+                            + " is ignored, because an earlier run has already restored or staged this snapshot with another bump");
+        }
+        add(bump == 0 ? "caches" : "revisions", String.join("\n", lines));
+    }
+
+    /** Returns a warning if clients may have seen a higher revision than the restored cluster starts with. */
+    private Optional<String> revisionWarning() {
+        if (cluster.requestedBump().isPresent()) {
+            return cluster.firstRevision() > cluster.highestRevision()
+                    ? Optional.empty()
+                    : Optional.of(
+                            "warning: the revision decreases from %d to %d; after the restore, restart caching clients such as kube-apiserver and controllers"
+                                    .formatted(cluster.highestRevision(), cluster.firstRevision()));
+        }
+        return cluster.currentRevision().isPresent()
+                ? Optional.empty()
+                : Optional.of(
+                        "warning: no host's revision can be read. If clients have seen a revision above about %d, as after an earlier restore with a larger bump, set %s to at least that revision"
+                                .formatted(cluster.firstRevision(), BUMP_VARIABLE));
     }
 
     private void excluded(List<ExcludedMemberProbe> probes) {

@@ -28,5 +28,22 @@ public record RestorePreflightArguments(
         @ExampleValue("cdf818194e3a8c32")
         Optional<String> fromCluster,
 
+        @Doc(
+                "How far to bump the revision; 0 does not bump it. By default, the revision continues at the Unix time in units of 50 microseconds.")
+        @DefaultFromVariable(RestorePreflightArguments.BUMP_VARIABLE)
+        @ExampleValue("1000000000")
+        Optional<Long> bumpRevision,
+
         @FlattenedRecord MemberAccess access)
-        implements QueriesExcludedHosts, RestoresClusterData {}
+        implements QueriesExcludedHosts, RestoresClusterData {
+    static final String BUMP_VARIABLE = "etcd_restore_bump_revision";
+
+    /** Leaves room below the largest revision, a signed 64-bit number. */
+    private static final long MAX_BUMP = 1_000_000_000_000_000_000L;
+
+    public RestorePreflightArguments {
+        if (bumpRevision.filter(bump -> bump < 0 || bump > MAX_BUMP).isPresent()) {
+            throw new IllegalArgumentException("`bump_revision` must be between 0 and 10^18");
+        }
+    }
+}

@@ -114,11 +114,12 @@ public final class RestorePreflightModule
         List<QuorumProbe> quorum = Parallel.all(
                 host.partitionHosts(), h -> QuorumProbe.at(h, connections.of(h), QuorumProbe.FULL_TIMEOUT));
         RestoredCluster cluster = RestoredCluster.of(
-                snapshot,
-                members,
-                quorum.stream().anyMatch(QuorumProbe::serves),
-                call.args().whileServing(),
-                Instant.now());
+                        snapshot,
+                        members,
+                        quorum.stream().anyMatch(QuorumProbe::serves),
+                        call.args().whileServing(),
+                        Instant.now())
+                .withRequestedBump(call.args().bumpRevision());
         Map<String, String> inventory = call.excludedHosts().get();
         Predicate<ListedMember> included =
                 listed -> ExcludedMember.isIncluded(listed, members, cluster.initialCluster());

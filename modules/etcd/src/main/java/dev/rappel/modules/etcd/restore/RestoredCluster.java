@@ -16,8 +16,14 @@ import java.util.stream.Collectors;
  * @param members in inventory order
  * @param serves whether any member currently has a quorum
  * @param token a new token, or that of the interrupted run being resumed
+ * @param requestedBump the revision bump that the operator has chosen
  */
-record RestoredCluster(SnapshotSummary snapshot, List<MemberToRestore> members, boolean serves, RestoreToken token) {
+record RestoredCluster(
+        SnapshotSummary snapshot,
+        List<MemberToRestore> members,
+        boolean serves,
+        RestoreToken token,
+        Optional<Long> requestedBump) {
 
     RestoredCluster {
         members = List.copyOf(members);
@@ -33,7 +39,11 @@ record RestoredCluster(SnapshotSummary snapshot, List<MemberToRestore> members, 
         RestoreToken token = unfinished(members, serves && !replaces)
                 .filter(t -> t.isOf(snapshot.sha256(), all))
                 .orElseGet(() -> RestoreToken.of(snapshot.sha256(), all, now));
-        return new RestoredCluster(snapshot, members, serves, token);
+        return new RestoredCluster(snapshot, members, serves, token, Optional.empty());
+    }
+
+    RestoredCluster withRequestedBump(Optional<Long> bump) {
+        return new RestoredCluster(snapshot, members, serves, token, bump);
     }
 
     /**
@@ -63,7 +73,7 @@ record RestoredCluster(SnapshotSummary snapshot, List<MemberToRestore> members, 
      */
     RestoredCluster resuming(RestoreToken earlier) {
         return earlier.isOf(snapshot.sha256(), initialCluster())
-                ? new RestoredCluster(snapshot, members, serves, earlier)
+                ? new RestoredCluster(snapshot, members, serves, earlier, requestedBump)
                 : this;
     }
 
@@ -94,15 +104,26 @@ record RestoredCluster(SnapshotSummary snapshot, List<MemberToRestore> members, 
 
     /**
      * Returns the revision bump, which must be the same on all hosts. If some host already has restored data, its
-     * bump is reused. Otherwise the bump is 0 unless all hosts support bumping.
+     * bump is reused. Otherwise it is the requested one, or follows the clock if all hosts support bumping.
      */
     long bumpRevision() {
         return members.stream()
                 .flatMap(member -> member.bumpOf(token).stream())
                 .findFirst()
+                .or(() -> requestedBump)
                 .orElseGet(() -> members.stream().allMatch(MemberToRestore::canBumpRevision)
-                        ? RevisionBump.of(snapshot, currentRevision(), token.time())
+                        ? RevisionBump.of(snapshot, highestRevision(), token.time())
                         : 0);
+    }
+
+    /** The revision at which the restored cluster starts. */
+    long firstRevision() {
+        return snapshot.backend().lastKeyRevision() + bumpRevision();
+    }
+
+    /** The highest revision that clients are known to have seen. */
+    long highestRevision() {
+        return Math.max(snapshot.revision(), currentRevision().orElse(0));
     }
 
     /**
@@ -137,6 +158,13 @@ record RestoredCluster(SnapshotSummary snapshot, List<MemberToRestore> members, 
         List<ClusterProblem> found = new ArrayList<>();
         members.forEach(member -> member.blocker(snapshot, token).ifPresent(found::add));
         for (MemberToRestore member : members) {
+            if (requestedBump.orElse(0L) > 0 && member.blocker().isEmpty() && !member.canBumpRevision()) {
+                found.add(new ClusterProblem(
+                        member.host(),
+                        "its restore tool cannot bump the revision",
+                        "omit " + RestorePreflightArguments.BUMP_VARIABLE
+                                + ", or install the tools of etcd 3.4.27, 3.5.10 or a later patch release"));
+            }
             if (members.size() > 1 && member.forcesNewCluster()) {
                 found.add(new ClusterProblem(
                         member.host(),

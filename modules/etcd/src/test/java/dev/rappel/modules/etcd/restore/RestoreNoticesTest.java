@@ -25,7 +25,7 @@ final class RestoreNoticesTest {
         RestorePreflightModule module =
                 new RestorePreflightModule(TestMember.discovery(), new SnapshotReader(Path.of("unused")));
         RestorePreflightArguments args =
-                new RestorePreflightArguments("s.db", false, Optional.empty(), MemberAccess.DEFAULTS);
+                new RestorePreflightArguments("s.db", false, Optional.empty(), Optional.empty(), MemberAccess.DEFAULTS);
 
         assertThat(RestoreNotices.of(cluster, List.of()))
                 .filteredOn(act -> act.subject().equals("data loss"))
@@ -37,5 +37,33 @@ final class RestoreNoticesTest {
                         .orElseThrow()
                         .toString())
                 .contains("age is unknown; it ends at revision 7, and the hosts' data at 900");
+    }
+
+    @Test
+    void the_plan_warns_if_clients_may_have_seen_a_higher_revision() {
+        StoredData known = data("c1", Set.of(), 900);
+        assertThat(revisions(known, Optional.empty())).doesNotContain("warning");
+        assertThat(revisions(known, Optional.of(1000L)))
+                .contains("bumped by 1000")
+                .doesNotContain("warning");
+        assertThat(revisions(known, Optional.of(10L))).contains("warning: the revision decreases from 900 to 17");
+        assertThat(revisions(StoredData.NONE, Optional.empty()))
+                .contains("warning: no host's revision can be read", "etcd_restore_bump_revision");
+        assertThat(revisions(StoredData.NONE, Optional.of(1000L))).doesNotContain("warning");
+    }
+
+    @Test
+    void the_plan_warns_about_revisions_that_lua_clients_round() {
+        assertThat(revisions(data("c1", Set.of(), RevisionBump.LUA_LIMIT), Optional.empty()))
+                .contains("more than 14 digits");
+    }
+
+    private static String revisions(StoredData data, Optional<Long> bump) {
+        RestoredCluster cluster = RestoredCluster.of(snapshotOf("c1"), List.of(host("a", data)), false, false, NOW);
+        return RestoreNotices.of(cluster.withRequestedBump(bump), List.of()).stream()
+                .filter(act -> act.subject().equals("revisions"))
+                .findFirst()
+                .orElseThrow()
+                .line();
     }
 }

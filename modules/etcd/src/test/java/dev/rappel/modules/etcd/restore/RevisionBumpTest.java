@@ -6,8 +6,11 @@ import static dev.rappel.modules.etcd.restore.RestoreFixtures.host;
 import static dev.rappel.modules.etcd.restore.RestoreFixtures.snapshotOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rappel.modules.etcd.cluster.ClusterProblem;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
@@ -38,7 +41,37 @@ final class RevisionBumpTest {
 
     @Test
     void without_data_the_clock_decides() {
-        assertThat(7 + cluster(host("a", StoredData.NONE)).bumpRevision()).isEqualTo(NOW.toEpochMilli() * 1000);
+        assertThat(7 + cluster(host("a", StoredData.NONE)).bumpRevision()).isEqualTo(NOW.toEpochMilli() * 20);
+    }
+
+    @Test
+    void revisions_keep_14_digits_for_a_century() {
+        RestoredCluster late = RestoredCluster.of(
+                snapshotOf("c1"), List.of(at("a", 100)), false, false, NOW.plus(Duration.ofDays(36_500)));
+        assertThat(late.firstRevision()).isLessThan(100_000_000_000_000L);
+    }
+
+    @Test
+    void a_cluster_with_longer_revisions_keeps_counting_microseconds() {
+        long micros = NOW.toEpochMilli() * 1000;
+        assertThat(revisionAfter(0, at("a", 100), at("b", micros - 5_000_000_000L)))
+                .isEqualTo(micros);
+        assertThat(RevisionBump.of(snapshotOf("c1"), RevisionBump.LUA_LIMIT, NOW) + 7)
+                .isEqualTo(micros);
+    }
+
+    @Test
+    void a_requested_bump_overrides_the_clock_but_needs_a_tool_that_bumps() {
+        assertThat(cluster(at("a", 90)).withRequestedBump(Optional.of(500L)).bumpRevision())
+                .isEqualTo(500);
+        assertThat(cluster(at("a", 90)).withRequestedBump(Optional.of(0L)).bumpRevision())
+                .isZero();
+
+        RestoredCluster old = cluster(host("a", data("c1", Set.of(), 90), Map.of("free", "999999"), ""));
+        assertThat(old.problems()).isEmpty();
+        assertThat(old.withRequestedBump(Optional.of(500L)).problems())
+                .extracting(ClusterProblem::seen)
+                .containsExactly("its restore tool cannot bump the revision");
     }
 
     @Test
@@ -51,6 +84,10 @@ final class RevisionBumpTest {
                 "");
 
         assertThat(cluster(replaced, at("b", 90)).bumpRevision()).isEqualTo(3_000_000_000L);
+        assertThat(cluster(replaced, at("b", 90))
+                        .withRequestedBump(Optional.of(5L))
+                        .bumpRevision())
+                .isEqualTo(3_000_000_000L);
     }
 
     private static MemberToRestore at(String name, long revision) {
