@@ -25,6 +25,8 @@ import java.util.function.Supplier;
  * @param resumed this task's result in the run being resumed; see {@link Module#choosesPhase}
  * @param excludedHosts supplies the hosts that match the play's pattern but are excluded, for
  *     example by {@code --limit}, as name to inventory address
+ * @param playbook the name of the playbook that was run, without directory and extension, also for a task that it
+ *     imports; empty if there is none
  * @param <A> the module's argument record
  */
 public record ModuleCall<A extends Record>(
@@ -36,12 +38,27 @@ public record ModuleCall<A extends Record>(
         Optional<Value.MapValue> done,
         Function<String, Optional<A>> elsewhere,
         Optional<Value.MapValue> resumed,
-        Supplier<SequencedMap<String, String>> excludedHosts) {
+        Supplier<SequencedMap<String, String>> excludedHosts,
+        String playbook) {
     public ModuleCall {
         judged = Map.copyOf(judged);
         values = Map.copyOf(values);
         contents = Map.copyOf(contents);
         secret = Set.copyOf(secret);
+    }
+
+    /** Creates a call that belongs to no playbook. */
+    public ModuleCall(
+            A args,
+            Map<String, List<Judged>> judged,
+            Map<String, Value> values,
+            Map<String, FileContent> contents,
+            Set<String> secret,
+            Optional<Value.MapValue> done,
+            Function<String, Optional<A>> elsewhere,
+            Optional<Value.MapValue> resumed,
+            Supplier<SequencedMap<String, String>> excludedHosts) {
+        this(args, judged, values, contents, secret, done, elsewhere, resumed, excludedHosts, "");
     }
 
     /** Creates a call for a run that is not resumed. */
@@ -99,19 +116,29 @@ public record ModuleCall<A extends Record>(
 
     /** Returns a copy with other arguments on this host. */
     public ModuleCall<A> withArgs(A other) {
-        return new ModuleCall<>(other, judged, values, contents, secret, done, elsewhere, resumed, excludedHosts);
+        return new ModuleCall<>(
+                other, judged, values, contents, secret, done, elsewhere, resumed, excludedHosts, playbook);
     }
 
     /** Returns a copy with the given result of this call's acts. */
     public ModuleCall<A> done(Value.MapValue given) {
         return new ModuleCall<>(
-                args, judged, values, contents, secret, Optional.of(given), elsewhere, resumed, excludedHosts);
+                args,
+                judged,
+                values,
+                contents,
+                secret,
+                Optional.of(given),
+                elsewhere,
+                resumed,
+                excludedHosts,
+                playbook);
     }
 
     /** Returns a copy with the task's result from the run being resumed. */
     public ModuleCall<A> resuming(Value.MapValue result) {
         return new ModuleCall<>(
-                args, judged, values, contents, secret, done, elsewhere, Optional.of(result), excludedHosts);
+                args, judged, values, contents, secret, done, elsewhere, Optional.of(result), excludedHosts, playbook);
     }
 
     /** Returns a string field of the {@link #resumed} result. */

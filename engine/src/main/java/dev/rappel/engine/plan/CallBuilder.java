@@ -285,6 +285,7 @@ final class CallBuilder<A extends Record> {
             boolean hidesDiff,
             SourceSpan span,
             Supplier<SequencedMap<String, String>> excludedHosts,
+            String playbook,
             Function<String, Optional<A>> elsewhere) {
         DiagnosticCollector problems = new DiagnosticCollector();
         Optional<A> args = decode(span, problems);
@@ -305,7 +306,8 @@ final class CallBuilder<A extends Record> {
                         Optional.empty(),
                         elsewhere,
                         Optional.empty(),
-                        excludedHosts),
+                        excludedHosts,
+                        playbook),
                 title,
                 on,
                 privileges,

@@ -26,6 +26,7 @@ import dev.rappel.engine.value.EvaluationResult;
 import dev.rappel.engine.value.NameBindings;
 import dev.rappel.engine.value.NamedSecrets;
 import dev.rappel.engine.value.Value;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -51,7 +52,9 @@ public final class CallResolver {
     private final Map<String, ConnectionSettings> connections;
     private final boolean becomeByDefault;
     private final KnownSecrets secrets;
+    private final List<Playbook> playbooks;
     private final List<Play> plays;
+    private final IdentityHashMap<Task, String> playbookNames = new IdentityHashMap<>();
     private final ResumedTasks resumed;
     private final Optional<Confinement> confinement;
 
@@ -84,16 +87,7 @@ public final class CallResolver {
             KnownSecrets secrets,
             List<Playbook> playbooks,
             Optional<Confinement> confinement) {
-        this(
-                modules,
-                connections,
-                becomeByDefault,
-                secrets,
-                playbooks.stream()
-                        .flatMap(playbook -> playbook.plays().stream())
-                        .toList(),
-                Ledger.EMPTY,
-                confinement);
+        this(modules, connections, becomeByDefault, secrets, playbooks, Ledger.EMPTY, confinement);
     }
 
     private CallResolver(
@@ -101,11 +95,18 @@ public final class CallResolver {
             Map<String, ConnectionSettings> connections,
             boolean becomeByDefault,
             KnownSecrets secrets,
-            List<Play> plays,
+            List<Playbook> playbooks,
             Ledger ledger,
             Optional<Confinement> confinement) {
         this.confinement = confinement;
-        this.plays = plays;
+        this.playbooks = List.copyOf(playbooks);
+        this.plays = playbooks.stream()
+                .flatMap(playbook -> playbook.plays().stream())
+                .toList();
+        for (Playbook playbook : playbooks) {
+            String name = playbook.shortName();
+            playbook.plays().forEach(play -> play.tasks().forEach(task -> playbookNames.put(task, name)));
+        }
         this.modules = modules;
         this.connections = Map.copyOf(connections);
         this.becomeByDefault = becomeByDefault;
@@ -125,7 +126,7 @@ public final class CallResolver {
                 connections,
                 becomeByDefault,
                 secrets,
-                plays,
+                playbooks,
                 aligned.withPhases(phase -> modules.find(phase.module())
                         .filter(spec -> module(spec).choosesPhase())
                         .isPresent()),
@@ -475,6 +476,7 @@ public final class CallResolver {
                 task.results().hidesDiff(names),
                 task.span(),
                 play::excludedHosts,
+                playbookNames.getOrDefault(task, ""),
                 other -> other.equals(here) || other.equals(host.name())
                         ? Optional.empty()
                         : play.names()

@@ -17,4 +17,9 @@ public record Playbook(String name, List<Play> plays) {
     public int taskCount() {
         return plays.stream().mapToInt(p -> p.tasks().size()).sum();
     }
+
+    /** Returns the name without directory and YAML extension, such as {@code etcd-backup}. */
+    public String shortName() {
+        return name.substring(name.lastIndexOf('/') + 1).replaceFirst("\\.ya?ml$", "");
+    }
 }
