@@ -36,6 +36,7 @@ public final class TestRoll {
 
     private static final Set<String> NO_ARCHIVE = Set.of(
             CANCEL,
+            "etcd-backup.yml",
             "etcd-change-version.yml",
             "etcd-clean-up.yml",
             "etcd-defrag.yml",

@@ -10,6 +10,7 @@ import static dev.rappel.e2e.etcd.sweep.SweepScenario.Trait.RESTORES_BINARY;
 import static dev.rappel.e2e.etcd.sweep.SweepScenario.Trait.ROLLS_BACK;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rappel.e2e.etcd.BackupIT;
 import dev.rappel.e2e.etcd.Command;
 import dev.rappel.e2e.etcd.DefragIT;
 import dev.rappel.e2e.etcd.HostRebootsIT;
@@ -30,6 +31,7 @@ import dev.rappel.lab.load.LoadSpec;
 import dev.rappel.lab.process.LocalCommand;
 import dev.rappel.lab.release.EtcdVersion;
 import dev.rappel.lab.release.ReleaseStore;
+import dev.rappel.modules.etcd.snapshot.SnapshotFile;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -71,6 +73,7 @@ final class SweepScenarios {
             SweepScenario.of("etcd-rolling-restart/changed", SweepScenarios::restartChanged),
             SweepScenario.of("etcd-rolling-restart/all", SweepScenarios::restartAll, REPEATS),
             SweepScenario.of("etcd-clean-up", SweepScenarios::cleanUp),
+            SweepScenario.of("etcd-backup", SweepScenarios::backup, REPEATS),
             SweepScenario.of("etcd-health", SweepScenarios::health),
             SweepScenario.of("etcd-change-version", SweepScenarios::twoMinorsDown, ROLLS_BACK),
             SweepScenario.of(DOWN_TO_3_5, step(V3_6_14, V3_5_36), ROLLS_BACK),
@@ -304,6 +307,24 @@ final class SweepScenarios {
         TestRoll roll = site.cluster(ClusterSpec.of(3, V3_7_1));
         run(roll, DOWN_TO_3_6, archive(site, V3_6_14));
         return Stage.of(roll, () -> exec(roll, roll.hosts(), "test ! -e /usr/local/bin/etcd." + V3_7_1));
+    }
+
+    /** The job ends with its two newest snapshots, both intact, and without a partial file. */
+    private static Stage backup(TestSite site) throws Exception {
+        TestRoll roll = plain(site);
+        String keepTwo = "etcd_backup_keep=2";
+        run(roll, "etcd-backup", keepTwo);
+        Path oldest = RecoveryIT.snapshot(roll.directory());
+        run(roll, "etcd-backup", keepTwo);
+        return Stage.of(
+                roll,
+                () -> {
+                    List<Path> files = BackupIT.files(roll, "");
+                    assertThat(files).hasSize(4).doesNotContain(oldest);
+                    assertThat(BackupIT.files(roll, ".db")).hasSize(2).allSatisfy(SnapshotFile::verified);
+                },
+                keepTwo,
+                "etcd_backup_test_restore=true");
     }
 
     private static Stage health(TestSite site) throws Exception {

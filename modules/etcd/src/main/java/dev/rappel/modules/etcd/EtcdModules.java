@@ -22,6 +22,7 @@ import dev.rappel.modules.etcd.membership.LostMemberModule;
 import dev.rappel.modules.etcd.membership.StrayMemberModule;
 import dev.rappel.modules.etcd.preflight.NextVersionModule;
 import dev.rappel.modules.etcd.preflight.PreflightModule;
+import dev.rappel.modules.etcd.restore.HostTestRestore;
 import dev.rappel.modules.etcd.restore.RestoreModule;
 import dev.rappel.modules.etcd.restore.RestorePreflightModule;
 import dev.rappel.modules.etcd.snapshot.SnapshotModule;
@@ -62,7 +63,8 @@ public final class EtcdModules implements ModuleSource {
                 new ModuleRegistration(LeaderStepDownModule.SPEC, LeaderStepDownModule::new),
                 new ModuleRegistration(DowngradeModule.SPEC, DowngradeModule::new),
                 new ModuleRegistration(RaftSnapshotModule.SPEC, () -> new RaftSnapshotModule(host.discovery())),
-                new ModuleRegistration(SnapshotModule.SPEC, SnapshotModule::new),
+                new ModuleRegistration(
+                        SnapshotModule.SPEC, () -> new SnapshotModule(new HostTestRestore(host.discovery()))),
                 new ModuleRegistration(RenewalPreflightModule.SPEC, () -> new RenewalPreflightModule(host.discovery())),
                 new ModuleRegistration(ExpiredCaRestartModule.SPEC, () -> new ExpiredCaRestartModule(host.discovery())),
                 new ModuleRegistration(CertificateFilesModule.SPEC, () -> new CertificateFilesModule(host.discovery())),

@@ -29,8 +29,10 @@ import dev.rappel.modules.etcd.health.MemberFactsArguments;
 import dev.rappel.modules.etcd.health.MemberFactsModule;
 import dev.rappel.modules.etcd.health.VerifyArguments;
 import dev.rappel.modules.etcd.health.VerifyModule;
+import dev.rappel.modules.etcd.host.MemberModules;
 import dev.rappel.modules.etcd.leadership.LeaderStepDownArguments;
 import dev.rappel.modules.etcd.leadership.LeaderStepDownModule;
+import dev.rappel.modules.etcd.restore.HostTestRestore;
 import dev.rappel.modules.etcd.rpc.EtcdClient;
 import dev.rappel.modules.etcd.snapshot.SnapshotArguments;
 import dev.rappel.modules.etcd.snapshot.SnapshotModule;
@@ -112,11 +114,9 @@ final class EtcdModulesIT {
     @Test
     @Order(2)
     void a_snapshot_is_saved_privately_and_older_ones_are_pruned(@TempDir Path directory) throws Exception {
-        SnapshotArguments args = new SnapshotArguments(
-                directory.resolve("kept"), 1, Duration.ofMinutes(1), Duration.ofMinutes(1), MemberAccess.DEFAULTS);
-        assertThat(converge(new SnapshotModule(), first(), args)).isTrue();
-        Thread.sleep(1100); // file names have seconds
-        assertThat(converge(new SnapshotModule(), first(), args)).isTrue();
+        SnapshotArguments args = snapshotArguments(directory.resolve("kept"), 1);
+        assertThat(converge(snapshotModule(), first(), args)).isTrue();
+        assertThat(converge(snapshotModule(), first(), args)).isTrue();
         try (var files = Files.list(directory.resolve("kept"))) {
             assertThat(files.toList())
                     .hasSize(2)
@@ -202,13 +202,22 @@ final class EtcdModulesIT {
                 .exec("systemctl stop etcd"
                         + " && sed -i 's/as sweet as ever/as sour as never/' \"$(find /var/lib/etcd -name db)\""
                         + " && systemctl start etcd");
-        SnapshotArguments args = new SnapshotArguments(
-                directory.resolve("kept"), 0, Duration.ofMinutes(1), Duration.ofMinutes(1), MemberAccess.DEFAULTS);
-        assertThatThrownBy(() -> converge(new SnapshotModule(), first(), args))
+        SnapshotArguments args = snapshotArguments(directory.resolve("kept"), 0);
+        assertThatThrownBy(() -> converge(snapshotModule(), first(), args))
                 .hasMessageContaining(damaged + ": its data differs from that of ");
         assertThat(directory.resolve("kept")).doesNotExist();
         assertThatThrownBy(() -> converge(new VerifyModule(), first(), verify("3.7.1")))
                 .hasMessageContaining(damaged + ": its data differs from that of ");
+    }
+
+    private static SnapshotModule snapshotModule() {
+        return new SnapshotModule(new HostTestRestore(new MemberModules().discovery()));
+    }
+
+    private static SnapshotArguments snapshotArguments(Path directory, int keep) {
+        Duration timeout = Duration.ofMinutes(1);
+        return new SnapshotArguments(
+                directory, "test", keep, Duration.ZERO, true, true, false, timeout, timeout, MemberAccess.DEFAULTS);
     }
 
     private static VerifyArguments verify(String version) {

@@ -15,12 +15,40 @@ public record SnapshotArguments(
         @ExampleValue("backups/prod")
         Path folder,
 
-        @Doc("How many snapshots of this cluster and version to keep, including the new one. 0 keeps all.")
+        @Doc(
+                "The job that the snapshot belongs to. Only snapshots of the same job and cluster are pruned. If empty, the playbook's name.")
+        @DefaultValue("\"\"")
+        @ExampleValue("hourly")
+        String job,
+
+        @Doc("How many snapshots of this job, cluster and version to keep, including the new one. 0 keeps all.")
         @DefaultValue("0")
         @ExampleValue("5")
         int keep,
 
-        @Doc("The timeout for taking the snapshot.")
+        @Doc(
+                "Also delete the snapshots of this job and cluster that are older than this, whatever their version. 0s sets no limit.")
+        @DefaultValue("0s")
+        @ExampleValue("30d")
+        Duration maxAge,
+
+        @Doc("Take the snapshot from a healthy follower, and from the leader only if there is none.")
+        @DefaultValue("false")
+        @ExampleValue("true")
+        boolean preferFollower,
+
+        @Doc("Compare the hashes of the voters that serve beforehand. Each applies no writes while it hashes its data.")
+        @DefaultValue("true")
+        @ExampleValue("false")
+        boolean compare,
+
+        @Doc(
+                "Before pruning, restore the snapshot with etcd's own tool into a temporary directory on the member's host.")
+        @DefaultValue("false")
+        @ExampleValue("true")
+        boolean testRestore,
+
+        @Doc("The timeout for taking the snapshot, and for the test restore.")
         @DefaultFromVariable("etcd_snapshot_timeout")
         @DefaultValue("10m")
         @ExampleValue("30m")
@@ -37,5 +65,15 @@ public record SnapshotArguments(
         if (keep < 0) {
             throw new IllegalArgumentException("`keep` must not be negative");
         }
+    }
+
+    /** The folder as an absolute path. */
+    Path directory() {
+        return folder.toAbsolutePath().normalize();
+    }
+
+    SnapshotArguments withFolder(Path other) {
+        return new SnapshotArguments(
+                other, job, keep, maxAge, preferFollower, compare, testRestore, timeout, hashTimeout, access);
     }
 }

@@ -7,7 +7,10 @@ import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.rappel.modules.etcd.rpc.MemberStatus;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.LinkedHashMap;
@@ -24,12 +27,13 @@ record SnapshotMetadataFile(Path snapshot) {
         return snapshot.resolveSibling(snapshot.getFileName() + ".json");
     }
 
-    void write(SnapshotFile taken, MemberStatus status, String clusterVersion, long revision, Instant now)
+    void write(SnapshotFile taken, MemberStatus status, String clusterVersion, long revision, Instant now, String job)
             throws IOException {
         Map<String, Object> tree = new LinkedHashMap<>();
         String name = String.valueOf(snapshot.getFileName());
         tree.put("file", name);
         tree.put("time", now.toString());
+        tree.put("job", job);
         tree.put("size", taken.size());
         tree.put("sha256", taken.sha256());
         tree.put("revision", revision);
@@ -52,12 +56,38 @@ record SnapshotMetadataFile(Path snapshot) {
                                 .orElse(""));
         Files.write(
                 file(),
-                new ObjectMapper().enable(SerializationFeature.INDENT_OUTPUT).writeValueAsBytes(tree));
+                new ObjectMapper().enable(SerializationFeature.INDENT_OUTPUT).writeValueAsBytes(tree),
+                StandardOpenOption.CREATE,
+                StandardOpenOption.TRUNCATE_EXISTING,
+                StandardOpenOption.WRITE,
+                StandardOpenOption.SYNC);
     }
 
-    /** Returns the cluster version at the time of the snapshot; empty if unknown. */
-    String clusterVersion() {
-        return read().path("cluster_version").asText();
+    /**
+     * Returns the snapshot if the metadata is complete, names a job, and describes this very file. A renamed or
+     * truncated snapshot, a symlink and a snapshot without a job give empty.
+     */
+    Optional<StoredSnapshot> stored() {
+        JsonNode json = read();
+        try {
+            BasicFileAttributes actual =
+                    Files.readAttributes(snapshot, BasicFileAttributes.class, LinkOption.NOFOLLOW_LINKS);
+            boolean describesFile = actual.isRegularFile()
+                    && json.path("file").asText().equals(String.valueOf(snapshot.getFileName()))
+                    && json.path("size").asLong(-1) == actual.size();
+            String job = json.path("job").asText("");
+            return describesFile && !job.isEmpty() && json.path("revision").isIntegralNumber()
+                    ? Optional.of(new StoredSnapshot(
+                            snapshot,
+                            job,
+                            json.path("cluster").asText(),
+                            json.path("cluster_version").asText(),
+                            json.path("revision").asLong(),
+                            Instant.parse(json.path("time").asText())))
+                    : Optional.empty();
+        } catch (IOException | DateTimeParseException unknown) {
+            return Optional.empty();
+        }
     }
 
     /** Returns the version of the member that the snapshot was taken from; empty if unknown. */

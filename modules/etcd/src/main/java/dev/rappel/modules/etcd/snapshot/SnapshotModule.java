@@ -2,7 +2,6 @@ package dev.rappel.modules.etcd.snapshot;
 
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Change;
-import dev.rappel.engine.module.DeclaredOutput;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.LocalFileWriter;
 import dev.rappel.engine.module.ModuleCall;
@@ -11,33 +10,35 @@ import dev.rappel.engine.module.ObservationMethod;
 import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
-import dev.rappel.engine.value.ValueType;
-import dev.rappel.modules.ResultBuilder;
-import dev.rappel.modules.etcd.cluster.MemberConnector;
-import dev.rappel.modules.etcd.rpc.EtcdClient;
+import dev.rappel.modules.etcd.cluster.ClusterQuery;
+import dev.rappel.modules.etcd.cluster.ClusterState;
+import dev.rappel.modules.etcd.cluster.MemberAccessByHost;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 
 /** Takes a snapshot of the cluster, verifies it and saves it on the machine that runs rappel. */
 public final class SnapshotModule implements LocalFileWriter<SnapshotArguments, SnapshotModule.State> {
-    /**
-     * The state of this run's snapshot.
-     *
-     * @param taken the snapshot's result fields; empty until the snapshot is taken
-     * @param error the verification error, if any
-     * @param noPlace the reason that the snapshot cannot be saved in the directory, if any; checked only before it is
-     *     taken
-     */
-    public record State(Optional<Value.MapValue> taken, Optional<String> error, Optional<String> noPlace) {}
+    /** The state of this run's snapshot. */
+    public sealed interface State {}
 
-    public static final ModuleSpec<SnapshotArguments> SPEC = ModuleSpec.of(
-                    "etcd.snapshot", SnapshotArguments.class, """
-                    Takes a snapshot from the member on the task's host, or from a voter if that member \
-                    is a learner, and saves it on the machine that runs rappel, readable only by the \
+    /** @param description what taking it would do */
+    private record Pending(String description) implements State {}
+
+    private record Blocked(String why, String help, Change.Lifted lifted) implements State {}
+
+    private record Taken(Value.MapValue result) implements State {}
+
+    public static final ModuleSpec<SnapshotArguments> SPEC =
+            ModuleSpec.of("etcd.snapshot", SnapshotArguments.class, """
+                    Takes a snapshot from the member on the task's host, or from another voter if that member \
+                    is a learner or does not serve, and saves it on the machine that runs rappel, readable only by the \
                     current user. Its hash and pages are verified, and a JSON file next to it records \
-                    its origin and how to restore it. No snapshot is taken if the members' data differs.\
+                    its job, its origin and how to restore it. Only then are older snapshots of the same job and \
+                    cluster pruned. No snapshot is taken if the members' data differs. Hosts that run the task \
+                    at the same time share one snapshot.\
                     """, """
                     - name: Take a snapshot
                       etcd.snapshot:
@@ -46,15 +47,14 @@ public final class SnapshotModule implements LocalFileWriter<SnapshotArguments, 
                       become: true
                       run_once: true
                       register: backup
-                    """)
-            .results(
-                    new DeclaredOutput("path", ValueType.Simple.TEXT, "The path of the snapshot file."),
-                    new DeclaredOutput("sha256", ValueType.Simple.TEXT, "The SHA-256 of the database in the file."),
-                    new DeclaredOutput("size", ValueType.Simple.WHOLE, "The file size in bytes."),
-                    new DeclaredOutput(
-                            "revision",
-                            ValueType.Simple.WHOLE,
-                            "The snapshot contains all writes up to this revision."));
+                    """).results(SnapshotResult.outputs());
+
+    private final TestRestore testRestore;
+    private final SharedSnapshots shared = new SharedSnapshots();
+
+    public SnapshotModule(TestRestore testRestore) {
+        this.testRestore = testRestore;
+    }
 
     @Override
     public ModuleSpec<SnapshotArguments> spec() {
@@ -63,45 +63,71 @@ public final class SnapshotModule implements LocalFileWriter<SnapshotArguments, 
 
     @Override
     public Optional<Path> localOutput(ModuleCall<SnapshotArguments> call) {
-        return Optional.of(call.args().folder().toAbsolutePath().normalize());
+        return Optional.of(call.args().directory());
     }
 
     @Override
     public Optional<SnapshotArguments> redirectOutput(SnapshotArguments args, Path directory) {
-        return Optional.of(
-                new SnapshotArguments(directory, args.keep(), args.timeout(), args.hashTimeout(), args.access()));
+        return Optional.of(args.withFolder(directory));
     }
 
     @Override
     public ObservationMethod<State> observe(ModuleCall<SnapshotArguments> call) {
-        Optional<Value.MapValue> taken = call.done().filter(d -> d.fields().get("path") instanceof Value.Text);
-        if (taken.isEmpty()) {
-            return new ObservationMethod.Direct<>(host -> {
-                Optional<String> noPlace =
-                        SnapshotDirectoryCheck.problem(call.args().folder(), size(host, call));
-                return new State(Optional.empty(), Optional.empty(), noPlace);
-            });
-        }
-        return new ObservationMethod.Direct<>(host -> {
-            Path file = Path.of(text(taken.get(), "path"));
-            try {
-                boolean same = SnapshotFile.verified(file).sha256().equals(text(taken.get(), "sha256"));
-                return new State(
-                        taken,
-                        same ? Optional.empty() : Optional.of("the file was modified after it was saved"),
-                        Optional.empty());
-            } catch (Failure e) {
-                return new State(taken, Optional.of(e.why()), Optional.empty());
-            }
-        });
+        Optional<Value.MapValue> taken =
+                call.done().filter(done -> !text(done, "path").isEmpty());
+        return new ObservationMethod.Direct<>(host -> taken.isPresent() ? verify(taken.get()) : inspect(host, call));
     }
 
-    /** Returns the database size, or 0 if the member does not respond. Other checks report unresponsive members. */
-    private static long size(HostAccess host, ModuleCall<SnapshotArguments> call) throws InterruptedException {
-        try (EtcdClient rpc = MemberConnector.open(host, call.args().access())) {
-            return rpc.status().dbSize();
+    private static State inspect(HostAccess host, ModuleCall<SnapshotArguments> call)
+            throws Failure, InterruptedException {
+        SnapshotArguments args = call.args();
+        ClusterState cluster = ClusterQuery.at(host, MemberAccessByHost.of(call, SnapshotArguments::access));
+        long size = cluster.answered().stream()
+                .mapToLong(member -> member.status().dbSize())
+                .max()
+                .orElse(0);
+        Optional<String> noPlace = SnapshotDirectoryCheck.problem(args.folder(), size);
+        if (noPlace.isPresent()) {
+            return new Blocked(
+                    noPlace.get(),
+                    "set the task's `folder` to another directory; with the bundled playbooks, use -e etcd_backups=…",
+                    Change.Lifted.NEVER);
+        }
+        try {
+            return new Pending(new SnapshotJob(host, call)
+                    .preview(SnapshotSource.choose(cluster, host.name(), args.preferFollower())));
+        } catch (Failure noSource) {
+            // An earlier task may start the members.
+            return new Blocked(noSource.getMessage(), noSource.help(), Change.Lifted.BY_ACTS);
+        }
+    }
+
+    private static State verify(Value.MapValue result) {
+        Path file = Path.of(text(result, "path"));
+        String problem;
+        try {
+            if (SnapshotFile.verified(file).sha256().equals(text(result, "sha256"))) {
+                return new Taken(result);
+            }
+            problem = "the file was modified after it was saved";
         } catch (Failure e) {
-            return 0;
+            problem = e.why();
+        }
+        return isReplaced(file, result)
+                ? new Taken(result)
+                : new Blocked("the snapshot is corrupt: " + problem, "take another one", Change.Lifted.NEVER);
+    }
+
+    /** Whether a later run of the job has already pruned the snapshot in favour of its own. */
+    private static boolean isReplaced(Path file, Value.MapValue result) {
+        try {
+            return Files.notExists(file)
+                    && result.fields().get("revision") instanceof Value.Int revision
+                    && StoredSnapshot.list(file.resolveSibling(""), text(result, "job"), text(result, "cluster_id"))
+                            .stream()
+                            .anyMatch(other -> other.revision() >= revision.number());
+        } catch (IOException unknown) {
+            return false;
         }
     }
 
@@ -111,25 +137,15 @@ public final class SnapshotModule implements LocalFileWriter<SnapshotArguments, 
 
     @Override
     public Change<State> diff(State state, ModuleCall<SnapshotArguments> call) {
-        if (state.noPlace.isPresent()) {
-            return new Change.Blocked<>(
-                    state.noPlace.get(),
-                    "set the task's `folder` to another directory; with the bundled playbooks, use -e etcd_backups=…");
-        } else if (state.error.isPresent()) {
-            return new Change.Blocked<>("the snapshot is corrupt: " + state.error.get(), "take another one");
-        } else if (state.taken.isPresent()) {
-            return new Change.None<>();
-        }
-        return new Change.Some<>(
-                List.of(Act.quiet(
-                        Act.Kind.CREATE,
-                        call.args().folder() + "/",
-                        "a verified snapshot"
-                                + (call.args().keep() > 0
-                                        ? ", keeping the newest " + call.args().keep() + " of this cluster and version"
-                                        : ""))),
-                state,
-                Set.of("path", "sha256", "size", "revision"));
+        return switch (state) {
+            case Taken _ -> new Change.None<>();
+            case Blocked blocked -> new Change.Blocked<>(blocked.why(), blocked.help(), blocked.lifted());
+            case Pending pending ->
+                new Change.Some<>(
+                        List.of(Act.quiet(Act.Kind.CREATE, call.args().folder() + "/", pending.description())),
+                        state,
+                        SnapshotResult.placeholder().fields().keySet());
+        };
     }
 
     /**
@@ -144,7 +160,9 @@ public final class SnapshotModule implements LocalFileWriter<SnapshotArguments, 
     @Override
     public Value.MapValue act(HostAccess host, ModuleCall<SnapshotArguments> call, Act act)
             throws Failure, InterruptedException {
-        return new SnapshotDownload(host, call).run();
+        SnapshotResult result = new SnapshotJob(host, call).run(shared, testRestore);
+        host.reportOutcome(result.describe());
+        return result.fields();
     }
 
     @Override
@@ -154,11 +172,6 @@ public final class SnapshotModule implements LocalFileWriter<SnapshotArguments, 
 
     @Override
     public Value.MapValue result(State state, ModuleCall<SnapshotArguments> call) {
-        return state.taken.orElseGet(() -> new ResultBuilder()
-                .put("path", "")
-                .put("sha256", "")
-                .put("size", 0)
-                .put("revision", 0)
-                .fields());
+        return state instanceof Taken taken ? taken.result() : SnapshotResult.placeholder();
     }
 }

@@ -1,57 +1,61 @@
 package dev.rappel.modules.etcd.snapshot;
 
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
+import dev.rappel.engine.value.DurationText;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.stream.Stream;
+import java.util.Optional;
 
 /**
- * Deletes a cluster's old snapshots. Snapshots of other cluster versions are kept, so that
- * rerunning a downgrade cannot evict the snapshot taken before it.
+ * Decides which snapshots of a job a new one replaces.
+ *
+ * @param keep how many to keep, including the new one; 0 keeps all. It counts only those of the new one's cluster
+ *     version, so that rerunning a downgrade cannot evict the snapshot taken before it
+ * @param maxAge zero for no limit
  */
-final class SnapshotRetention {
-    /**
-     * Orders snapshots by revision rather than by the timestamp in their names, because the clock may have been set
-     * back. The file name breaks ties, which occur on an idle cluster.
-     */
-    private static final Comparator<Path> NEWEST_FIRST = Comparator.comparingLong(
-                    (Path f) -> new SnapshotMetadataFile(f).revision())
-            .thenComparing(Path::toString)
+record SnapshotRetention(int keep, Duration maxAge) {
+    /** By revision first, because the clock may have been set back. Ties occur on an idle cluster. */
+    private static final Comparator<StoredSnapshot> NEWEST_FIRST = Comparator.comparingLong(StoredSnapshot::revision)
+            .thenComparing(StoredSnapshot::time)
+            .thenComparing(StoredSnapshot::file)
             .reversed();
 
-    private SnapshotRetention() {}
-
     /**
-     * Deletes all but the newest snapshots.
+     * Returns the snapshots to delete, oldest first. One with a higher revision than the new one is neither counted nor
+     * deleted: the cluster has lost data since, and that snapshot may be the only copy.
      *
-     * @param taken this run's snapshot, which is always kept
-     * @param stem the file name prefix of this cluster's snapshots
-     * @param keep how many to keep, including {@code taken}; 0 keeps all
+     * @param earlier the snapshots of the same job and cluster that were complete before the new one was started. Two
+     *     concurrent runs therefore never delete each other's snapshots
      */
-    static void apply(Path taken, String stem, int keep) throws IOException {
-        if (keep <= 0) {
-            return;
+    List<StoredSnapshot> expired(List<StoredSnapshot> earlier, String clusterVersion, long revision, Instant now) {
+        List<StoredSnapshot> expired = new ArrayList<>();
+        int kept = 1;
+        for (StoredSnapshot snapshot : earlier.stream()
+                .filter(old -> old.revision() <= revision)
+                .sorted(NEWEST_FIRST)
+                .toList()) {
+            boolean counts = keep > 0 && snapshot.clusterVersion().equals(clusterVersion);
+            boolean tooOld = maxAge.isPositive() && snapshot.time().isBefore(now.minus(maxAge));
+            if (tooOld || (counts && kept >= keep)) {
+                expired.addFirst(snapshot);
+            } else if (counts) {
+                kept++;
+            }
         }
-        String version = new SnapshotMetadataFile(taken).clusterVersion();
-        List<Path> others;
-        try (Stream<Path> found = Files.list(taken.resolveSibling(""))) {
-            others = found.filter(f -> !f.equals(taken))
-                    .filter(f -> isOf(f, stem, version))
-                    .sorted(NEWEST_FIRST)
-                    .toList();
-        }
-        for (Path old : others.subList(Math.min(keep - 1, others.size()), others.size())) {
-            Files.deleteIfExists(old);
-            Files.deleteIfExists(new SnapshotMetadataFile(old).file());
-        }
+        return expired;
     }
 
-    private static boolean isOf(Path file, String stem, String version) {
-        String name = String.valueOf(file.getFileName());
-        return name.startsWith(stem + "-")
-                && name.endsWith(".db")
-                && version.equals(new SnapshotMetadataFile(file).clusterVersion());
+    /** Describes the limits for a plan; empty if there are none. */
+    Optional<String> describe() {
+        List<String> limits = new ArrayList<>();
+        if (keep > 0) {
+            limits.add("the newest " + keep + " of this version");
+        }
+        if (maxAge.isPositive()) {
+            limits.add("none older than " + DurationText.print(maxAge));
+        }
+        return limits.isEmpty() ? Optional.empty() : Optional.of(String.join(", and ", limits));
     }
 }

@@ -1,5 +1,5 @@
 /**
- * Takes, verifies and stores cluster snapshots on the machine that runs rappel.
+ * Takes, verifies, stores and prunes cluster snapshots on the machine that runs rappel.
  *
  * <p>Connecting to members is left to the {@code cluster} package.
  */

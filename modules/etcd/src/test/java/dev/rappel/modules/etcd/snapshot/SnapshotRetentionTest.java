@@ -2,66 +2,116 @@ package dev.rappel.modules.etcd.snapshot;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
-import java.util.stream.Stream;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The snapshots that stay, also where the clock that named them was set back. */
+/** Which snapshots in a directory a new one at revision 300 replaces. */
 final class SnapshotRetentionTest {
-    private static final String STEM = "etcd-9";
+    private static final Instant NOW = Instant.parse("2026-06-30T00:00:00Z");
 
     @TempDir
     Path directory;
 
-    private Path snapshot(String time, long revision, String version) throws IOException {
-        Path file = directory.resolve(STEM + "-" + time + "-" + revision + ".db");
-        Files.writeString(file, "");
-        Files.writeString(
-                directory.resolve(file.getFileName() + ".json"),
-                "{\"revision\": %d, \"cluster_version\": \"%s\"}".formatted(revision, version));
+    private Path snapshot(int daysOld, long revision) throws IOException {
+        return snapshot(daysOld, revision, _ -> {});
+    }
+
+    private Path snapshot(int daysOld, long revision, Consumer<ObjectNode> edit) throws IOException {
+        Path file = Files.writeString(directory.resolve("etcd-9-" + daysOld + "-" + revision + ".db"), "data");
+        ObjectNode json = JsonNodeFactory.instance
+                .objectNode()
+                .put("file", file.getFileName().toString())
+                .put("time", NOW.minus(Duration.ofDays(daysOld)).toString())
+                .put("job", "hourly")
+                .put("size", 4)
+                .put("revision", revision)
+                .put("cluster", "9")
+                .put("cluster_version", "3.6.0");
+        edit.accept(json);
+        Files.writeString(new SnapshotMetadataFile(file).file(), json.toString());
         return file;
     }
 
-    private List<Path> kept() throws IOException {
-        try (Stream<Path> files = Files.list(directory)) {
-            return files.filter(f -> f.toString().endsWith(".db")).toList();
-        }
+    private List<Path> expired(int keep, int maxDays) throws IOException {
+        return new SnapshotRetention(keep, Duration.ofDays(maxDays))
+                .expired(StoredSnapshot.list(directory, "hourly", "9"), "3.6.0", 300, NOW).stream()
+                        .map(StoredSnapshot::file)
+                        .toList();
     }
 
     @Test
-    void the_one_just_taken_stays_and_then_those_with_the_newest_data() throws Exception {
-        Path old = snapshot("20270101T000000Z", 100, "3.6.0");
-        Path newer = snapshot("20260601T000000Z", 200, "3.6.0");
-        Path before = snapshot("20250101T000000Z", 50, "3.7.0");
-        Path taken = snapshot("20260101T000000Z", 300, "3.6.0");
-        SnapshotRetention.apply(taken, STEM, 2);
-        assertThat(kept()).containsExactlyInAnyOrder(taken, newer, before);
-        assertThat(old.resolveSibling(old.getFileName() + ".json")).doesNotExist();
-        SnapshotRetention.apply(taken, STEM, 0);
-        assertThat(kept()).hasSize(3);
+    void the_count_keeps_the_newest_data_even_if_the_clock_was_set_back() throws Exception {
+        Path old = snapshot(-200, 100);
+        Path newer = snapshot(1, 200);
+        Path idle = snapshot(-1, 300);
+        assertThat(expired(0, 0)).isEmpty();
+        assertThat(expired(4, 0)).isEmpty();
+        assertThat(expired(3, 0)).containsExactly(old);
+        assertThat(expired(1, 0)).containsExactly(old, newer, idle);
     }
 
     @Test
-    void it_stays_where_nothing_was_written_and_the_clock_was_set_back() throws Exception {
-        snapshot("20270101T000000Z", 100, "3.6.0");
-        Path taken = snapshot("20260101T000000Z", 100, "3.6.0");
-        SnapshotRetention.apply(taken, STEM, 1);
-        assertThat(kept()).containsExactly(taken);
+    void either_limit_deletes_and_only_the_age_applies_to_other_versions() throws Exception {
+        Path beforeDowngrade = snapshot(9, 50, json -> json.put("cluster_version", "3.7.0"));
+        Path old = snapshot(8, 100);
+        Path newer = snapshot(1, 200);
+        assertThat(expired(1, 0)).containsExactly(old, newer);
+        assertThat(expired(0, 10)).isEmpty();
+        assertThat(expired(30, 7)).containsExactly(beforeDowngrade, old);
     }
 
     @Test
-    void the_restore_command_bumps_the_revision_if_supported() {
-        String bump = "--bump-revision 1000000000 --mark-compacted";
-        assertThat(RestoreCommand.of("a.db", "3.7.1"))
-                .startsWith("etcdutl snapshot restore a.db ")
-                .endsWith(bump);
-        assertThat(RestoreCommand.of("a.db", "3.5.10")).endsWith(bump);
-        assertThat(RestoreCommand.of("a.db", "3.5.9")).doesNotContain("--bump-revision");
-        assertThat(RestoreCommand.of("a.db", "3.4.45")).startsWith("etcdctl ").endsWith(bump);
-        assertThat(RestoreCommand.of("a.db", "3.4.23")).doesNotContain("--bump-revision");
+    void a_snapshot_with_data_that_the_cluster_has_lost_is_neither_deleted_nor_counted() throws Exception {
+        snapshot(99, 301);
+        snapshot(1, 200);
+        assertThat(expired(2, 7)).isEmpty();
+    }
+
+    @Test
+    void nothing_is_deleted_without_proof_that_it_belongs_to_the_job_and_cluster() throws Exception {
+        snapshot(99, 1, json -> json.remove("job"));
+        snapshot(99, 2, json -> json.put("job", "daily"));
+        snapshot(99, 3, json -> json.put("cluster", "a"));
+        snapshot(99, 4, json -> json.put("file", "renamed.db"));
+        snapshot(99, 5, json -> json.remove("time"));
+        snapshot(99, 6, json -> json.remove("revision"));
+        Files.delete(new SnapshotMetadataFile(snapshot(99, 7)).file());
+        Files.writeString(new SnapshotMetadataFile(snapshot(99, 8)).file(), "{");
+        Path link = snapshot(99, 9);
+        Files.move(link, directory.resolve("kept"));
+        Files.createSymbolicLink(link, Path.of("kept"));
+        assertThat(expired(1, 1)).isEmpty();
+    }
+
+    @Test
+    void a_snapshot_without_a_job_belongs_to_no_job() throws Exception {
+        snapshot(99, 1, json -> json.remove("job"));
+        snapshot(99, 2, json -> json.put("job", ""));
+        assertThat(StoredSnapshot.list(directory, "", "9")).isEmpty();
+    }
+
+    @Test
+    void a_truncated_snapshot_does_not_displace_an_intact_one() throws Exception {
+        snapshot(2, 100);
+        Files.writeString(snapshot(1, 200), "da");
+        assertThat(expired(2, 0)).isEmpty();
+    }
+
+    @Test
+    void the_metadata_is_deleted_with_its_snapshot() throws Exception {
+        snapshot(1, 100);
+        StoredSnapshot stored = StoredSnapshot.list(directory, "hourly", "9").getFirst();
+        assertThat(stored.delete()).isTrue();
+        assertThat(stored.delete()).isFalse();
+        assertThat(directory).isEmptyDirectory();
     }
 }

@@ -1,0 +1,196 @@
+package dev.rappel.modules.etcd.snapshot;
+
+import dev.rappel.engine.module.HostAccess;
+import dev.rappel.engine.module.ModuleCall;
+import dev.rappel.engine.text.Failure;
+import dev.rappel.modules.etcd.cluster.ClusterQuery;
+import dev.rappel.modules.etcd.cluster.ClusterState;
+import dev.rappel.modules.etcd.cluster.MemberAccessByHost;
+import dev.rappel.modules.etcd.cluster.MemberConnector;
+import dev.rappel.modules.etcd.cluster.MemberReport;
+import dev.rappel.modules.etcd.health.DataComparison;
+import dev.rappel.modules.etcd.rpc.EtcdClient;
+import dev.rappel.modules.etcd.rpc.MemberStatus;
+import dev.rappel.modules.etcd.rpc.TimeLimitHelp;
+import java.io.BufferedOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
+
+/** One run of a job: compares the members, saves and verifies a snapshot, tests it, and only then prunes older ones. */
+final class SnapshotJob {
+    private final HostAccess host;
+    private final SnapshotArguments args;
+    private final MemberAccessByHost connections;
+    private final Path directory;
+    private final String name;
+    private final SnapshotRetention retention;
+
+    private record Download(StoredSnapshot stored, SnapshotFile content) {}
+
+    SnapshotJob(HostAccess host, ModuleCall<SnapshotArguments> call) {
+        this.host = host;
+        this.args = call.args();
+        this.connections = MemberAccessByHost.of(call, SnapshotArguments::access);
+        this.directory = args.directory();
+        this.name = args.job().isEmpty() ? call.playbook() : args.job();
+        this.retention = new SnapshotRetention(args.keep(), args.maxAge());
+    }
+
+    /** Describes what a run would do now, without writing anything. */
+    String preview(MemberReport.Answered source) {
+        List<String> lines =
+                new ArrayList<>(List.of("a verified snapshot" + (name.isEmpty() ? "" : " for the job " + name)));
+        if (args.testRestore()) {
+            lines.add("test-restored in a temporary directory on a member's host");
+        }
+        retention.describe().ifPresent(limits -> lines.add("of this job and cluster, keeping " + limits));
+        try {
+            List<StoredSnapshot> expired = retention.expired(
+                    earlier(source), source.clusterVersion(), source.status().revision(), Instant.now());
+            expired.forEach(old -> lines.add("deletes " + old.name()));
+        } catch (IOException reportedByRun) {
+            // A directory that cannot be listed fails the run before anything is deleted.
+        }
+        return String.join("\n", lines);
+    }
+
+    SnapshotResult run(SharedSnapshots shared, TestRestore testRestore) throws Failure, InterruptedException {
+        ClusterState cluster = ClusterQuery.at(host, connections);
+        MemberReport.Answered source = SnapshotSource.choose(cluster, host.name(), args.preferFollower());
+        Object request = List.of(directory, name, retention, args.preferFollower(), args.compare(), args.testRestore());
+        return shared.take(clusterId(source), request, starting -> {
+            if (args.compare()) {
+                DataComparison.compare(host, connections, cluster, args.hashTimeout());
+            }
+            starting.run();
+            return take(source, testRestore);
+        });
+    }
+
+    private SnapshotResult take(MemberReport.Answered source, TestRestore testRestore)
+            throws Failure, InterruptedException {
+        HostAccess member = host.partitionHosts().stream()
+                .filter(other -> other.name().equals(source.host()))
+                .findFirst()
+                .orElseThrow();
+        List<StoredSnapshot> earlier;
+        Download download;
+        try {
+            Files.createDirectories(directory);
+            SnapshotClaim.deleteAbandoned(directory, clusterId(source), Instant.now());
+            earlier = earlier(source);
+            download = download(member, clusterId(source));
+        } catch (IOException e) {
+            throw Failure.of(Failure.Kind.FAILED, "cannot save the snapshot in " + directory)
+                    .why(
+                            e instanceof NoSuchFileException
+                                    ? "the directory cannot be created"
+                                    : String.valueOf(e.getMessage()))
+                    .help("check that the directory is writable and has free space: df -h " + directory);
+        }
+        StoredSnapshot taken = download.stored();
+        if (args.testRestore()) {
+            test(testRestore, member, download.content());
+        }
+        return new SnapshotResult(
+                taken,
+                download.content(),
+                member.name(),
+                args.testRestore(),
+                prune(earlier, taken),
+                earlier.stream()
+                        .filter(old -> old.revision() > taken.revision())
+                        .max(Comparator.comparingLong(StoredSnapshot::revision)));
+    }
+
+    private List<StoredSnapshot> earlier(MemberReport.Answered source) throws IOException {
+        return StoredSnapshot.list(directory, name, clusterId(source));
+    }
+
+    private static String clusterId(MemberReport.Answered member) {
+        return MemberStatus.hex(member.status().cluster());
+    }
+
+    private Download download(HostAccess member, String cluster) throws Failure, InterruptedException, IOException {
+        try (EtcdClient rpc = MemberConnector.open(member, connections)) {
+            // The snapshot contains every write that completed before this read.
+            long revision = rpc.linearizableRead(EtcdClient.CALL_TIMEOUT);
+            MemberStatus status = rpc.status();
+            if (!MemberStatus.hex(status.cluster()).equals(cluster)) {
+                throw Failure.of(
+                                Failure.Kind.FAILED,
+                                "the member on " + member.name() + " has just left the cluster " + cluster)
+                        .help("take the snapshot again");
+            }
+            String clusterVersion = rpc.clusterVersion();
+            Instant now = Instant.now().truncatedTo(ChronoUnit.SECONDS);
+            try (SnapshotClaim claim = SnapshotClaim.acquire(directory, cluster, now, revision)) {
+                receive(rpc, claim.partialFile());
+                SnapshotFile content = SnapshotFile.verified(claim.partialFile());
+                new SnapshotMetadataFile(claim.file()).write(content, status, clusterVersion, revision, now, name);
+                claim.publish();
+                return new Download(
+                        new StoredSnapshot(claim.file(), name, cluster, clusterVersion, revision, now),
+                        new SnapshotFile(claim.file(), content.size(), content.sha256()));
+            }
+        }
+    }
+
+    private void receive(EtcdClient rpc, Path part) throws Failure, InterruptedException, IOException {
+        try (FileChannel channel = FileChannel.open(
+                part,
+                Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE),
+                PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")))) {
+            OutputStream out = new BufferedOutputStream(new SyncingOutput(channel), 1 << 18);
+            try {
+                rpc.snapshot(out, args.timeout());
+            } catch (Failure failure) {
+                throw TimeLimitHelp.of(failure, args.timeout(), "etcd_snapshot_timeout");
+            }
+            out.flush();
+            channel.force(true);
+        }
+    }
+
+    private void test(TestRestore testRestore, HostAccess member, SnapshotFile snapshot)
+            throws Failure, InterruptedException {
+        host.reportProgress("test-restoring the snapshot on " + member.name());
+        try {
+            testRestore.run(member, connections.of(member).unit(), snapshot, args.timeout());
+        } catch (Failure failure) {
+            throw Failure.of(Failure.Kind.FAILED, "the test restore on " + member.name() + " failed")
+                    .why(failure.getMessage() + "; " + snapshot.file() + " is kept, and nothing was pruned")
+                    .help(failure.help())
+                    .cause(failure);
+        }
+    }
+
+    private List<StoredSnapshot> prune(List<StoredSnapshot> earlier, StoredSnapshot taken) throws Failure {
+        List<StoredSnapshot> deleted = new ArrayList<>();
+        for (StoredSnapshot old : retention.expired(earlier, taken.clusterVersion(), taken.revision(), taken.time())) {
+            try {
+                if (old.delete()) {
+                    deleted.add(old);
+                }
+            } catch (IOException e) {
+                throw Failure.of(Failure.Kind.FAILED, "cannot delete the old snapshot " + old.file())
+                        .why(e + "; " + taken.file() + " was saved"
+                                + (deleted.isEmpty() ? "" : "; deleted " + SnapshotResult.names(deleted)))
+                        .help("check the file's owner and attributes, or delete it by hand");
+            }
+        }
+        return deleted;
+    }
+}

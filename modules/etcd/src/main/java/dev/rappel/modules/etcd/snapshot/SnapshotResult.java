@@ -1,0 +1,91 @@
+package dev.rappel.modules.etcd.snapshot;
+
+import dev.rappel.engine.module.DeclaredOutput;
+import dev.rappel.engine.text.QuantityText;
+import dev.rappel.engine.value.Value;
+import dev.rappel.engine.value.ValueType;
+import dev.rappel.modules.ResultBuilder;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/**
+ * What {@code etcd.snapshot} has done.
+ *
+ * @param host the host of the member that the snapshot was taken from
+ * @param tested whether it has passed a test restore
+ * @param pruned the snapshots that were deleted
+ * @param ahead the job's snapshot with the highest revision, if that is above the new one's
+ */
+record SnapshotResult(
+        StoredSnapshot stored,
+        SnapshotFile content,
+        String host,
+        boolean tested,
+        List<StoredSnapshot> pruned,
+        Optional<StoredSnapshot> ahead) {
+    SnapshotResult {
+        pruned = List.copyOf(pruned);
+    }
+
+    static DeclaredOutput[] outputs() {
+        return new DeclaredOutput[] {
+            new DeclaredOutput("path", ValueType.Simple.TEXT, "The path of the snapshot file."),
+            new DeclaredOutput("sha256", ValueType.Simple.TEXT, "The SHA-256 of the database in the file."),
+            new DeclaredOutput("size", ValueType.Simple.WHOLE, "The file size in bytes."),
+            new DeclaredOutput(
+                    "revision", ValueType.Simple.WHOLE, "The snapshot contains all writes up to this revision."),
+            new DeclaredOutput("job", ValueType.Simple.TEXT, "The job that the snapshot belongs to."),
+            new DeclaredOutput("cluster_id", ValueType.Simple.TEXT, "The ID of the cluster."),
+            new DeclaredOutput(
+                    "source", ValueType.Simple.TEXT, "The host of the member that the snapshot was taken from."),
+            new DeclaredOutput("tested", ValueType.Simple.BOOL, "Whether the snapshot has passed a test restore."),
+            new DeclaredOutput(
+                    "pruned",
+                    new ValueType.Items(ValueType.Simple.TEXT),
+                    "The paths of the snapshots that were deleted.")
+        };
+    }
+
+    /** The fields before the snapshot is taken. */
+    static Value.MapValue placeholder() {
+        Path none = Path.of("");
+        return new SnapshotResult(
+                        new StoredSnapshot(none, "", "", "", 0, Instant.EPOCH),
+                        new SnapshotFile(none, 0, ""),
+                        "",
+                        false,
+                        List.of(),
+                        Optional.empty())
+                .fields();
+    }
+
+    Value.MapValue fields() {
+        return new ResultBuilder()
+                .put("path", stored.file().toString())
+                .put("sha256", content.sha256())
+                .put("size", content.size())
+                .put("revision", stored.revision())
+                .put("job", stored.job())
+                .put("cluster_id", stored.cluster())
+                .put("source", host)
+                .put("tested", tested)
+                .put("pruned", pruned.stream().map(old -> old.file().toString()).toList())
+                .fields();
+    }
+
+    String describe() {
+        return "%s (%s, revision %d, verified) from %s"
+                        .formatted(stored.file(), QuantityText.size(content.size()), stored.revision(), host)
+                + (tested ? "; test restore passed" : "")
+                + (pruned.isEmpty() ? "" : "; deleted " + names(pruned))
+                + ahead.map(old -> "; warning: the cluster's revision has decreased since " + old.name() + " was taken")
+                        .orElse("");
+    }
+
+    static String names(List<StoredSnapshot> snapshots) {
+        return snapshots.stream().map(StoredSnapshot::name).collect(Collectors.joining(", "));
+    }
+}

@@ -1,0 +1,82 @@
+package dev.rappel.modules.etcd.snapshot;
+
+import dev.rappel.engine.text.Failure;
+import dev.rappel.modules.etcd.cluster.ClusterProblem;
+import dev.rappel.modules.etcd.cluster.ClusterState;
+import dev.rappel.modules.etcd.cluster.MemberReason;
+import dev.rappel.modules.etcd.cluster.MemberReport;
+import dev.rappel.modules.etcd.rpc.MemberStatus;
+import java.util.Comparator;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+
+/** Chooses the member that a snapshot is taken from. */
+final class SnapshotSource {
+    /** These say nothing about the member, which may well be serving. */
+    private static final Set<MemberReason> ACCESS_PROBLEMS = EnumSet.of(
+            MemberReason.NO_PERMISSION,
+            MemberReason.TLS,
+            MemberReason.LOGIN_NEEDED,
+            MemberReason.UNIT_NOT_FOUND,
+            MemberReason.PROCESS_NOT_FOUND);
+
+    private static final String RESCUE_HELP =
+            "start a majority of the members; etcd-health.yml shows why they are down."
+                    + " To save the data without a quorum, stop etcd on each host and copy `member` from its data directory;"
+                    + " etcd-restore.yml accepts a copy of member/snap/db as etcd_snapshot";
+
+    private SnapshotSource() {}
+
+    /**
+     * Returns a voter that serves linearizable reads, so that its snapshot has every acknowledged write.
+     *
+     * @param host the task's host, whose member is preferred among equals
+     * @throws Failure of kind REFUSED if there is none, or if the hosts belong to several clusters
+     */
+    static MemberReport.Answered choose(ClusterState cluster, String host, boolean preferFollower) throws Failure {
+        if (!cluster.isOneCluster()) {
+            throw Failure.of(Failure.Kind.REFUSED, "the hosts belong to several clusters")
+                    .why(ClusterProblem.seen(cluster.answered().stream()
+                            .map(member -> new ClusterProblem(
+                                    member.host(),
+                                    "cluster "
+                                            + MemberStatus.hex(member.status().cluster()),
+                                    ""))
+                            .toList()))
+                    .help("select one cluster with -l, or take a snapshot of each with --each");
+        }
+        return cluster.answered().stream()
+                .filter(member -> member.isHealthy() && !member.status().learner())
+                .min(Comparator.comparing((MemberReport.Answered member) ->
+                                preferFollower && member.status().isLeader())
+                        .thenComparing(member -> !member.host().equals(host)))
+                .orElseThrow(() -> noneServes(cluster));
+    }
+
+    private static Failure noneServes(ClusterState cluster) {
+        List<ClusterProblem> problems =
+                cluster.reports().stream().map(SnapshotSource::problem).toList();
+        return Failure.of(Failure.Kind.REFUSED, "no member serves, so no snapshot can be taken")
+                .why(ClusterProblem.seen(problems))
+                .help(ClusterProblem.help(problems));
+    }
+
+    private static ClusterProblem problem(MemberReport report) {
+        return switch (report) {
+            case MemberReport.Unresponsive down ->
+                new ClusterProblem(
+                        down.host(), down.why(), ACCESS_PROBLEMS.contains(down.reason()) ? down.help() : RESCUE_HELP);
+            case MemberReport.Answered member
+            when member.status().leader() == 0 -> new ClusterProblem(member.host(), "it has no leader", RESCUE_HELP);
+            case MemberReport.Answered member ->
+                member.readFailure()
+                        .map(read -> new ClusterProblem(
+                                member.host(),
+                                "it serves no reads: " + read.why(),
+                                ACCESS_PROBLEMS.contains(read.reason()) ? "see etcd-health.yml" : RESCUE_HELP))
+                        .orElseGet(() ->
+                                new ClusterProblem(member.host(), "it is a learner", "include the host of a voter"));
+        };
+    }
+}

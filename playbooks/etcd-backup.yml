@@ -1,0 +1,33 @@
+# Takes one verified snapshot of an etcd cluster from a healthy follower, then prunes this job's older snapshots. It
+# restarts nothing, takes no lock, and works while a minority of the members is down. Exit code 0 means that a good
+# snapshot was saved.
+#
+#   rappel run etcd-backup.yml -i INVENTORY --yes -e etcd_backups=/var/backups/etcd
+#
+# Add --each for several clusters, and --metrics FILE for Prometheus. etcd-restore.yml restores a snapshot.
+#
+# Connection settings are read from each member's configuration. The example inventory documents variables such as
+# etcd_unit or etcd_snapshot_timeout: rappel playbooks --copy etcd-tls.yml
+
+- name: Backup
+  hosts: etcd
+  become: true
+  ignore_unreachable: true
+  defaults: # the inventory or -e can override these
+    etcd_backups: backups
+    etcd_backup_job: "" # schedules that share a directory need different jobs; the default is the playbook's name
+    etcd_backup_keep: 30 # 0 keeps all
+    etcd_backup_max_age: 0s # such as 7d; 0s sets no limit
+    etcd_backup_compare: true # false: do not hash the members' data first, which stalls a large member for seconds
+    etcd_backup_test_restore: false # true: also restore the snapshot into a temporary directory on the follower's host
+  tasks:
+    - name: Take a snapshot
+      etcd.snapshot:
+        folder: "{{etcd_backups}}"
+        job: "{{etcd_backup_job}}"
+        keep: "{{etcd_backup_keep}}"
+        max_age: "{{etcd_backup_max_age}}"
+        prefer_follower: true
+        compare: "{{etcd_backup_compare}}"
+        test_restore: "{{etcd_backup_test_restore}}"
+      run_once: true
