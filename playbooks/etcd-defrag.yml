@@ -47,6 +47,10 @@
       run_once: true
       when: quota.learners != ''
 
+    - name: Compare the members' data
+      etcd.compare:
+      run_once: true
+
     - name: Compact the history
       etcd.compaction:
         keep: "{{etcd_keep_revisions}}"

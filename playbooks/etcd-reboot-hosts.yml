@@ -26,6 +26,10 @@
           the cluster has two voting members and needs both for a quorum: add a third member first, or remove one
       run_once: true
 
+    - name: Compare the members' data
+      etcd.compare:
+      run_once: true
+
     - name: Find the leader
       etcd.member:
 

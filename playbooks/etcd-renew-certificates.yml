@@ -38,6 +38,12 @@
       register: health
       when: renewal.restarts # expired certificates are renewed even if the cluster is unhealthy
 
+    - name: Compare the members' data
+      etcd.compare:
+        optional: true # members with expired certificates cannot be queried
+      run_once: true
+      when: renewal.step != 'none'
+
     - name: Find the leader
       etcd.member:
         must_answer: false

@@ -11,6 +11,10 @@
 # etcd_remove is a comma-separated list of members to remove. A lost member is removed before the new one joins, a live
 # member afterwards. Then delete its host from the inventory, or the next run creates a new member there.
 #
+# No member joins while the voters' data differs. A member whose data differs is removed first, if a majority of the
+# voters agree by hash; its data is kept on its host. A CORRUPT alarm is disarmed once the rest agree. Then run this
+# playbook without etcd_remove, and the host joins again.
+#
 # With kubeadm's static pods, a node that has lost its data rejoins with its own manifest. For a new node, the run prints
 # the `kubeadm join` to run; then run this playbook again.
 #
@@ -27,6 +31,7 @@
         quorum: true
         spare_hosts: true
         allow_alarms: true # free up space once all members are back: etcd-defrag.yml
+        allow_divergence: true
       run_once: true
       register: before
 
@@ -35,6 +40,14 @@
 
     - name: Remove the lost member
       etcd.lost_member:
+      run_once: true
+
+    - name: Remove the member whose data differs
+      etcd.diverged_member:
+      run_once: true
+
+    - name: Disarm the CORRUPT alarm
+      etcd.corrupt_alarm:
       run_once: true
 
     - name: Find the leader

@@ -44,6 +44,10 @@
           the cluster has two voting members and needs both for a quorum: add a third member first, or remove one
       when: etcd_restart_all || !member.fresh
 
+    - name: Compare the members' data
+      etcd.compare:
+      when: etcd_restart_all || !member.fresh
+
     - name: Transfer leadership
       etcd.leader:
       when: etcd_restart_all || !member.fresh

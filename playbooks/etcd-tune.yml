@@ -92,6 +92,11 @@
           the cluster has two voting members and needs both for a quorum: add a third member first, or remove one
       when: member.fresh == false
 
+    - &compare
+      name: Compare the members' data
+      etcd.compare:
+      when: member.fresh == false
+
     - &leader
       name: Transfer leadership
       etcd.leader:
@@ -120,6 +125,7 @@
 
     - *fresh
     - *others
+    - *compare
     - *leader
     - *restart
 

@@ -57,6 +57,11 @@
         authentication: true
       when: step.authentication
 
+    - name: Compare the members' data
+      etcd.compare:
+      run_once: true
+      when: step.left > 0
+
     - name: Stage the binaries
       etcd.binary:
         version: "{{etcd_step_version}}"
@@ -76,6 +81,7 @@
       etcd.snapshot:
         folder: "{{etcd_backups}}"
         keep: 5
+        compare: false # done above
       run_once: true
       when: step.left > 0
 

@@ -24,6 +24,11 @@
         any_patch: "{{etcd_any_patch}}"
       run_once: true
 
+    - name: Compare the members' data
+      etcd.compare:
+        optional: true # a rollback must work on a degraded cluster
+      run_once: true
+
     - name: Stage the binaries
       etcd.binary:
         version: "{{etcd_to}}"

@@ -153,6 +153,14 @@ public interface HostAccess {
         throw Failure.of(Failure.Kind.REFUSED, "\"" + name + "\" can only be started during a run");
     }
 
+    /**
+     * Returns the object that all tasks and hosts of the run share under a key, and creates it on first use. It is not
+     * journalled, so a resumed run starts without it. Outside a run, each call creates a new one.
+     */
+    default <T> T runScoped(Object key, Class<T> type, Supplier<T> create) {
+        return create.get();
+    }
+
     /** Sleeps. Tests override this to avoid waiting. */
     default void pause(Duration time) throws InterruptedException {
         Thread.sleep(time);

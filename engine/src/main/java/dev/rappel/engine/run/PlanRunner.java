@@ -32,6 +32,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -66,6 +67,7 @@ public final class PlanRunner {
                 log,
                 new StopRequest(),
                 new BackgroundTasks(settings.time(), log::emit),
+                new ConcurrentHashMap<>(),
                 new SharedPrompts(prompt),
                 new DisruptionMutex(),
                 new ClusterReservations(inventory, hosts, settings.holder()),

@@ -15,6 +15,7 @@ import dev.rappel.engine.plan.StrategyHostSorter;
 import dev.rappel.engine.text.Failure;
 import java.time.Instant;
 import java.util.List;
+import java.util.concurrent.ConcurrentMap;
 
 /** The state and services shared across one run. */
 record RunContext(
@@ -28,6 +29,7 @@ record RunContext(
         EventLog log,
         StopRequest stop,
         BackgroundTasks background,
+        ConcurrentMap<Object, Object> moduleObjects,
         SharedPrompts prompts,
         DisruptionMutex disruptionLocks,
         ClusterReservations reservations,

@@ -158,6 +158,11 @@ final class TaskHostAccess extends HostAccessWithPeers {
     }
 
     @Override
+    public <T> T runScoped(Object key, Class<T> type, Supplier<T> create) {
+        return type.cast(context.moduleObjects().computeIfAbsent(List.of(type, key), _ -> create.get()));
+    }
+
+    @Override
     public void pause(Duration time) throws InterruptedException {
         context.time().pause(time);
     }

@@ -7,6 +7,7 @@ import dev.rappel.modules.etcd.availability.AvailabilityModule;
 import dev.rappel.modules.etcd.certificates.CertificateFilesModule;
 import dev.rappel.modules.etcd.certificates.ExpiredCaRestartModule;
 import dev.rappel.modules.etcd.certificates.RenewalPreflightModule;
+import dev.rappel.modules.etcd.consistency.CompareModule;
 import dev.rappel.modules.etcd.downgrade.DowngradeModule;
 import dev.rappel.modules.etcd.downgrade.RaftSnapshotModule;
 import dev.rappel.modules.etcd.health.CertificateExpiryModule;
@@ -16,6 +17,8 @@ import dev.rappel.modules.etcd.health.MemberFactsModule;
 import dev.rappel.modules.etcd.health.VerifyModule;
 import dev.rappel.modules.etcd.host.MemberModules;
 import dev.rappel.modules.etcd.leadership.LeaderStepDownModule;
+import dev.rappel.modules.etcd.membership.CorruptAlarmModule;
+import dev.rappel.modules.etcd.membership.DivergedMemberModule;
 import dev.rappel.modules.etcd.membership.JoinModule;
 import dev.rappel.modules.etcd.membership.LeaveModule;
 import dev.rappel.modules.etcd.membership.LostMemberModule;
@@ -58,6 +61,7 @@ public final class EtcdModules implements ModuleSource {
                 new ModuleRegistration(HealthSpecs.MEMBER, MemberFactsModule::new),
                 new ModuleRegistration(HealthSpecs.HEALTH, HealthModule::new),
                 new ModuleRegistration(StatusModule.SPEC, () -> new StatusModule(host.start())),
+                new ModuleRegistration(CompareModule.SPEC, CompareModule::new),
                 new ModuleRegistration(HealthSpecs.VERIFY, VerifyModule::new),
                 new ModuleRegistration(HealthSpecs.CERTIFICATES, CertificateExpiryModule::new),
                 new ModuleRegistration(LeaderStepDownModule.SPEC, LeaderStepDownModule::new),
@@ -78,6 +82,8 @@ public final class EtcdModules implements ModuleSource {
                 new ModuleRegistration(
                         PreflightModule.SPEC, () -> new PreflightModule(host.discovery(), host.releases())),
                 new ModuleRegistration(LostMemberModule.SPEC, LostMemberModule::new),
+                new ModuleRegistration(DivergedMemberModule.SPEC, DivergedMemberModule::new),
+                new ModuleRegistration(CorruptAlarmModule.SPEC, CorruptAlarmModule::new),
                 new ModuleRegistration(JoinModule.SPEC, () -> new JoinModule(host.discovery(), host.start())),
                 new ModuleRegistration(LeaveModule.SPEC, () -> new LeaveModule(host.discovery())),
                 new ModuleRegistration(StrayMemberModule.SPEC, () -> new StrayMemberModule(host.discovery())),

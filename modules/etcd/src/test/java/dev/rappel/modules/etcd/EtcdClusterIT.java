@@ -23,7 +23,7 @@ import dev.rappel.modules.etcd.cluster.ClusterState;
 import dev.rappel.modules.etcd.cluster.MemberAccess;
 import dev.rappel.modules.etcd.cluster.MemberConnector;
 import dev.rappel.modules.etcd.cluster.MemberReport;
-import dev.rappel.modules.etcd.health.DataComparison;
+import dev.rappel.modules.etcd.consistency.DataComparator;
 import dev.rappel.modules.etcd.health.HealthArguments;
 import dev.rappel.modules.etcd.health.HealthModule;
 import dev.rappel.modules.etcd.rpc.AuthStatus;
@@ -193,11 +193,9 @@ final class EtcdClusterIT {
         }
         cluster.machine(first().name()).exec("systemctl restart etcd");
         etcd.settle(Duration.ofMinutes(2));
-        DataComparison.compare(
-                first(),
-                MemberAccess.DEFAULTS,
-                ClusterQuery.at(first(), MemberAccess.DEFAULTS),
-                Duration.ofSeconds(30));
+        new DataComparator(first(), MemberAccess.DEFAULTS)
+                .hashes(Duration.ofSeconds(30))
+                .requireAgreement(Failure.Kind.FAILED);
     }
 
     /** A partitioned member rejoins shortly after the network heals. */
@@ -212,8 +210,8 @@ final class EtcdClusterIT {
                 .map(MemberReport::host)
                 .orElseThrow();
         HealthModule health = new HealthModule();
-        ModuleCall<HealthArguments> call =
-                ModuleCall.of(new HealthArguments(Duration.ZERO, false, false, false, false, MemberAccess.DEFAULTS));
+        ModuleCall<HealthArguments> call = ModuleCall.of(
+                new HealthArguments(Duration.ZERO, false, false, false, false, false, MemberAccess.DEFAULTS));
         faults.inject(leader, cut);
         try {
             while (ClusterQuery.at(first(), MemberAccess.DEFAULTS)

@@ -247,7 +247,7 @@ final class EtcdModulesIT {
     }
 
     private static HealthArguments healthArguments() {
-        return new HealthArguments(Duration.ofSeconds(5), false, false, false, false, MemberAccess.DEFAULTS);
+        return new HealthArguments(Duration.ofSeconds(5), false, false, false, false, false, MemberAccess.DEFAULTS);
     }
 
     private static LeaderStepDownArguments leaderArguments() {

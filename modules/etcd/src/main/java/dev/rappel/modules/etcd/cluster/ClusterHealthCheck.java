@@ -25,17 +25,6 @@ public final class ClusterHealthCheck {
 
     private ClusterHealthCheck() {}
 
-    /**
-     * Returns instructions for replacing a member with corrupt data. No playbook can run while such a member exists,
-     * so any downgrade in progress must be cancelled manually.
-     */
-    public static String replaceHelp(ClusterState state, String memberId) {
-        return downgrade(state)
-                        .map(_ -> "cancel the downgrade first: etcdctl downgrade cancel; then ")
-                        .orElse("")
-                + replaceHelp(memberId);
-    }
-
     /** Returns all problems of the cluster; empty if it is healthy. */
     public static List<ClusterProblem> findings(ClusterState state) {
         List<ClusterProblem> found = new ArrayList<>();
@@ -335,16 +324,16 @@ public final class ClusterHealthCheck {
                                         + " too small, raise it and run etcd-rolling-restart.yml, then etcdctl alarm"
                                         + " disarm";
                             case MemberAlarm.CORRUPT ->
-                                replaceHelp(state, alarm.member() == 0 ? "ID" : MemberStatus.hex(alarm.member()))
-                                        + "; only then run etcdctl alarm disarm";
+                                "the alarm may name an intact member, so keep all data and run etcd-replace-member.yml: it compares hashes, and"
+                                        + " names the member to remove or disarms the alarm";
                             default -> "fix the cause, then run etcdctl alarm disarm";
                         }))
                 .toList();
     }
 
-    /** Returns instructions for replacing a member whose data is lost or corrupt. */
-    static String replaceHelp(String memberId) {
-        return "replace that member, because its data cannot be repaired: etcdctl member remove %s, empty its data directory, etcdctl member add"
-                .formatted(memberId);
+    /** Returns instructions for replacing a member that has lost its data. */
+    static String replaceHelp(String member) {
+        return "run etcd-replace-member.yml -e etcd_remove=" + member + ", then that playbook without options. It"
+                + " needs a majority of the voters, and keeps a copy of the member's data on the host";
     }
 }

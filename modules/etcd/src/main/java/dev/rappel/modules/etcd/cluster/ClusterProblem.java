@@ -1,5 +1,6 @@
 package dev.rappel.modules.etcd.cluster;
 
+import dev.rappel.engine.text.Failure;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -26,6 +27,11 @@ public record ClusterProblem(String who, String seen, String help) {
                         e.getKey().getFirst(),
                         e.getKey().getLast()))
                 .toList();
+    }
+
+    /** Returns a failure that lists the problems and their remedies. */
+    public static Failure failure(Failure.Kind kind, String what, List<ClusterProblem> findings) {
+        return Failure.of(kind, what).why(seen(findings)).help(help(findings));
     }
 
     /** Joins the problems into one line, grouping the hosts that share an observation. */

@@ -135,7 +135,7 @@ public record ClusterState(List<MemberReport> reports, Map<String, String> units
     }
 
     /** Like {@link #name}, but also names an unresponsive voter by its host if that is unambiguous. */
-    String voterName(ListedMember voter) {
+    public String voterName(ListedMember voter) {
         boolean onlyOne = unresponsive().size() == 1
                 && voters().stream().filter(other -> byId(other.id()).isEmpty()).count() == 1;
         return unresponsive().stream()

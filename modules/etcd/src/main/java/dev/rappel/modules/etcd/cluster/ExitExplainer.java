@@ -60,7 +60,7 @@ enum ExitExplainer {
      */
     LOST_DATA(
             "has already been bootstrapped|raft log corrupted, truncated, or lost",
-            "it has lost its data but is still in the member list: " + ClusterHealthCheck.replaceHelp("ID"));
+            "it has lost its data but is still in the member list: " + ClusterHealthCheck.replaceHelp("NAME"));
 
     private final Pattern pattern;
     private final String help;

@@ -1,7 +1,6 @@
 package dev.rappel.modules.etcd.cluster;
 
 import dev.rappel.modules.etcd.rpc.ListedMember;
-import dev.rappel.modules.etcd.rpc.MemberStatus;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -16,7 +15,7 @@ final class RebootstrappedMemberCheck {
     static List<ClusterProblem> findings(ClusterState state) {
         return state.answered().stream()
                 .filter(a -> a.members().size() == 1)
-                .flatMap(a -> staleEntry(state, a).map(l -> finding(state, a, l)).stream())
+                .flatMap(a -> staleEntry(state, a).map(l -> finding(a, l)).stream())
                 .toList();
     }
 
@@ -41,11 +40,11 @@ final class RebootstrappedMemberCheck {
                 .noneMatch(a -> a.status().id() == listed.id());
     }
 
-    private static ClusterProblem finding(ClusterState state, MemberReport.Answered alone, ListedMember before) {
+    private static ClusterProblem finding(MemberReport.Answered alone, ListedMember before) {
         return new ClusterProblem(
                 alone.host(),
                 "lost its data and bootstrapped a new cluster; the other members still list it as "
                         + ClusterHealthCheck.describe(before),
-                ClusterHealthCheck.replaceHelp(state, MemberStatus.hex(before.id())));
+                ClusterHealthCheck.replaceHelp(before.name()));
     }
 }

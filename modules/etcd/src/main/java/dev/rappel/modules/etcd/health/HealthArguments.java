@@ -23,10 +23,16 @@ public record HealthArguments(
         boolean quorum,
 
         @Doc("Ignore alarms, so that members can be restarted with the change that fixes them, such as a larger"
-                + " quota. A CORRUPT alarm always blocks, because no restart fixes it.")
+                + " quota. A CORRUPT alarm still blocks, because no restart fixes it.")
         @DefaultValue("false")
         @ExampleValue("true")
         boolean allowAlarms,
+
+        @Doc(
+                "Ignore a CORRUPT alarm and members whose revisions differ. Intended for playbooks that replace such members.")
+        @DefaultValue("false")
+        @ExampleValue("true")
+        boolean allowDivergence,
 
         @Doc("Ignore hosts without a member of the cluster, such as hosts about to join or just removed.")
         @DefaultValue("false")

@@ -20,6 +20,7 @@ import dev.rappel.modules.etcd.cluster.MemberAccessByHost;
 import dev.rappel.modules.etcd.cluster.MemberConnector;
 import dev.rappel.modules.etcd.cluster.MemberReport;
 import dev.rappel.modules.etcd.cluster.PendingDowngradeProbe;
+import dev.rappel.modules.etcd.consistency.DataComparator;
 import dev.rappel.modules.etcd.host.restart.PeerConnections;
 import dev.rappel.modules.etcd.rpc.DowngradeStatus;
 import dev.rappel.modules.etcd.rpc.EtcdClient;
@@ -101,7 +102,7 @@ public final class HealthModule implements ReadOnlyModule<HealthArguments, Healt
                 ? ClusterHealthCheck.ofAnswered(cluster)
                 : ClusterHealthCheck.findings(cluster);
         List<ClusterProblem> alarms =
-                args.allowAlarms() ? ClusterHealthCheck.alarms(cluster, a -> !a.isCorrupt()) : List.of();
+                ClusterHealthCheck.alarms(cluster, a -> a.isCorrupt() ? args.allowDivergence() : args.allowAlarms());
         List<ClusterProblem> spare = args.spareHosts() ? ClusterHealthCheck.nonMemberHosts(cluster) : List.of();
         List<ClusterProblem> problems = findings.stream()
                 .filter(f -> !alarms.contains(f) && !spare.contains(f))
@@ -122,6 +123,11 @@ public final class HealthModule implements ReadOnlyModule<HealthArguments, Healt
             throws Failure, InterruptedException {
         HealthArguments args = call.args();
         List<ClusterProblem> findings = findings(cluster, args);
+        if (findings.isEmpty() && !args.allowDivergence()) {
+            findings = new DataComparator(host, connections(call))
+                    .revisions(cluster)
+                    .differences();
+        }
         return findings.isEmpty() && !args.timeout().isZero() && !args.quorum()
                 ? PeerConnections.isolatedVoters(host, connections(call), cluster)
                 : findings;

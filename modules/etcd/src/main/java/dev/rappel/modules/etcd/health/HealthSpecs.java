@@ -45,7 +45,8 @@ public final class HealthSpecs {
                     "etcd.health", HealthArguments.class, """
                     Checks that the cluster is healthy: every member, including learners, is on exactly \
                     one host of the play and serves a read (linearizable for voters); all agree on the \
-                    leader and the member list; none lags far behind; and no alarm is active. All \
+                    leader and the member list; none lags far behind or has another revision at the \
+                    same applied index; and no alarm is active. All \
                     problems are reported at once, each with the member and a remedy.\
                     """, """
                     - name: Wait for a healthy cluster

@@ -49,9 +49,7 @@ public final class Poller {
                 return;
             }
             if (countdown.isOver()) {
-                throw Failure.of(Failure.Kind.FAILED, timeoutMessage)
-                        .why(ClusterProblem.seen(findings))
-                        .help(ClusterProblem.help(findings));
+                throw ClusterProblem.failure(Failure.Kind.FAILED, timeoutMessage, findings);
             }
             host.reportProgress("waiting " + countdown + ": " + ClusterProblem.seen(findings));
             rest.sleep();

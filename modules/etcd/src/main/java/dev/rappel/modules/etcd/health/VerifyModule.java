@@ -16,7 +16,11 @@ import dev.rappel.modules.etcd.cluster.ClusterProblem;
 import dev.rappel.modules.etcd.cluster.ClusterQuery;
 import dev.rappel.modules.etcd.cluster.ClusterState;
 import dev.rappel.modules.etcd.cluster.MemberAccessByHost;
+import dev.rappel.modules.etcd.cluster.MemberConnector;
+import dev.rappel.modules.etcd.consistency.DataComparator;
+import dev.rappel.modules.etcd.consistency.DataComparison;
 import dev.rappel.modules.etcd.host.restart.PeerConnections;
+import dev.rappel.modules.etcd.rpc.EtcdClient;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -72,21 +76,37 @@ public final class VerifyModule implements ReadOnlyModule<VerifyArguments, Verif
             return new State(findings, 0);
         }
         // Hashing is expensive, so it runs only after all cheap checks pass.
-        DataComparison data = DataComparison.at(host, connections, cluster, args.hashTimeout());
-        data.checkNoWritesLost(args.revision());
-        if (data.findings().isEmpty()) {
-            host.reportOutcome("%s healthy on %s, identical data (%s, revision %d)"
-                    .formatted(
-                            QuantityText.count(cluster.answered().size(), "member"),
-                            cluster.answered().stream()
-                                    .map(member -> member.status().version())
-                                    .distinct()
-                                    .sorted()
-                                    .collect(Collectors.joining(" and ")),
-                            QuantityText.count(data.keys(), "key"),
-                            data.revision()));
+        DataComparison data = new DataComparator(host, connections).hashes(args.hashTimeout());
+        data.requireNoDifference(Failure.Kind.FAILED);
+        if (!data.whyInconclusive().isEmpty()) {
+            return new State(data.whyInconclusive(), 0);
         }
-        return new State(data.findings(), data.keys());
+        long revision = data.groups().getFirst().revision();
+        requireNoLostWrites(revision, args.revision());
+        long keys;
+        try (EtcdClient rpc = MemberConnector.open(cluster.voterHost(host), connections)) {
+            keys = rpc.countKeys();
+        }
+        host.reportOutcome("%s healthy on %s, identical data (%s, revision %d)"
+                .formatted(
+                        QuantityText.count(cluster.answered().size(), "member"),
+                        cluster.answered().stream()
+                                .map(member -> member.status().version())
+                                .distinct()
+                                .sorted()
+                                .collect(Collectors.joining(" and ")),
+                        QuantityText.count(keys, "key"),
+                        revision));
+        return new State(List.of(), keys);
+    }
+
+    /** Fails if the revision is lower than before, which means that writes were lost. */
+    static void requireNoLostWrites(long revision, long before) throws Failure {
+        if (revision < before) {
+            throw Failure.of(Failure.Kind.FAILED, "writes are lost")
+                    .why("the cluster: its data is at revision " + revision + ", but was at " + before)
+                    .help("compare with the snapshot before continuing");
+        }
     }
 
     @Override

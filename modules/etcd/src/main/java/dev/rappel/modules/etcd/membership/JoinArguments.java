@@ -7,6 +7,7 @@ import dev.rappel.engine.value.Doc;
 import dev.rappel.engine.value.ExampleValue;
 import dev.rappel.engine.value.FlattenedRecord;
 import dev.rappel.modules.etcd.cluster.MemberAccess;
+import dev.rappel.modules.etcd.consistency.HashTimeout;
 import dev.rappel.modules.etcd.host.restart.MemberRestartArguments;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -45,6 +46,7 @@ public record JoinArguments(
         @ExampleValue("15m")
         Optional<Duration> deadline,
 
+        @FlattenedRecord HashTimeout hash,
         @FlattenedRecord MemberAccess access) {
     /** The write throughput of a slow disk. */
     private static final long SLOW_DISK_BYTES_PER_SECOND = 5_000_000;

@@ -14,10 +14,12 @@ import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.module.Upload;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
+import dev.rappel.modules.etcd.cluster.ClusterProblem;
 import dev.rappel.modules.etcd.cluster.ClusterQuery;
 import dev.rappel.modules.etcd.cluster.ClusterState;
 import dev.rappel.modules.etcd.cluster.MemberAccessByHost;
 import dev.rappel.modules.etcd.cluster.MemberReport;
+import dev.rappel.modules.etcd.consistency.DataComparator;
 import dev.rappel.modules.etcd.host.member.DiscoveredMember;
 import dev.rappel.modules.etcd.host.member.MemberDiscovery;
 import dev.rappel.modules.etcd.host.member.MemberTimeouts;
@@ -33,6 +35,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Adds a host to the cluster as a voting member. */
 public final class JoinModule implements Module<JoinArguments, JoinModule.State> {
@@ -41,13 +44,16 @@ public final class JoinModule implements Module<JoinArguments, JoinModule.State>
      *
      * @param left the actions that remain until the host runs a voting member
      * @param refusal why the host cannot join
+     * @param divergence the signs that the voters hold different data
      * @param warnings warnings about the state of the cluster after the play, and steps left to the operator
      */
-    public record State(List<Act> left, Optional<Failure> refusal, List<String> warnings) {
-        private static final State DONE = new State(List.of(), Optional.empty(), List.of());
+    public record State(
+            List<Act> left, Optional<Failure> refusal, List<ClusterProblem> divergence, List<String> warnings) {
+        private static final State DONE = new State(List.of(), Optional.empty(), List.of(), List.of());
 
         public State {
             left = List.copyOf(left);
+            divergence = List.copyOf(divergence);
             warnings = List.copyOf(warnings);
         }
     }
@@ -55,7 +61,8 @@ public final class JoinModule implements Module<JoinArguments, JoinModule.State>
     public static final ModuleSpec<JoinArguments> SPEC = ModuleSpec.of("etcd.join", JoinArguments.class, """
         Adds the host to the cluster as a voting member. A host without a member gets the binary, \
         unit and options of a healthy member, with its own names and addresses. The new member joins \
-        as a learner with an empty data directory, and is promoted once it has caught up. \
+        as a learner with an empty data directory, and is promoted once it has caught up. It \
+        receives the leader's database, so the run first checks that the voters agree by hash. \
         Certificates and keys come from a directory that you provide. A static pod rejoins with its own \
         manifest; for a new node among static pods, the task prints the `kubeadm join` to run.\
         """, """
@@ -118,20 +125,39 @@ public final class JoinModule implements Module<JoinArguments, JoinModule.State>
                     UnreachableHostsCheck.check(
                             host.unreachableHosts(), call.excludedHosts().get(), leaving, locator);
                 }
+                if (!voter && !leaving.includesHost(host.name())) {
+                    List<ClusterProblem> divergence =
+                            new DataComparator(host, connections(call)).signsOfDivergence(cluster);
+                    if (!divergence.isEmpty()) {
+                        return new State(List.of(), Optional.empty(), divergence, List.of());
+                    }
+                }
                 JoinPlanner.Remaining remaining =
                         voter ? JoinPlanner.Remaining.of(List.of()) : left(host, call, leaving, own);
                 List<String> warnings = new ArrayList<>(first ? warnings(leaving) : List.of());
                 remaining.instructions().ifPresent(warnings::add);
-                return new State(remaining.acts(), Optional.empty(), warnings);
+                boolean compare = call.done().isEmpty() && cluster.voters().size() > 1;
+                return new State(
+                        compare ? afterComparison(remaining) : remaining.acts(), Optional.empty(), List.of(), warnings);
             } catch (Failure refused) {
                 if (refused.kind() == Failure.Kind.UNREACHABLE) {
                     throw refused;
                 }
                 // No earlier task can lift this refusal: the planner already skips the causes that
                 // they remove.
-                return new State(List.of(), Optional.of(refused), List.of());
+                return new State(List.of(), Optional.of(refused), List.of(), List.of());
             }
         });
+    }
+
+    /** Puts the comparison before the join, also before one that is left to the operator. */
+    private static List<Act> afterComparison(JoinPlanner.Remaining remaining) {
+        if (remaining.acts().isEmpty() && remaining.instructions().isEmpty()) {
+            return List.of();
+        }
+        Act check = DataComparator.check("identical on the voters, because a new member copies the leader's");
+        return Stream.concat(Stream.of(check.withNote(remaining.instructions().orElse(""))), remaining.acts().stream())
+                .toList();
     }
 
     private static List<String> warnings(MembersToRemove leaving) {
@@ -169,6 +195,11 @@ public final class JoinModule implements Module<JoinArguments, JoinModule.State>
         if (state.refusal.isPresent()) {
             return new Change.Blocked<>(
                     state.refusal.get().getMessage(), state.refusal.get().help());
+        } else if (!state.divergence.isEmpty()) {
+            return new Change.Blocked<>(
+                    "no member joins while the data may differ: " + ClusterProblem.seen(state.divergence),
+                    ClusterProblem.help(state.divergence),
+                    Change.Lifted.BY_ACTS);
         }
         return state.left.isEmpty() ? new Change.None<>() : new Change.Some<>(state.left, State.DONE, Set.of());
     }
@@ -176,6 +207,12 @@ public final class JoinModule implements Module<JoinArguments, JoinModule.State>
     @Override
     public Value.MapValue act(HostAccess host, ModuleCall<JoinArguments> call, Act act)
             throws Failure, InterruptedException {
+        if (act.kind() == Act.Kind.CHECK) {
+            new DataComparator(host, connections(call))
+                    .hashesOncePerRun(call.args().hash().hashTimeout())
+                    .requireAgreement(Failure.Kind.REFUSED);
+            return ModuleCall.nothing();
+        }
         StepRunner.run(host, act.subject() + " was not changed", act.steps());
         Optional<JoinStep> step = act.effects(JoinStep.class).findFirst();
         if (step.isPresent()) {
@@ -266,8 +303,10 @@ public final class JoinModule implements Module<JoinArguments, JoinModule.State>
 
     @Override
     public Undo undo(State before, ModuleCall<JoinArguments> call, Change.Some<State> change) {
-        return new Undo.Impossible(
-                "the member is not promoted until it is serving; run the playbook again to resume the join");
+        return change.acts().stream().noneMatch(act -> act.kind().changes())
+                ? new Undo.Nothing()
+                : new Undo.Impossible(
+                        "the member is not promoted until it is serving; run the playbook again to resume the join");
     }
 
     @Override

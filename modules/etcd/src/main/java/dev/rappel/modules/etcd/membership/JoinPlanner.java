@@ -99,9 +99,7 @@ record JoinPlanner(
                         .findFirst());
         checkNoDowngrade(template);
         String instructions = KubeadmJoin.instructions(host.name(), template.host(), member);
-        List<ListedMember> serving = leaving.listed().stream()
-                .filter(m -> !leaving.lost().contains(m))
-                .toList();
+        List<ListedMember> serving = leaving.serving();
         if (!serving.isEmpty()) {
             throw refused(
                     "%s must join before %s is removed".formatted(host.name(), MembersToRemove.names(serving)),

@@ -15,10 +15,12 @@ import dev.rappel.engine.module.StepRunner;
 import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
+import dev.rappel.modules.etcd.cluster.ClusterProblem;
 import dev.rappel.modules.etcd.cluster.ClusterQuery;
 import dev.rappel.modules.etcd.cluster.ClusterState;
 import dev.rappel.modules.etcd.cluster.MemberAccessByHost;
 import dev.rappel.modules.etcd.cluster.MemberReport;
+import dev.rappel.modules.etcd.consistency.DataComparator;
 import dev.rappel.modules.etcd.host.member.DiscoveredMember;
 import dev.rappel.modules.etcd.host.member.HostProblem;
 import dev.rappel.modules.etcd.host.member.MemberDiscovery;
@@ -41,13 +43,22 @@ public final class LeaveModule implements Module<RemovalArguments, LeaveModule.S
      * @param voters the number of voters after the removal, including those that join first
      * @param local the member's installation; empty on other hosts
      * @param held the directories that contain its data
+     * @param divergence the signs that the members hold different data, while it serves
+     * @param dissents whether its hash is known to differ from the majority's
      */
     public record State(
-            Optional<ListedMember> member, int voters, Optional<DiscoveredMember> local, List<String> held) {
-        private static final State OTHER = new State(Optional.empty(), 0, Optional.empty(), List.of());
+            Optional<ListedMember> member,
+            int voters,
+            Optional<DiscoveredMember> local,
+            List<String> held,
+            List<ClusterProblem> divergence,
+            boolean dissents) {
+        private static final State OTHER =
+                new State(Optional.empty(), 0, Optional.empty(), List.of(), List.of(), false);
 
         public State {
             held = List.copyOf(held);
+            divergence = List.copyOf(divergence);
         }
     }
 
@@ -55,7 +66,8 @@ public final class LeaveModule implements Module<RemovalArguments, LeaveModule.S
             ModuleSpec.of("etcd.leave", RemovalArguments.class, """
                 Removes the named member: transfers leadership, stops it and removes it from the member \
                 list, then disables its unit or static pod and renames its data. A guard checks just beforehand that the \
-                cluster retains its quorum. Other hosts are not changed.\
+                cluster retains its quorum. The voters must agree by hash, unless this member is the one that differs from \
+                the majority. Other hosts are not changed.\
                 """, """
                 - name: Remove the member of the old host
                   etcd.leave:
@@ -125,11 +137,18 @@ public final class LeaveModule implements Module<RemovalArguments, LeaveModule.S
                 throw PeerContact.notLost(heard.get());
             }
         }
+        Optional<ListedMember> serving = leaving.on(host.name()).filter(leaving.serving()::contains);
+        int voters = votersAfterRemoval(cluster, leaving);
+        DataComparator comparator = new DataComparator(host, connections(call));
+        List<ClusterProblem> divergence = serving.isPresent() ? comparator.signsOfDivergence(cluster) : List.of();
+        // Only damaged data justifies leaving two voters, so this is the one plan that needs hashes.
+        boolean dissents = serving.filter(m -> !m.learner()).isPresent()
+                && voters == 2
+                && divergence.isEmpty()
+                && DivergenceRules.dissents(
+                        comparator.hashesOncePerRun(call.args().hash().hashTimeout()), serving.get());
         return new State(
-                leaving.on(host.name()).filter(m -> !MembersToRemove.isUnavailable(m, cluster)),
-                votersAfterRemoval(cluster, leaving),
-                Optional.of(member),
-                DataDirectories.of(member).held(host));
+                serving, voters, Optional.of(member), DataDirectories.of(member).held(host), divergence, dissents);
     }
 
     /**
@@ -156,13 +175,28 @@ public final class LeaveModule implements Module<RemovalArguments, LeaveModule.S
         DiscoveredMember local = state.local.get();
         List<Act> acts = new ArrayList<>();
         if (state.member.isPresent()) {
-            if (!state.member.get().learner() && (state.voters == 0 || state.voters == 2)) {
+            if (!state.divergence.isEmpty()) {
+                // etcd.diverged_member removes it earlier in the playbook.
+                return new Change.Blocked<>(
+                        ClusterProblem.seen(state.divergence),
+                        ClusterProblem.help(state.divergence),
+                        Change.Lifted.BY_ACTS);
+            }
+            boolean votes = !state.member.get().learner();
+            if (votes && (state.voters == 0 || (state.voters == 2 && !state.dissents))) {
                 return new Change.Blocked<>(
                         state.voters == 0
                                 ? state.member.get().name() + " is the only voter of the cluster"
                                 : "removing %s leaves two voters, and the cluster stops if either fails"
                                         .formatted(state.member.get().name()),
                         "add a new host to the inventory group etcd, so that a new member joins first");
+            }
+            if (votes) {
+                acts.add(DataComparator.check(
+                                state.dissents
+                                        ? "this member differs from the majority"
+                                        : "identical on the voters, or this member differs from the majority")
+                        .withEffects(List.of(new RemovalCandidates(List.of(state.member.get())))));
             }
             acts.add(removal(state.member.get(), state.voters, local));
         }
@@ -248,7 +282,12 @@ public final class LeaveModule implements Module<RemovalArguments, LeaveModule.S
     public Value.MapValue act(HostAccess host, ModuleCall<RemovalArguments> call, Act act)
             throws Failure, InterruptedException {
         MemberAccessByHost connections = connections(call);
-        if (LeadershipTransfer.is(act)) {
+        if (act.kind() == Act.Kind.CHECK) {
+            DivergenceRules.requireSafeLeave(
+                    new DataComparator(host, connections)
+                            .hashesOncePerRun(call.args().hash().hashTimeout()),
+                    RemovalCandidates.of(act).members());
+        } else if (LeadershipTransfer.is(act)) {
             var _ = new LeadershipTransfer(connections, Optional.empty()).from(host);
         } else if (act.disrupts() && act.steps().isEmpty()) {
             new MembershipChange(host, connections)

@@ -13,7 +13,9 @@ import dev.rappel.engine.value.Value;
 import dev.rappel.modules.etcd.cluster.ClusterQuery;
 import dev.rappel.modules.etcd.cluster.ClusterState;
 import dev.rappel.modules.etcd.cluster.MemberAccessByHost;
+import dev.rappel.modules.etcd.consistency.DataComparator;
 import dev.rappel.modules.etcd.rpc.ListedMember;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -25,7 +27,8 @@ public final class LostMemberModule implements Module<RemovalArguments, LostMemb
                 Removes the named member from the member list if it is not serving, for example because its \
                 host is gone. A serving member is kept: `etcd.leave` removes it once the quorum does not need \
                 it. A voter still connected to its peers is not considered lost, even if its host is unreachable. If no \
-                member is named, all members must be serving.\
+                member is named, all members must be serving. Under a CORRUPT alarm, or if revisions differ, a \
+                majority of the voters must agree by hash.\
                 """, """
                 - name: Remove the member of the lost host
                   etcd.lost_member:
@@ -60,6 +63,12 @@ public final class LostMemberModule implements Module<RemovalArguments, LostMemb
                 call.args().names(),
                 cluster,
                 LearnerHosts.find(host, cluster, name -> call.on(name).address())));
+        if (search instanceof LostMemberSearch.Named named
+                && !new DataComparator(host, connections(call))
+                        .signsOfDivergence(cluster)
+                        .isEmpty()) {
+            search = new LostMemberSearch.Disputed(named);
+        }
         return PeerContact.findHeard(
                         host,
                         connections(call),
@@ -74,6 +83,7 @@ public final class LostMemberModule implements Module<RemovalArguments, LostMemb
     public Change<LostMemberSearch> diff(LostMemberSearch state, ModuleCall<RemovalArguments> call) {
         return switch (state) {
             case LostMemberSearch.None _ -> new Change.None<>();
+            case LostMemberSearch.Disputed(LostMemberSearch.Named named) -> afterCheck(diff(named, call));
             case LostMemberSearch.Heard(ListedMember member) -> {
                 Failure refusal = PeerContact.notLost(member);
                 yield new Change.Blocked<>(refusal.what(), refusal.help());
@@ -106,11 +116,25 @@ public final class LostMemberModule implements Module<RemovalArguments, LostMemb
         };
     }
 
+    private static Change<LostMemberSearch> afterCheck(Change<LostMemberSearch> removal) {
+        if (!(removal instanceof Change.Some<LostMemberSearch> some)) {
+            return removal;
+        }
+        List<Act> acts = new ArrayList<>(some.acts());
+        acts.addFirst(DataComparator.check("a majority of the voters agree"));
+        return new Change.Some<>(acts, some.promised(), some.unknown());
+    }
+
     @Override
     public Value.MapValue act(HostAccess host, ModuleCall<RemovalArguments> call, Act act)
             throws Failure, InterruptedException {
-        new MembershipChange(host, connections(call))
-                .remove(PlannedMemberRemoval.of(act).member());
+        if (act.kind() == Act.Kind.CHECK) {
+            DivergenceRules.requireMajority(new DataComparator(host, connections(call))
+                    .hashes(call.args().hash().hashTimeout()));
+        } else {
+            new MembershipChange(host, connections(call))
+                    .remove(PlannedMemberRemoval.of(act).member());
+        }
         return ModuleCall.nothing();
     }
 

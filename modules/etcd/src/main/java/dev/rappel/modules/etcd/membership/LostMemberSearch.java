@@ -27,6 +27,9 @@ public sealed interface LostMemberSearch {
         }
     }
 
+    /** The named members are not serving, and the others may differ: a lost member's data may be needed to decide. */
+    record Disputed(Named named) implements LostMemberSearch {}
+
     /** A member is not serving, and the operator has named no member to remove. */
     record Unnamed(ListedMember member) implements LostMemberSearch {}
 
@@ -37,6 +40,7 @@ public sealed interface LostMemberSearch {
     default List<ListedMember> suspects() {
         return switch (this) {
             case Named named -> named.members();
+            case Disputed(Named named) -> named.members();
             case Unnamed(ListedMember member) -> List.of(member);
             case None _, Heard _ -> List.of();
         };

@@ -91,6 +91,11 @@ record MembersToRemove(
         return listed.stream().filter(m -> isUnavailable(m, cluster)).toList();
     }
 
+    /** Returns the members to remove that are serving. */
+    List<ListedMember> serving() {
+        return listed.stream().filter(m -> !isUnavailable(m, cluster)).toList();
+    }
+
     /** The member to remove on a host, if any. */
     Optional<ListedMember> on(String host) {
         return cluster.on(host)

@@ -6,12 +6,13 @@ import dev.rappel.engine.value.Doc;
 import dev.rappel.engine.value.ExampleValue;
 import dev.rappel.engine.value.FlattenedRecord;
 import dev.rappel.modules.etcd.cluster.MemberAccess;
+import dev.rappel.modules.etcd.consistency.HashTimeout;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Arguments of {@code etcd.lost_member} and {@code etcd.leave}. */
+/** Arguments of the modules that remove members. */
 public record RemovalArguments(
         @Doc("The members to remove, separated by commas: names or ids from `etcdctl member list`, or host names."
                 + " If omitted, no member is removed.")
@@ -31,6 +32,7 @@ public record RemovalArguments(
         @ExampleValue("10.0.0.14")
         Optional<String> address,
 
+        @FlattenedRecord HashTimeout hash,
         @FlattenedRecord MemberAccess access) {
     static final String VARIABLE = "etcd_remove";
 

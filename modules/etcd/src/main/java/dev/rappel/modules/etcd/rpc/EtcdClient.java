@@ -6,7 +6,6 @@ import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
 import dev.rappel.modules.net.HttpConnection;
 import io.etcd.jetcd.api.AlarmRequest;
-import io.etcd.jetcd.api.AlarmType;
 import io.etcd.jetcd.api.ClusterGrpc;
 import io.etcd.jetcd.api.CompactionRequest;
 import io.etcd.jetcd.api.DefragmentRequest;
@@ -299,7 +298,7 @@ public final class EtcdClient implements AutoCloseable {
         AlarmRequest request = AlarmRequest.newBuilder()
                 .setAction(AlarmRequest.AlarmAction.DEACTIVATE)
                 .setMemberID(alarm.member())
-                .setAlarm(AlarmType.valueOf(alarm.kind()))
+                .setAlarmValue(alarm.number())
                 .build();
         var _ = callMaintenance("disarm the alarm " + alarm.kind(), CALL_TIMEOUT, stub -> stub.alarm(request));
     }

@@ -1,6 +1,7 @@
 package dev.rappel.modules.etcd.rpc;
 
 import io.etcd.jetcd.api.AlarmMember;
+import io.etcd.jetcd.api.AlarmType;
 import java.io.IOException;
 
 /**
@@ -13,12 +14,20 @@ public record MemberAlarm(long member, String kind) {
     public static final String CORRUPT = "CORRUPT";
 
     private static final String NO_SPACE = "NOSPACE";
+    private static final int CORRUPT_NUMBER = 2;
 
     /** Converts an alarm from jetcd. CORRUPT is recognized by its number, because jetcd's enum lacks it. */
     static MemberAlarm of(AlarmMember alarm) {
         return new MemberAlarm(
                 alarm.getMemberID(),
-                alarm.getAlarmValue() == 2 ? CORRUPT : alarm.getAlarm().name());
+                alarm.getAlarmValue() == CORRUPT_NUMBER
+                        ? CORRUPT
+                        : alarm.getAlarm().name());
+    }
+
+    /** Returns the number of the alarm type in etcd's API. */
+    int number() {
+        return isCorrupt() ? CORRUPT_NUMBER : AlarmType.valueOf(kind).getNumber();
     }
 
     /** Parses a key of the database's {@code alarm} bucket. */
@@ -37,7 +46,7 @@ public record MemberAlarm(long member, String kind) {
         return kind.equals(NO_SPACE);
     }
 
-    /** Whether the member's data is corrupt, which neither a restart nor free space repairs. */
+    /** Whether etcd has found that the members' data differs, which neither a restart nor free space repairs. */
     public boolean isCorrupt() {
         return kind.equals(CORRUPT);
     }

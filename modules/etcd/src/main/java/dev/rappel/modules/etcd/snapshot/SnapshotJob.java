@@ -8,7 +8,7 @@ import dev.rappel.modules.etcd.cluster.ClusterState;
 import dev.rappel.modules.etcd.cluster.MemberAccessByHost;
 import dev.rappel.modules.etcd.cluster.MemberConnector;
 import dev.rappel.modules.etcd.cluster.MemberReport;
-import dev.rappel.modules.etcd.health.DataComparison;
+import dev.rappel.modules.etcd.consistency.DataComparator;
 import dev.rappel.modules.etcd.rpc.EtcdClient;
 import dev.rappel.modules.etcd.rpc.MemberStatus;
 import dev.rappel.modules.etcd.rpc.TimeLimitHelp;
@@ -72,7 +72,9 @@ final class SnapshotJob {
         Object request = List.of(directory, name, retention, args.preferFollower(), args.compare(), args.testRestore());
         return shared.take(clusterId(source), request, starting -> {
             if (args.compare()) {
-                DataComparison.compare(host, connections, cluster, args.hashTimeout());
+                new DataComparator(host, connections)
+                        .hashesOncePerRun(args.hashTimeout())
+                        .requireAgreement(Failure.Kind.FAILED);
             }
             starting.run();
             return take(source, testRestore);

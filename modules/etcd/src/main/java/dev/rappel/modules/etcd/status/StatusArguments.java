@@ -7,6 +7,7 @@ import dev.rappel.engine.value.Doc;
 import dev.rappel.engine.value.ExampleValue;
 import dev.rappel.engine.value.FlattenedRecord;
 import dev.rappel.modules.etcd.cluster.MemberAccess;
+import dev.rappel.modules.etcd.consistency.HashTimeout;
 import java.time.Duration;
 
 /** Arguments of {@code etcd.status}. */
@@ -16,6 +17,14 @@ public record StatusArguments(
         @DefaultValue("30d")
         @ExampleValue("90d")
         Duration certificateWarning,
+
+        @Doc("Also compare the voters' data by hash, which finds damaged values but stalls each member in turn.")
+        @DefaultFromVariable("etcd_compare_hashes")
+        @DefaultValue("false")
+        @ExampleValue("true")
+        boolean hashes,
+
+        @FlattenedRecord HashTimeout hash,
 
         @FlattenedRecord MemberAccess access)
         implements ReportsUnreachableHosts {}

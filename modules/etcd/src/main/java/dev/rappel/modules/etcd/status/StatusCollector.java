@@ -13,6 +13,7 @@ import dev.rappel.modules.etcd.cluster.MemberAccessByHost;
 import dev.rappel.modules.etcd.cluster.MemberConnector;
 import dev.rappel.modules.etcd.cluster.MemberReport;
 import dev.rappel.modules.etcd.cluster.PendingDowngradeProbe;
+import dev.rappel.modules.etcd.consistency.DataComparator;
 import dev.rappel.modules.etcd.host.restart.MemberRestartModule;
 import dev.rappel.modules.etcd.rpc.DowngradeStatus;
 import dev.rappel.modules.etcd.rpc.EtcdClient;
@@ -36,7 +37,7 @@ final class StatusCollector {
         this.restarts = restarts;
     }
 
-    StatusReport collect() throws Failure, InterruptedException {
+    StatusReport collect(StatusArguments args) throws Failure, InterruptedException {
         ClusterState cluster = ElectionWait.settled(host, () -> ClusterSurvey.ofAllMembers(host, connections));
         Map<String, MemberRow.Live> live = new HashMap<>();
         Parallel.all(cluster.answered(), member -> Map.entry(member.host(), live(cluster, member)))
@@ -47,11 +48,14 @@ final class StatusCollector {
         Map<String, MemberRow.HostFiles> files = new HashMap<>();
         Parallel.all(running, each -> Map.entry(each.name(), files(each)))
                 .forEach(entry -> files.put(entry.getKey(), entry.getValue()));
+        List<ClusterProblem> problems = problems(cluster, host.unreachableHosts());
+        DataComparator data = new DataComparator(host, connections);
+        problems.addAll((args.hashes() ? data.hashes(args.hash().hashTimeout()) : data.revisions(cluster)).problems());
         return new StatusReport(
                 Instant.now(),
                 cluster,
                 MemberRows.of(cluster, live, files),
-                problems(cluster, host.unreachableHosts()),
+                problems,
                 keys(cluster),
                 PendingDowngradeProbe.pending(host, connections, cluster) == DowngradeStatus.ON);
     }

@@ -68,7 +68,7 @@ public final class StatusModule implements ReadOnlyModule<StatusArguments, Statu
     public ObservationMethod<State> observe(ModuleCall<StatusArguments> call) {
         MemberAccessByHost connections = MemberAccessByHost.of(call, StatusArguments::access);
         return new ObservationMethod.Direct<>(
-                host -> new State(new StatusCollector(host, connections, restarts).collect()));
+                host -> new State(new StatusCollector(host, connections, restarts).collect(call.args())));
     }
 
     @Override

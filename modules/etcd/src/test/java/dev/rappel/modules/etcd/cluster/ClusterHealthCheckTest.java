@@ -29,7 +29,7 @@ final class ClusterHealthCheckTest {
         List<ClusterProblem> found = ClusterHealthCheck.findings(new ClusterState(seen, Map.of()));
         assertThat(ClusterProblem.seen(found)).startsWith("h3: lost its data");
         assertThat(ClusterProblem.help(found))
-                .contains("etcdctl member remove 3")
+                .contains("etcd-replace-member.yml -e etcd_remove=h3", "keeps a copy")
                 .doesNotContain("-l");
     }
 
@@ -84,13 +84,10 @@ final class ClusterHealthCheckTest {
     }
 
     @Test
-    void a_member_with_damaged_data_is_replaced_only_when_no_downgrade_is_on() {
-        MemberAlarm damage = new MemberAlarm(1, MemberAlarm.CORRUPT);
-        String replace = "replace that member, because its data cannot be repaired: etcdctl member remove";
-        assertThat(helpForAlarm(cluster(3, 2), damage)).startsWith(replace);
-        assertThat(helpForAlarm(lowering(), damage))
-                .startsWith("cancel the downgrade first: etcdctl downgrade cancel; then " + replace)
-                .endsWith("only then run etcdctl alarm disarm");
+    void the_member_that_a_corrupt_alarm_names_is_not_blamed() {
+        assertThat(helpForAlarm(cluster(3, 2), new MemberAlarm(1, MemberAlarm.CORRUPT)))
+                .contains("may name an intact member", "etcd-replace-member.yml")
+                .doesNotContain("etcd_remove", "etcdctl");
     }
 
     private static String helpForAlarm(ClusterState state, MemberAlarm alarm) {

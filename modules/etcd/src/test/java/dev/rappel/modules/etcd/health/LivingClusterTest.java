@@ -43,10 +43,8 @@ final class LivingClusterTest {
 
     @Test
     void data_that_is_older_than_before_has_lost_writes_and_is_not_waited_for() throws Failure {
-        DataComparison data = new DataComparison(List.of(), 41, 10_000);
-
-        data.checkNoWritesLost(41);
-        assertThatThrownBy(() -> data.checkNoWritesLost(42))
+        VerifyModule.requireNoLostWrites(41, 41);
+        assertThatThrownBy(() -> VerifyModule.requireNoLostWrites(41, 42))
                 .hasMessage("writes are lost: the cluster: its data is at revision 41, but was at 42");
     }
 
@@ -120,7 +118,8 @@ final class LivingClusterTest {
     @Test
     void an_alarm_blocks_only_those_who_do_not_come_to_cure_it() {
         ClusterState state = alarmed("NOSPACE");
-        HealthArguments cure = new HealthArguments(Duration.ZERO, false, true, false, false, MemberAccess.DEFAULTS);
+        HealthArguments cure =
+                new HealthArguments(Duration.ZERO, false, true, false, false, false, MemberAccess.DEFAULTS);
 
         assertThat(ClusterProblem.seen(HealthModule.findings(state, health(false))))
                 .contains("alarm NOSPACE");
@@ -131,13 +130,23 @@ final class LivingClusterTest {
 
     @Test
     void damaged_data_blocks_everyone_and_its_alarm_is_not_just_disarmed() {
-        HealthArguments cure = new HealthArguments(Duration.ZERO, true, true, false, false, MemberAccess.DEFAULTS);
+        HealthArguments cure =
+                new HealthArguments(Duration.ZERO, true, true, false, false, false, MemberAccess.DEFAULTS);
 
         assertThat(HealthModule.findings(alarmed(MemberAlarm.CORRUPT), cure))
                 .extracting(ClusterProblem::who)
                 .containsExactly("the cluster", "h2", "h3");
         assertThat(ClusterProblem.help(HealthModule.findings(alarmed(MemberAlarm.CORRUPT), cure)))
-                .startsWith("replace that member");
+                .contains("etcd-replace-member.yml");
+    }
+
+    @Test
+    void only_a_playbook_that_replaces_members_ignores_the_corrupt_alarm() {
+        HealthArguments replace =
+                new HealthArguments(Duration.ZERO, true, false, true, false, false, MemberAccess.DEFAULTS);
+
+        assertThat(HealthModule.findings(alarmed(MemberAlarm.CORRUPT), replace)).isEmpty();
+        assertThat(HealthModule.findings(alarmed("NOSPACE"), replace)).isNotEmpty();
     }
 
     private static ClusterState alarmed(String kind) {
@@ -154,7 +163,7 @@ final class LivingClusterTest {
     }
 
     private static HealthArguments health(boolean quorum) {
-        return new HealthArguments(Duration.ZERO, quorum, false, false, false, MemberAccess.DEFAULTS);
+        return new HealthArguments(Duration.ZERO, quorum, false, false, false, false, MemberAccess.DEFAULTS);
     }
 
     private static ModuleCall<VerifyArguments> before(long keys) {

@@ -7,6 +7,7 @@ import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.etcd.cluster.ClusterState;
 import dev.rappel.modules.etcd.cluster.MemberAccess;
 import dev.rappel.modules.etcd.cluster.MemberReport;
+import dev.rappel.modules.etcd.consistency.HashTimeout;
 import dev.rappel.modules.etcd.rpc.ListedMember;
 import dev.rappel.modules.etcd.rpc.MemberStatus;
 import java.time.Duration;
@@ -60,6 +61,7 @@ final class JoinPlannerTest {
                         Optional.empty(),
                         Duration.ofMinutes(30),
                         deadline,
+                        new HashTimeout(Duration.ofMinutes(1)),
                         MemberAccess.DEFAULTS)
                 .start(data, own)
                 .deadline();

@@ -2,11 +2,13 @@ package dev.rappel.modules.etcd.membership;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Change;
 import dev.rappel.engine.module.GuardVerdict;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.modules.etcd.ClusterStates;
+import dev.rappel.modules.etcd.cluster.ClusterProblem;
 import dev.rappel.modules.etcd.cluster.ClusterState;
 import dev.rappel.modules.etcd.host.TestMember;
 import dev.rappel.modules.etcd.rpc.ListedMember;
@@ -26,14 +28,29 @@ final class LeaveModuleTest {
     }
 
     @Test
+    void only_a_member_that_differs_may_leave_two_voters() {
+        assertThat(change(2, false, List.of(), true)).isInstanceOf(Change.Some.class);
+    }
+
+    @Test
+    void a_voter_leaves_only_after_a_comparison_and_not_while_the_data_is_in_doubt() {
+        assertThat(((Change.Some<?>) change(3)).acts())
+                .first()
+                .extracting(Act::kind)
+                .isEqualTo(Act.Kind.CHECK);
+        assertThat(change(3, false, List.of(new ClusterProblem("h1", "alarm CORRUPT", "")), false))
+                .isInstanceOf(Change.Blocked.class);
+    }
+
+    @Test
     void a_learner_may_always_leave() {
         assertThat(change(2, true)).isInstanceOf(Change.Some.class);
     }
 
     @Test
     void one_of_two_is_removed_before_it_is_stopped() {
-        assertThat(((Change.Some<?>) change(1)).acts().getFirst().steps()).isEmpty();
-        assertThat(((Change.Some<?>) change(3)).acts().getFirst().steps()).hasSize(1);
+        assertThat(((Change.Some<?>) change(1)).acts().get(1).steps()).isEmpty();
+        assertThat(((Change.Some<?>) change(3)).acts().get(1).steps()).hasSize(1);
     }
 
     @Test
@@ -77,9 +94,15 @@ final class LeaveModuleTest {
     }
 
     private Change<LeaveModule.State> change(int voters, boolean learner) {
+        return change(voters, learner, List.of(), false);
+    }
+
+    private Change<LeaveModule.State> change(
+            int voters, boolean learner, List<ClusterProblem> divergence, boolean dissents) {
         ListedMember member = new ListedMember(2, "m2", List.of(), List.of(), learner);
         return module.diff(
-                new LeaveModule.State(Optional.of(member), voters, Optional.of(TestMember.of()), List.of()),
+                new LeaveModule.State(
+                        Optional.of(member), voters, Optional.of(TestMember.of()), List.of(), divergence, dissents),
                 ModuleCall.of(LostMemberSearchTest.arguments("m2")));
     }
 }

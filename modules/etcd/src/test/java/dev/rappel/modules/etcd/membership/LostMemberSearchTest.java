@@ -3,6 +3,7 @@ package dev.rappel.modules.etcd.membership;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Change;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.text.Failure;
@@ -10,6 +11,7 @@ import dev.rappel.modules.etcd.cluster.ClusterState;
 import dev.rappel.modules.etcd.cluster.MemberAccess;
 import dev.rappel.modules.etcd.cluster.MemberReason;
 import dev.rappel.modules.etcd.cluster.MemberReport;
+import dev.rappel.modules.etcd.consistency.HashTimeout;
 import dev.rappel.modules.etcd.rpc.ListedMember;
 import dev.rappel.modules.etcd.rpc.MemberStatus;
 import java.time.Duration;
@@ -83,6 +85,18 @@ final class LostMemberSearchTest {
     }
 
     @Test
+    void a_lost_member_of_a_disputed_cluster_is_removed_only_after_a_comparison() throws Failure {
+        RemovalArguments args = arguments("m2");
+        var named = (LostMemberSearch.Named)
+                LostMemberSearch.in(MembersToRemove.find(args.names(), cluster(3, Set.of(2L)), Map.of()));
+
+        var change =
+                (Change.Some<?>) new LostMemberModule().diff(new LostMemberSearch.Disputed(named), ModuleCall.of(args));
+
+        assertThat(change.acts()).extracting(Act::kind).containsExactly(Act.Kind.CHECK, Act.Kind.REMOVE);
+    }
+
+    @Test
     void a_name_that_no_member_has_is_reported() throws Failure {
         RemovalArguments args = arguments("m7");
         LostMemberSearch none = LostMemberSearch.in(MembersToRemove.find(args.names(), cluster(3, Set.of()), Map.of()));
@@ -121,7 +135,12 @@ final class LostMemberSearchTest {
     }
 
     static RemovalArguments arguments(String name) {
-        return new RemovalArguments(Optional.of(name), Duration.ofSeconds(15), Optional.empty(), MemberAccess.DEFAULTS);
+        return new RemovalArguments(
+                Optional.of(name),
+                Duration.ofSeconds(15),
+                Optional.empty(),
+                new HashTimeout(Duration.ofMinutes(1)),
+                MemberAccess.DEFAULTS);
     }
 
     /** Members {@code m1}, {@code m2}, … on the hosts {@code h1}, {@code h2}, …; 1 leads. */

@@ -1,4 +1,4 @@
-package dev.rappel.modules.etcd.health;
+package dev.rappel.modules.etcd.consistency;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,4 +1,4 @@
-package dev.rappel.modules.etcd.health;
+package dev.rappel.modules.etcd.consistency;
 
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.Script;

@@ -1,0 +1,130 @@
+package dev.rappel.modules.etcd.consistency;
+
+import dev.rappel.engine.module.HostAccess;
+import dev.rappel.engine.text.Failure;
+import dev.rappel.modules.etcd.cluster.ClusterProblem;
+import dev.rappel.modules.etcd.cluster.ClusterState;
+import dev.rappel.modules.etcd.cluster.ClusterSurvey;
+import dev.rappel.modules.etcd.cluster.MemberAccessByHost;
+import dev.rappel.modules.etcd.cluster.MemberReport;
+import dev.rappel.modules.etcd.rpc.DataHash;
+import dev.rappel.modules.etcd.rpc.EtcdClient;
+import dev.rappel.modules.etcd.rpc.EtcdError;
+import dev.rappel.modules.etcd.rpc.TimeLimitHelp;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.SequencedMap;
+import java.util.stream.Collectors;
+
+/**
+ * One attempt to hash the data of some voters at a common revision. A member applies no writes while it hashes, which
+ * takes seconds for a few gigabytes, so they hash one at a time, leader last.
+ *
+ * @param timeout how long each member may take
+ */
+record HashRound(HostAccess host, MemberAccessByHost connections, ClusterState cluster, Duration timeout) {
+    /**
+     * The revision number that requests a hash of all of a member's data, which etcd always recomputes. For the
+     * revision of a compaction, a member may instead return the hash that it cached then, and a member that has
+     * restarted since no longer has that hash (server/storage/mvcc/hash.go, HashByRev, since 3.5.5).
+     */
+    private static final long NEWEST = 0;
+
+    /** Returns the comparison; empty if a compaction or a write has made the hashes incomparable. */
+    Optional<DataComparison> run(List<MemberReport.Answered> voters) throws InterruptedException {
+        List<ClusterProblem> obstacles = new ArrayList<>();
+        SequencedMap<MemberReport.Answered, Long> revisions = new LinkedHashMap<>();
+        for (MemberReport.Answered voter : voters) {
+            try (EtcdClient rpc = connect(voter)) {
+                long current = rpc.linearizableRead(EtcdClient.CALL_TIMEOUT);
+                revisions.put(voter, rpc.isCompacted(current - 1) ? NEWEST : current);
+            } catch (Failure failure) {
+                obstacles.add(obstacle(voter, failure));
+            }
+        }
+        long revision = revisions.values().stream().min(Long::compare).orElse(NEWEST);
+        SequencedMap<MemberReport.Answered, DataHash> hashes = new LinkedHashMap<>();
+        for (MemberReport.Answered voter : leaderLast(revisions.keySet())) {
+            try {
+                hashes.put(voter, hash(voter, revision));
+            } catch (Failure failure) {
+                if (failure.is(EtcdError.COMPACTED)) {
+                    return Optional.empty();
+                }
+                obstacles.add(obstacle(voter, TimeLimitHelp.of(failure, timeout, "etcd_hash_timeout")));
+            }
+            if (!areComparable(hashes.values(), revision)) {
+                return Optional.empty();
+            }
+        }
+        return Optional.of(new DataComparison(cluster, groups(hashes, revision), obstacles));
+    }
+
+    private DataHash hash(MemberReport.Answered voter, long revision) throws Failure, InterruptedException {
+        for (HostAccess own : host.partitionHosts()) {
+            if (own.name().equals(voter.host())) {
+                DatabasePrefetch.run(own, connections, voter.status().dbSize(), timeout);
+            }
+        }
+        try (EtcdClient rpc = connect(voter)) {
+            DataHash hash = rpc.hash(revision, timeout);
+            // An advertised URL may lead to a load balancer, and so to any member.
+            if (hash.member() != voter.status().id()) {
+                throw Failure.of(Failure.Kind.FAILED, "another member answered at its address")
+                        .help("include its host in the play, and set etcd_endpoint to the address of its own member");
+            }
+            return hash;
+        }
+    }
+
+    private EtcdClient connect(MemberReport.Answered voter) throws Failure, InterruptedException {
+        return ClusterSurvey.connect(host, connections, cluster, voter);
+    }
+
+    private static ClusterProblem obstacle(MemberReport.Answered voter, Failure failure) {
+        return new ClusterProblem(voter.host(), failure.getMessage(), failure.help());
+    }
+
+    private static List<MemberReport.Answered> leaderLast(Collection<MemberReport.Answered> voters) {
+        return voters.stream()
+                .sorted(Comparator.comparing(voter -> voter.status().isLeader()))
+                .toList();
+    }
+
+    /** Whether the hashes cover the same range of revisions. */
+    static boolean areComparable(Collection<DataHash> hashes, long requested) {
+        return hashes.stream()
+                        .map(hash -> List.of(hash.compactRevision(), hashedRevision(hash, requested)))
+                        .distinct()
+                        .count()
+                <= 1;
+    }
+
+    /** Divides the members by their comparable hashes. */
+    static List<DataComparison.Group> groups(SequencedMap<MemberReport.Answered, DataHash> hashes, long requested) {
+        return hashes.entrySet().stream()
+                .collect(Collectors.groupingBy(
+                        entry -> entry.getValue().hash(), LinkedHashMap::new, Collectors.toList()))
+                .values()
+                .stream()
+                .map(same -> new DataComparison.Group(
+                        same.stream()
+                                .map(Map.Entry::getKey)
+                                .sorted(Comparator.comparing(MemberReport::host))
+                                .toList(),
+                        hashedRevision(same.getFirst().getValue(), requested),
+                        OptionalInt.of(same.getFirst().getValue().hash())))
+                .toList();
+    }
+
+    private static long hashedRevision(DataHash hash, long requested) {
+        return requested == NEWEST ? hash.revision() : requested;
+    }
+}

@@ -1,0 +1,180 @@
+package dev.rappel.modules.etcd.membership;
+
+import dev.rappel.engine.module.Act;
+import dev.rappel.engine.module.Change;
+import dev.rappel.engine.module.HostAccess;
+import dev.rappel.engine.module.Module;
+import dev.rappel.engine.module.ModuleCall;
+import dev.rappel.engine.module.ModuleSpec;
+import dev.rappel.engine.module.ObservationMethod;
+import dev.rappel.engine.module.Undo;
+import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.value.Value;
+import dev.rappel.modules.ResultBuilder;
+import dev.rappel.modules.etcd.cluster.ClusterProblem;
+import dev.rappel.modules.etcd.cluster.ClusterQuery;
+import dev.rappel.modules.etcd.cluster.ClusterState;
+import dev.rappel.modules.etcd.cluster.ClusterSurvey;
+import dev.rappel.modules.etcd.cluster.MemberAccessByHost;
+import dev.rappel.modules.etcd.cluster.MemberReport;
+import dev.rappel.modules.etcd.consistency.DataComparator;
+import dev.rappel.modules.etcd.consistency.DataComparison;
+import dev.rappel.modules.etcd.health.Poller;
+import dev.rappel.modules.etcd.rpc.EtcdClient;
+import dev.rappel.modules.etcd.rpc.ListedMember;
+import dev.rappel.modules.etcd.rpc.MemberAlarm;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Removes serving members whose data differs from the majority's. Unlike {@link LeaveModule} it does not stop them
+ * first, so the removal is a single step: a member that was stopped and not removed could no longer be compared.
+ */
+public final class DivergedMemberModule implements Module<RemovalArguments, DivergedMemberModule.State> {
+    /**
+     * @param members the named members that serve, if the cluster shows signs of diverged data
+     * @param blockers the differences that no named member explains
+     */
+    public record State(List<ListedMember> members, List<ClusterProblem> blockers) {
+        private static final State NONE = new State(List.of(), List.of());
+
+        public State {
+            members = List.copyOf(members);
+            blockers = List.copyOf(blockers);
+        }
+    }
+
+    public static final ModuleSpec<RemovalArguments> SPEC =
+            ModuleSpec.of("etcd.diverged_member", RemovalArguments.class, """
+                Removes the named member from the member list if the cluster has a CORRUPT alarm or its \
+                members' revisions differ. The run first checks that a majority of the voters agree by hash and \
+                that the member differs from them. `etcd.leave` then disables its unit and renames its data.\
+                """, """
+                - name: Remove the member whose data differs
+                  etcd.diverged_member:
+                    member: etcd2
+                  run_once: true
+                  become: true
+                """);
+
+    /** The result of the check: the ID of a member of the majority. */
+    private static final String SUCCESSOR = "successor";
+
+    private static final Duration EXIT_TIMEOUT = Duration.ofSeconds(30);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
+
+    @Override
+    public ModuleSpec<RemovalArguments> spec() {
+        return SPEC;
+    }
+
+    private static MemberAccessByHost connections(ModuleCall<RemovalArguments> call) {
+        return MemberAccessByHost.of(call, RemovalArguments::access);
+    }
+
+    @Override
+    public ObservationMethod<State> observe(ModuleCall<RemovalArguments> call) {
+        return call.done().isPresent()
+                ? new ObservationMethod.Known<>(State.NONE)
+                : new ObservationMethod.Direct<>(host -> inspect(host, call));
+    }
+
+    private static State inspect(HostAccess host, ModuleCall<RemovalArguments> call)
+            throws Failure, InterruptedException {
+        ClusterState cluster = ClusterQuery.at(host, connections(call));
+        DataComparison revisions = new DataComparator(host, connections(call)).revisions(cluster);
+        if (!revisions.isDiverged() && cluster.alarms().stream().noneMatch(MemberAlarm::isCorrupt)) {
+            return State.NONE;
+        }
+        MembersToRemove named = named(host, call, cluster);
+        boolean repairable = revisions.majority().isPresent() && !named.listed().isEmpty();
+        return new State(named.serving(), repairable ? List.of() : revisions.differences());
+    }
+
+    private static MembersToRemove named(HostAccess host, ModuleCall<RemovalArguments> call, ClusterState cluster)
+            throws Failure, InterruptedException {
+        return MembersToRemove.find(
+                call.args().names(),
+                cluster,
+                LearnerHosts.find(host, cluster, name -> call.on(name).address()));
+    }
+
+    @Override
+    public Change<State> diff(State state, ModuleCall<RemovalArguments> call) {
+        if (!state.blockers.isEmpty()) {
+            return new Change.Blocked<>(ClusterProblem.seen(state.blockers), ClusterProblem.help(state.blockers));
+        } else if (state.members.isEmpty()) {
+            return new Change.None<>();
+        }
+        List<Act> acts = new ArrayList<>();
+        acts.add(DataComparator.check("a majority of the voters agree, and each voter to be removed differs from them")
+                .withEffects(List.of(new RemovalCandidates(state.members))));
+        for (ListedMember member : state.members) {
+            acts.add(Act.quiet(
+                            Act.Kind.REMOVE,
+                            "member " + MembersToRemove.names(List.of(member)),
+                            member.learner()
+                                    ? "a learner, which cannot be compared"
+                                    : "its data differs from the majority's")
+                    .withEffects(List.of(new PlannedMemberRemoval(member.id()))));
+        }
+        return new Change.Some<>(acts, State.NONE, Set.of());
+    }
+
+    @Override
+    public Value.MapValue act(HostAccess host, ModuleCall<RemovalArguments> call, Act act)
+            throws Failure, InterruptedException {
+        MemberAccessByHost connections = connections(call);
+        if (act.kind() == Act.Kind.CHECK) {
+            DataComparison comparison = new DataComparator(host, connections)
+                    .hashes(call.args().hash().hashTimeout());
+            DivergenceRules.requireDissent(comparison, RemovalCandidates.of(act).members());
+            MemberReport.Answered successor =
+                    comparison.majority().orElseThrow().members().getFirst();
+            return new ResultBuilder().put(SUCCESSOR, successor.status().id()).fields();
+        }
+        long member = PlannedMemberRemoval.of(act).member();
+        if (call.done().orElseThrow().fields().get(SUCCESSOR) instanceof Value.Int(long successor, var _)) {
+            transferLeadership(host, connections, member, successor);
+        }
+        new MembershipChange(host, connections).remove(member);
+        // Until it exits, later tasks would take its host for one that has a member.
+        Poller.until(
+                host,
+                EXIT_TIMEOUT,
+                POLL_INTERVAL,
+                "the removed member has not exited",
+                () -> ClusterQuery.at(host, connections).byId(member).stream()
+                        .map(running -> new ClusterProblem(
+                                running.host(), "it still answers", "stop etcd on that host, then run again"))
+                        .toList());
+        return ModuleCall.nothing();
+    }
+
+    /** {@code LeadershipTransfer} would avoid the members that the alarm names, which may be the intact ones. */
+    private static void transferLeadership(HostAccess host, MemberAccessByHost connections, long from, long to)
+            throws Failure, InterruptedException {
+        ClusterState cluster = ClusterQuery.at(host, connections);
+        Optional<MemberReport.Answered> leader =
+                cluster.leader().filter(member -> member.status().id() == from);
+        if (leader.isPresent()) {
+            host.reportProgress("transferring leadership to " + cluster.name(to));
+            try (EtcdClient rpc = ClusterSurvey.connect(host, connections, cluster, leader.get())) {
+                rpc.moveLeader(to);
+            }
+        }
+    }
+
+    @Override
+    public Undo undo(State before, ModuleCall<RemovalArguments> call, Change.Some<State> change) {
+        return new Undo.Impossible("a removed member can only rejoin as a new member");
+    }
+
+    @Override
+    public Value.MapValue result(State state, ModuleCall<RemovalArguments> call) {
+        return ModuleCall.nothing();
+    }
+}
