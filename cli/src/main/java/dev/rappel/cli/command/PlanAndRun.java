@@ -2,10 +2,12 @@ package dev.rappel.cli.command;
 
 import dev.rappel.cli.fleet.FleetRun;
 import dev.rappel.cli.fleet.RolloutOptions;
+import dev.rappel.cli.metrics.CommandMetrics;
 import dev.rappel.cli.session.ConnectingCommandOptions;
 import dev.rappel.cli.session.PlanCreation;
 import dev.rappel.cli.session.PlaybookOptions;
 import dev.rappel.cli.session.RunExecution;
+import dev.rappel.cli.session.RunFiles;
 import dev.rappel.cli.session.RunHistory;
 import dev.rappel.cli.session.RunOptions;
 import dev.rappel.cli.session.StateDirectory;
@@ -45,6 +47,7 @@ final class PlanAndRun {
     private final ConnectingCommandOptions work;
     private final RunOptions runOptions;
     private final CommandOutput output;
+    private final CommandMetrics metrics = new CommandMetrics();
 
     /** The commands to suggest if the command fails before the run starts. */
     private List<NextCommand> next = List.of();
@@ -102,9 +105,13 @@ final class PlanAndRun {
         return output;
     }
 
+    CommandMetrics metrics() {
+        return metrics;
+    }
+
     /** Returns the same command, for a fleet. */
     FleetRun fleet(RolloutOptions rollout) {
-        return new FleetRun(output, work, runOptions, rollout, interruption());
+        return new FleetRun(output, work, runOptions, rollout, interruption(), metrics);
     }
 
     KnownSecrets secrets() {
@@ -145,6 +152,7 @@ final class PlanAndRun {
             return switch (step.plan(planning)) {
                 case PlanCreation.Result.Failed failed -> failed.code();
                 case PlanCreation.Result.Created made -> {
+                    made.reportTo(metrics);
                     if (next.isEmpty() && !made.plan().resumed().isReverting()) {
                         suggest(List.of(new NextCommands(made.plan(), secrets()).plan()));
                     }
@@ -188,25 +196,15 @@ final class PlanAndRun {
             runOptions.requireApproval(output);
         }
         RunExecution execution =
-                new RunExecution(output, work.verbose(), interruption(), reconnect, runOptions.rollsBack());
-        Event.RunEnded ended =
-                resultsOnly ? execution.runForResults(made) : execution.run(made, newRunDirectory(made, resumed));
+                new RunExecution(output, work.verbose(), interruption(), reconnect, runOptions.rollsBack(), metrics);
+        Event.RunEnded ended;
+        try (RunFiles files = RunFiles.create(StateDirectory.ofThisUser(), made, resumed)) {
+            ended = resultsOnly ? execution.runForResults(made, files) : execution.run(made, files);
+        }
         if (resultsOnly && !plan.isReadOnly() && ended.failure().isEmpty()) {
             output.text(List.of(text.end(plan, Optional.empty())));
         }
         return ended.failure().map(f -> ExitCode.of(f.kind())).orElse(ExitCode.DONE);
-    }
-
-    private static Path newRunDirectory(PlanCreation.Result.Created made, Optional<RunHistory.Entry> resumed)
-            throws Failure {
-        if (resumed.isPresent()) {
-            RunHistory.ofThisUser().requireLatest(resumed.get());
-        }
-        Path directory = RunExecution.newRunDirectory(made);
-        if (resumed.isPresent()) {
-            resumed.get().markResumedBy(directory);
-        }
-        return directory;
     }
 
     /** Prints what a blocked read-only playbook has found, which is often the answer, and returns the refusal. */

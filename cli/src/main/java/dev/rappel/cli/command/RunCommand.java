@@ -76,9 +76,18 @@ public final class RunCommand implements Callable<Integer> {
             description = "Fleets: the name of the run, which its shards share. A run of that name is continued.")
     private @Nullable String name;
 
+    @Option(
+            names = "--metrics",
+            paramLabel = "FILE",
+            description = "Write the outcome and the tasks' figures to this file in Prometheus's text format.")
+    private @Nullable Path metricsFile;
+
     @Override
     public Integer call() throws Failure, InterruptedException {
-        return new PlanAndRun(spec, connectionOptions, runOptions).reportingFailures(this::call);
+        return new PlanAndRun(spec, connectionOptions, runOptions)
+                .reportingFailures(run -> metricsFile == null
+                        ? call(run)
+                        : run.metrics().exportAfter(() -> call(run), metricsFile, run.output()));
     }
 
     private ExitCode call(PlanAndRun run) throws Failure, InterruptedException {

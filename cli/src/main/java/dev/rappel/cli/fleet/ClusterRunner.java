@@ -1,20 +1,19 @@
 package dev.rappel.cli.fleet;
 
+import dev.rappel.cli.metrics.CommandMetrics;
 import dev.rappel.cli.session.PlanCreation;
 import dev.rappel.cli.session.PlaybookSession;
 import dev.rappel.cli.session.RunExecution;
+import dev.rappel.cli.session.RunFiles;
 import dev.rappel.engine.event.Event;
 import dev.rappel.engine.event.EventListener;
-import dev.rappel.engine.event.Journal;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.plan.ObservedResult;
+import dev.rappel.engine.plan.WriteScope;
 import dev.rappel.engine.run.PlanRunner;
 import dev.rappel.engine.run.Prompter;
 import dev.rappel.engine.text.Failure;
-import dev.rappel.engine.text.SecretsFile;
 import dev.rappel.engine.value.Value;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -31,44 +30,50 @@ import java.util.concurrent.locks.ReentrantLock;
 final class ClusterRunner {
     private final Duration reconnect;
     private final boolean rollsBack;
+    private final CommandMetrics metrics;
     private final Set<PlanRunner> running = ConcurrentHashMap.newKeySet();
 
     /** Serializes the runs that change nothing but lock a shared host. Those that change something are scheduled. */
     private final ReentrantLock sharedHosts = new ReentrantLock();
 
-    ClusterRunner(Duration reconnect, boolean rollsBack) {
+    ClusterRunner(Duration reconnect, boolean rollsBack, CommandMetrics metrics) {
+        this.metrics = metrics;
         this.rollsBack = rollsBack;
         this.reconnect = reconnect;
     }
 
+    /** Takes note of a plan, whether or not it will be run. */
+    void planned(PlanCreation.Result.Created made) {
+        made.reportTo(metrics);
+    }
+
     /** @param directory an empty directory for the journal; its name is the name of the run */
     Event.RunEnded run(PlanCreation.Result.Created made, Path directory, EventListener listener) throws Failure {
+        try (RunFiles files = RunFiles.in(directory, made.session().secrets())) {
+            return run(made, files, listener);
+        }
+    }
+
+    private Event.RunEnded run(PlanCreation.Result.Created made, RunFiles files, EventListener listener) {
         PlaybookSession session = made.session();
-        try (Journal journal = Journal.create(directory.resolve("journal.jsonl"), session.secrets())) {
-            PlanRunner runner = session.engine()
-                    .runner(
-                            journal,
-                            listener,
-                            RunExecution.settings(
-                                    session,
-                                    String.valueOf(directory.getFileName()),
-                                    Prompter.NON_INTERACTIVE,
-                                    reconnect,
-                                    rollsBack));
-            running.add(runner);
-            try {
-                return runner.run(made.plan(), session.loaded().playbooks());
-            } finally {
-                running.remove(runner);
-            }
+        PlanRunner runner = session.engine()
+                .runner(
+                        files.journal(),
+                        metrics.recording(made.plan(), listener),
+                        RunExecution.settings(session, files.name(), Prompter.NON_INTERACTIVE, reconnect, rollsBack));
+        running.add(runner);
+        try {
+            return runner.run(made.plan(), session.loaded().playbooks());
+        } finally {
+            running.remove(runner);
         }
     }
 
     /** What a run of checks has printed, and why it has failed. */
     record Checks(List<ObservedResult> results, Optional<Failure> failure) {}
 
-    /** Runs a plan that changes nothing, such as one of checks, and keeps no journal. */
-    Checks runChecks(PlanCreation.Result.Created made, boolean usesSharedHosts) throws Failure, InterruptedException {
+    /** Runs a plan that changes no host, such as a check or a backup, and keeps no journal. */
+    Checks runChecks(PlanCreation.Result.Created made, boolean usesSharedHosts) throws InterruptedException {
         List<Event> events = Collections.synchronizedList(new ArrayList<>());
         Event.RunEnded ended = runWithoutJournal(made, usesSharedHosts, events::add);
         if (Thread.interrupted()) {
@@ -89,6 +94,17 @@ final class ClusterRunner {
             if (event instanceof Event.Message(var _, var at, var text, int verbosity) && verbosity == 0) {
                 Value.MapValue result = known.getOrDefault(at, ModuleCall.nothing());
                 results.add(new ObservedResult(at.play(), at.task(), at.iteration(), at.host(), text, result));
+            } else if (event instanceof Event.ActEnded ended
+                    && ended.act().kind().changes()) {
+                Event.TaskPlace at = ended.place();
+                String text = ended.outcome().orElseGet(ended.act()::line);
+                results.add(new ObservedResult(
+                        at.play(),
+                        at.task(),
+                        at.iteration(),
+                        at.host(),
+                        text,
+                        known.getOrDefault(at, ModuleCall.nothing())));
             }
         }
         return results;
@@ -96,22 +112,11 @@ final class ClusterRunner {
 
     private Event.RunEnded runWithoutJournal(
             PlanCreation.Result.Created made, boolean usesSharedHosts, EventListener listener)
-            throws Failure, InterruptedException {
-        ReentrantLock turn = usesSharedHosts ? sharedHosts : new ReentrantLock();
+            throws InterruptedException {
+        ReentrantLock turn = usesSharedHosts && made.scope() == WriteScope.HOSTS ? sharedHosts : new ReentrantLock();
         turn.lockInterruptibly();
         try {
-            Path directory = Files.createTempDirectory("rappel-checks-");
-            try {
-                return run(made, directory, listener);
-            } finally {
-                Files.deleteIfExists(directory.resolve("journal.jsonl"));
-                SecretsFile.delete(directory.resolve("journal.jsonl"));
-                Files.delete(directory);
-            }
-        } catch (IOException e) {
-            throw Failure.of(Failure.Kind.REFUSED, "cannot use a temporary directory")
-                    .why(e.getClass().getSimpleName() + " " + e.getMessage())
-                    .cause(e);
+            return run(made, RunFiles.none(made.plan()), listener);
         } finally {
             turn.unlock();
         }

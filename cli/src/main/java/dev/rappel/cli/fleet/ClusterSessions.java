@@ -11,6 +11,7 @@ import dev.rappel.engine.event.RecordedRun;
 import dev.rappel.engine.fleet.Revision;
 import dev.rappel.engine.plan.Plan;
 import dev.rappel.engine.plan.PlanDifference;
+import dev.rappel.engine.plan.WriteScope;
 import dev.rappel.engine.playbook.model.Play;
 import dev.rappel.engine.report.BlockedPlanText;
 import dev.rappel.engine.text.DiagnosticCollector;
@@ -63,8 +64,9 @@ final class ClusterSessions implements AutoCloseable {
      * What the files show before any host is contacted.
      *
      * @param plays as the first valid cluster sees them
+     * @param scope where their modules can write
      */
-    record Survey(Revision revision, List<Play> plays) {}
+    record Survey(Revision revision, List<Play> plays, WriteScope scope) {}
 
     /**
      * Reads the playbooks; empty if they are valid for no cluster. This also prompts for passwords, and learns which
@@ -77,7 +79,10 @@ final class ClusterSessions implements AutoCloseable {
                 Optional<PlaybookSession> session = open(planning, options);
                 if (session.isPresent()) {
                     return Optional.of(new Survey(
-                            inventory.revision(session.get()), session.get().plays()));
+                            inventory.revision(session.get()),
+                            session.get().plays(),
+                            WriteScope.of(
+                                    session.get().plays(), session.get().calls().modules())));
                 }
             }
         }

@@ -13,6 +13,7 @@ import dev.rappel.engine.fleet.HostMembersProbe;
 import dev.rappel.engine.plan.LocalInputs;
 import dev.rappel.engine.plan.ObservedResult;
 import dev.rappel.engine.plan.Plan;
+import dev.rappel.engine.plan.WriteScope;
 import dev.rappel.engine.run.TimeSource;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
@@ -53,6 +54,13 @@ final class FleetPlanner {
     private final RestoreSources restores;
     private Optional<ClusterRunner> runner = Optional.empty();
     private Optional<ClusterPlans> saved = Optional.empty();
+    /** The clusters whose plans write on the control machine and change no host. */
+    private final Set<String> localWriters = ConcurrentHashMap.newKeySet();
+
+    /** Whether the plan is read-only, for each cluster that has one. */
+    private final Map<String, Boolean> readOnly = new ConcurrentHashMap<>();
+
+    private boolean localWritesApproved;
     private EarlierRuns earlier = _ -> Optional.empty();
 
     /** @param plans receives the plans of the clusters that are to be run */
@@ -75,6 +83,24 @@ final class FleetPlanner {
         return this;
     }
 
+    /**
+     * Lets a plan that writes only on the control machine run at once too. Waves would protect nothing, and one
+     * cluster's failed backup must not prevent those of the others.
+     */
+    void approveLocalWrites() {
+        localWritesApproved = true;
+    }
+
+    /** Whether the plan has clusters to run, and none of them changes a host. */
+    boolean writesOnlyLocally(FleetPlan plan) {
+        return !plan.groups().isEmpty() && plan.groups().stream().allMatch(localWriters::containsAll);
+    }
+
+    /** Whether there are plans, and all are read-only. */
+    boolean hasOnlyReadOnlyPlans() {
+        return readOnly.containsValue(true) && !readOnly.containsValue(false);
+    }
+
     FleetPlan plan(FleetRequest request, List<ClusterRecord> clusters, int parallel)
             throws Failure, InterruptedException {
         TimeSource.Stopwatch watch = TimeSource.SYSTEM.stopwatch();
@@ -82,7 +108,7 @@ final class FleetPlanner {
         clusters.forEach(cluster -> planned.put(cluster.name(), FleetPlan.Cluster.of(cluster)));
         List<String> names = clusters.stream().map(ClusterRecord::name).toList();
         view.planning(names.size());
-        // Planning only reads, but a run of checks locks its hosts.
+        // Planning only reads, but a run that finds nothing to change may still lock its hosts.
         new ClusterScheduler(parallel, name -> runner.isPresent() ? resources(name) : Set.of())
                 .run(
                         names,
@@ -97,7 +123,8 @@ final class FleetPlanner {
                         .toList(),
                 sessions.inventory().sharedHosts(),
                 divided,
-                watch.elapsed());
+                watch.elapsed(),
+                localWritesApproved && !localWriters.isEmpty());
     }
 
     /** Clusters on the same machines find each other's members, which does not make them parts of one. */
@@ -163,6 +190,7 @@ final class FleetPlanner {
         try {
             Optional<RecordedRun> resumed = earlier.of(cluster);
             return sessions.plan(cluster.name(), resumed, made -> {
+                runner.ifPresent(present -> present.planned(made));
                 Decision decision = decide(cluster, made, resumed);
                 view.planned(decision.cluster(), Optional.of(made.plan()), decision.results());
                 return summarize(decision.cluster(), made.plan(), decision.results());
@@ -183,13 +211,22 @@ final class FleetPlanner {
         List<String> foreign =
                 sessions.inventory().foreign(cluster.name(), made.session().hosts());
         List<ObservedResult> results = made.observedResults();
+        readOnly.put(cluster.name(), plan.isReadOnly());
         try {
             Optional<ClusterRecord> failed = ClusterChecks.failedBeforeRun(sessions, cluster, made);
             if (failed.isPresent()) {
                 return new Decision(failed.get(), results);
             }
             ClusterSessions.requireRunnable(made, resumed);
-            if (!cluster.isStarted() && (plan.isReadOnly() || !plan.mayChange())) {
+            boolean local = !cluster.isStarted() && plan.mayChange() && made.scope() == WriteScope.CONTROL_MACHINE;
+            // The plan that the operator has approved is the saved one, or the one that was shown.
+            if (local && localWritesApproved && (saved.isPresent() || localWriters.contains(cluster.name()))) {
+                sessions.requireApproved(saved.orElse(plans).get(cluster.name()), plan);
+            }
+            if (local) {
+                localWriters.add(cluster.name());
+            }
+            if (!cluster.isStarted() && (plan.isReadOnly() || !plan.mayChange() || (local && localWritesApproved))) {
                 if (runner.isPresent() && !plan.isNoOp()) {
                     ClusterRunner.Checks checks = runner.get().runChecks(made, !foreign.isEmpty());
                     results = checks.results();

@@ -1,5 +1,6 @@
 package dev.rappel.cli.fleet;
 
+import dev.rappel.cli.metrics.CommandMetrics;
 import dev.rappel.cli.session.ConnectingCommandOptions;
 import dev.rappel.cli.session.History;
 import dev.rappel.cli.session.PlaybookOptions;
@@ -28,6 +29,7 @@ import dev.rappel.engine.fleet.RolloutPolicy;
 import dev.rappel.engine.fleet.Shard;
 import dev.rappel.engine.plan.Plan;
 import dev.rappel.engine.plan.PlanRequest;
+import dev.rappel.engine.plan.WriteScope;
 import dev.rappel.engine.run.TimeSource;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.text.QuantityText;
@@ -50,6 +52,7 @@ public final class FleetRun {
     private final RunOptions runOptions;
     private final RolloutOptions rolloutOptions;
     private final SignalHandling signals;
+    private final CommandMetrics metrics;
     private final History history = History.ofThisUser();
 
     /**
@@ -71,12 +74,14 @@ public final class FleetRun {
             ConnectingCommandOptions connectionOptions,
             RunOptions runOptions,
             RolloutOptions rolloutOptions,
-            SignalHandling signals) {
+            SignalHandling signals,
+            CommandMetrics metrics) {
         this.output = output;
         this.connectionOptions = connectionOptions;
         this.runOptions = runOptions;
         this.rolloutOptions = rolloutOptions;
         this.signals = signals;
+        this.metrics = metrics;
     }
 
     /** Starts a run. If one of that name exists, continues what it has neither finished nor failed. */
@@ -103,7 +108,7 @@ public final class FleetRun {
     private ExitCode execute(Job job) throws Failure, InterruptedException {
         RolloutPolicy policy = rolloutOptions.applyTo(RolloutPolicy.DEFAULT);
         Duration firstWaveTimeout = rolloutOptions.firstWaveTimeout();
-        ClusterRunner runner = new ClusterRunner(runOptions.reconnect(), runOptions.rollsBack());
+        ClusterRunner runner = new ClusterRunner(runOptions.reconnect(), runOptions.rollsBack(), metrics);
         FleetInput given = job.input();
         FleetInput input = new FleetInput(
                 given.playbooks(), given.options(), given.each(), given.become() || connectionOptions.become());
@@ -162,7 +167,9 @@ public final class FleetRun {
                 throws Failure, InterruptedException {
             ClusterChecks checks = new ClusterChecks(sessions, this::earlierRun, history.runs(), survey.revision());
             Optional<FleetState> earlier =
-                    job.name().isPresent() ? log(job.name().get()).state() : Optional.empty();
+                    job.name().filter(history.state()::hasFleet).isPresent()
+                            ? log(job.name().get()).state()
+                            : Optional.empty();
             FleetState state = earlier.orElseGet(() -> new FleetState(start));
             requireSameRun(state, start, checks);
             RolloutPolicy policy = job.retriesFailed() ? rolloutOptions.applyTo(state.policy()) : state.policy();
@@ -172,30 +179,26 @@ public final class FleetRun {
                     .filter(cluster -> own.contains(cluster.name()))
                     .map(cluster -> cluster.inWave(cluster.wave(), job.shard().index()))
                     .toList();
+            records.forEach(cluster -> metrics.ended(cluster.name(), false));
             List<Reassessment.Result> assessed = job.retriesFailed()
                     ? new Reassessment(checks).forResume(records, policy.parallel())
                     : new Reassessment(checks).forRepeat(records, policy.parallel());
             FleetPlanner planner = new FleetPlanner(sessions, plans, RestoreSources.of(sessions, survey.plays()), view)
                     .forRun(runner, job.saved().map(ClusterPlans.Saved::plans), this::earlierRun);
-            FleetPlan plan = planner.plan(
+            FleetPlan plan = plan(
+                    planner,
                     state.start().request(),
                     assessed.stream()
                             .filter(Reassessment.Result::needsPlan)
                             .map(Reassessment.Result::cluster)
                             .toList(),
-                    policy.parallel());
-            if (!plan.clusters().isEmpty()) {
-                view.plan(
-                        plan,
-                        plans,
-                        Optional.of(policy),
-                        earlier.isEmpty() && job.shard().equals(Shard.ALL));
-            }
-            if (!plan.groups().isEmpty()) {
-                runOptions.requireApproval(output);
-            } else if (job.name().isEmpty()) {
+                    policy,
+                    earlier.isEmpty());
+            boolean changesNoHost = survey.scope() != WriteScope.HOSTS || planner.hasOnlyReadOnlyPlans();
+            if (plan.groups().isEmpty() && (job.name().isEmpty() || (earlier.isEmpty() && changesNoHost))) {
                 return exitCode(plan.records());
             }
+
             FleetLog opened = log(job.name()
                     .orElse(StateDirectory.name(
                             start.at(), start.request().plan().id())));
@@ -225,6 +228,34 @@ public final class FleetRun {
                     own);
         }
 
+        /** Plans the clusters, shows the plan and has it approved. What changes no host has been run when this returns. */
+        private FleetPlan plan(
+                FleetPlanner planner,
+                FleetRequest request,
+                List<ClusterRecord> clusters,
+                RolloutPolicy policy,
+                boolean isNew)
+                throws Failure, InterruptedException {
+            if (runOptions.yes()) {
+                planner.approveLocalWrites();
+            }
+            FleetPlan plan = planner.plan(request, clusters, policy.parallel());
+            if (planner.writesOnlyLocally(plan)) {
+                view.plan(plan, plans, Optional.empty(), false);
+                runOptions.requireApproval(output);
+                planner.approveLocalWrites();
+                plan = planner.plan(request, clusters, policy.parallel());
+            }
+            recordOutcomes(plan.records());
+            if (!plan.clusters().isEmpty()) {
+                view.plan(plan, plans, Optional.of(policy), isNew && job.shard().equals(Shard.ALL));
+            }
+            if (!plan.groups().isEmpty()) {
+                runOptions.requireApproval(output);
+            }
+            return plan;
+        }
+
         private ExitCode rollOut(Rollout rollout, FleetLog opened, Set<String> own) throws Failure {
             boolean interrupted = false;
             String debugLog = job.shard().equals(Shard.ALL)
@@ -243,6 +274,7 @@ public final class FleetRun {
             view.ended(
                     FleetState.outcome(result).isEmpty() ? fleet : history.withReversals(fleet, output.secrets()),
                     result);
+            recordOutcomes(result);
             return interrupted ? ExitCode.INTERRUPTED : exitCode(result);
         }
 
@@ -317,6 +349,11 @@ public final class FleetRun {
                 log.close();
             }
         }
+    }
+
+    private void recordOutcomes(List<ClusterRecord> clusters) {
+        clusters.forEach(cluster -> metrics.ended(
+                cluster.name(), FleetState.outcome(List.of(cluster)).isEmpty()));
     }
 
     private static ExitCode exitCode(List<ClusterRecord> clusters) {

@@ -49,12 +49,18 @@ public record History(StateDirectory state) {
         return RunHistory.of(state);
     }
 
-    /** Returns the most recent runs that are readable, newest first. */
+    /**
+     * Returns the most recent runs that are readable, newest first. Runs that change no host are listed only if there
+     * are no others.
+     */
     public List<Run> recent() throws Failure {
-        return Stream.concat(runs().recent().stream().map(Single::new), recentFleets().stream())
+        List<Run> onHosts = Stream.concat(runs().recentOnHosts().stream().map(Single::new), recentFleets().stream())
                 .sorted(Comparator.comparing(Run::time).reversed())
                 .limit(RunHistory.MAX_RECENT)
                 .toList();
+        return onHosts.isEmpty()
+                ? runs().recent().stream().<Run>map(Single::new).toList()
+                : onHosts;
     }
 
     /** Returns the latest run with changes. */

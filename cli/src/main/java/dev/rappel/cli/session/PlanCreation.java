@@ -1,5 +1,6 @@
 package dev.rappel.cli.session;
 
+import dev.rappel.cli.metrics.CommandMetrics;
 import dev.rappel.cli.terminal.CommandOutput;
 import dev.rappel.cli.terminal.ExitCode;
 import dev.rappel.engine.event.RecordedRun;
@@ -14,6 +15,7 @@ import dev.rappel.engine.plan.ObservedResult;
 import dev.rappel.engine.plan.OfflineTaskCheck;
 import dev.rappel.engine.plan.Plan;
 import dev.rappel.engine.plan.PlanRequest;
+import dev.rappel.engine.plan.WriteScope;
 import dev.rappel.engine.ssh.HostConnections;
 import dev.rappel.engine.text.DiagnosticCollector;
 import dev.rappel.engine.text.Failure;
@@ -74,6 +76,15 @@ public final class PlanCreation implements AutoCloseable {
                 Duration took,
                 boolean coversAllHosts)
                 implements Result {
+
+            public WriteScope scope() {
+                return WriteScope.of(plan, session.plays(), session.calls().modules());
+            }
+
+            /** Passes what planning has observed to the command's metrics. */
+            public void reportTo(CommandMetrics metrics) {
+                metrics.planned(plan, session.calls().modules(), session.plays(), observedResults);
+            }
 
             /** Returns the refusal of this blocked plan, as a failure to reach a host if that is the cause. */
             public Failure classify(Failure refusal) {

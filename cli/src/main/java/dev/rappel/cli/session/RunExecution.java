@@ -1,5 +1,6 @@
 package dev.rappel.cli.session;
 
+import dev.rappel.cli.metrics.CommandMetrics;
 import dev.rappel.cli.terminal.CommandOutput;
 import dev.rappel.cli.terminal.DebugLog;
 import dev.rappel.cli.terminal.LiveRunView;
@@ -10,7 +11,6 @@ import dev.rappel.cli.terminal.TerminalQuestions;
 import dev.rappel.engine.event.Event;
 import dev.rappel.engine.event.EventJson;
 import dev.rappel.engine.event.EventListener;
-import dev.rappel.engine.event.Journal;
 import dev.rappel.engine.report.AdHocResultView;
 import dev.rappel.engine.report.EventText;
 import dev.rappel.engine.report.OutputSanitizer;
@@ -27,7 +27,6 @@ import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -41,9 +40,21 @@ public final class RunExecution {
     private final SignalHandling signals;
     private final Duration reconnect;
     private final boolean rollsBack;
+    private final CommandMetrics metrics;
 
     public RunExecution(
             CommandOutput output, boolean verbose, SignalHandling signals, Duration reconnect, boolean rollsBack) {
+        this(output, verbose, signals, reconnect, rollsBack, new CommandMetrics());
+    }
+
+    public RunExecution(
+            CommandOutput output,
+            boolean verbose,
+            SignalHandling signals,
+            Duration reconnect,
+            boolean rollsBack,
+            CommandMetrics metrics) {
+        this.metrics = metrics;
         this.rollsBack = rollsBack;
         this.output = output;
         this.verbose = verbose;
@@ -57,23 +68,23 @@ public final class RunExecution {
      * @param directory an empty directory for the journal and the debug log; its name is the name of the run
      */
     public Event.RunEnded run(PlanCreation.Result.Created made, Path directory) throws Failure {
-        return run(made, directory, style -> new EventText(style, verbose));
+        try (RunFiles files = RunFiles.in(directory, output.secrets())) {
+            return run(made, files);
+        }
+    }
+
+    public Event.RunEnded run(PlanCreation.Result.Created made, RunFiles files) {
+        return run(made, files, style -> new EventText(style, verbose));
     }
 
     /** Runs a plan that changes nothing, and prints only its results. */
-    public Event.RunEnded runForResults(PlanCreation.Result.Created made) throws Failure {
-        return run(made, newRunDirectory(made), ResultText::new);
-    }
-
-    public static Path newRunDirectory(PlanCreation.Result.Created made) throws Failure {
-        return StateDirectory.ofThisUser().newRun(Instant.now(), made.plan().id());
+    public Event.RunEnded runForResults(PlanCreation.Result.Created made, RunFiles files) {
+        return run(made, files, ResultText::new);
     }
 
     private Event.RunEnded run(
-            PlanCreation.Result.Created made, Path directory, Function<OutputSanitizer, RunText> format)
-            throws Failure {
+            PlanCreation.Result.Created made, RunFiles files, Function<OutputSanitizer, RunText> format) {
         KnownSecrets secrets = output.secrets();
-        secrets.addPublicNames(List.of(directory.resolve("journal.jsonl").toString()));
         OutputSanitizer style = OutputCapabilities.out(secrets);
         RunText text = format.apply(style);
         EventListener plain = output.json() ? jsonListener() : new PlainRunView(style, text, output.out());
@@ -82,13 +93,15 @@ public final class RunExecution {
         Optional<LiveRunView> live = output.json()
                 ? Optional.empty()
                 : LiveRunView.open(style, text, () -> backgroundStatus(running), plain);
-        try (DebugLog _ = DebugLog.open(directory.resolve("debug.log"), secrets);
-                Journal journal = Journal.create(directory.resolve("journal.jsonl"), secrets)) {
-            PlanRunner runner = runner(made, directory, journal, live, plain);
+        Optional<DebugLog> debugLog =
+                files.directory().map(directory -> DebugLog.open(directory.resolve("debug.log"), secrets));
+        try {
+            PlanRunner runner = runner(made, files, live, plain);
             running.add(runner);
             signals.trackUnfinished(runner::unfinishedChanges);
             return runner.run(made.plan(), made.session().loaded().playbooks());
         } finally {
+            debugLog.ifPresent(DebugLog::close);
             signals.trackUnfinished(List::of);
             live.ifPresent(LiveRunView::close);
         }
@@ -99,13 +112,9 @@ public final class RunExecution {
     }
 
     private PlanRunner runner(
-            PlanCreation.Result.Created made,
-            Path directory,
-            Journal journal,
-            Optional<LiveRunView> live,
-            EventListener plain) {
+            PlanCreation.Result.Created made, RunFiles files, Optional<LiveRunView> live, EventListener plain) {
         PlaybookSession session = made.session();
-        String name = directory.getFileName().toString();
+
         Prompter prompter = output.json()
                 ? Prompter.NON_INTERACTIVE
                 : TerminalQuestions.terminal()
@@ -115,9 +124,10 @@ public final class RunExecution {
         boolean printsResults = made.plan().request().task().isPresent() && !output.json();
         return session.engine()
                 .runner(
-                        journal,
-                        printsResults ? new AdHocResultView(view, output.secrets()) : view,
-                        settings(session, name, prompter, reconnect, rollsBack));
+                        files.journal(),
+                        metrics.recording(
+                                made.plan(), printsResults ? new AdHocResultView(view, output.secrets()) : view),
+                        settings(session, files.name(), prompter, reconnect, rollsBack));
     }
 
     /** Returns the settings of a run of this name. */

@@ -1,6 +1,7 @@
 package dev.rappel.cli.session;
 
 import dev.rappel.engine.event.RecordedRun;
+import dev.rappel.engine.plan.WriteScope;
 import dev.rappel.engine.text.Failure;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -10,6 +11,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -44,6 +46,10 @@ public record RunHistory(Path directory) {
             }
         }
 
+        WriteScope scope() {
+            return RunMarker.read(Objects.requireNonNull(journal.getParent()));
+        }
+
         /** @throws Failure of kind LOCKED if the run's process is alive */
         public void requireEnded() throws Failure {
             if (run.state() instanceof RecordedRun.State.Running) {
@@ -71,8 +77,23 @@ public record RunHistory(Path directory) {
 
     /** Returns the most recent runs whose journals are readable. */
     public List<Entry> recent() throws Failure {
+        return recent(newestFirst());
+    }
+
+    /** Like {@link #recent}, without the runs that could not change a host. */
+    List<Entry> recentOnHosts() throws Failure {
+        return recent(onHosts());
+    }
+
+    private List<Path> onHosts() throws Failure {
+        return newestFirst().stream()
+                .filter(run -> RunMarker.read(run) == WriteScope.HOSTS)
+                .toList();
+    }
+
+    private static List<Entry> recent(List<Path> runs) {
         List<Entry> recent = new ArrayList<>();
-        for (Path run : newestFirst()) {
+        for (Path run : runs) {
             if (recent.size() == MAX_RECENT) {
                 break;
             }
@@ -85,9 +106,9 @@ public record RunHistory(Path directory) {
         return recent;
     }
 
-    /** Returns the latest run with changes. Later read-only runs are ignored. */
+    /** Returns the latest run with changes to hosts. */
     public Optional<Entry> latestWithChanges() throws Failure {
-        for (Path runDirectory : newestFirst()) {
+        for (Path runDirectory : onHosts()) {
             Optional<Entry> found = readEntry(runDirectory);
             if (found.isPresent() && found.get().run().hasChanges()) {
                 return found;
@@ -105,11 +126,11 @@ public record RunHistory(Path directory) {
         return begun;
     }
 
-    /** Returns the runs that began after a time. */
+    /** Returns the runs that began after a time and could change a host. */
     public List<RecordedRun> since(Instant time) throws Failure {
         List<RecordedRun> later = new ArrayList<>();
         String oldest = StateDirectory.name(time, "");
-        for (Path run : newestFirst()) {
+        for (Path run : onHosts()) {
             if (name(run).compareTo(oldest) >= 0) {
                 readEntry(run)
                         .map(Entry::run)
@@ -163,8 +184,13 @@ public record RunHistory(Path directory) {
 
     /** Like {@link #named}, but empty for an unknown name. */
     public Optional<Entry> find(String name) throws Failure {
-        for (Path run : newestFirst()) {
-            Optional<Entry> found = name(run).endsWith(name) ? readEntry(run) : Optional.empty();
+        // Checks on a timer soon repeat the three-character ID of a run that matters more.
+        List<Path> runs = newestFirst().stream()
+                .filter(run -> name(run).endsWith(name))
+                .sorted(Comparator.comparing(run -> RunMarker.read(run) != WriteScope.HOSTS))
+                .toList();
+        for (Path run : runs) {
+            Optional<Entry> found = readEntry(run);
             if (found.isPresent()) {
                 return found;
             }
@@ -189,7 +215,7 @@ public record RunHistory(Path directory) {
                 .help(newest.isEmpty() ? "" : "recent runs: " + newest);
     }
 
-    private static Optional<Entry> readEntry(Path run) throws Failure {
+    static Optional<Entry> readEntry(Path run) throws Failure {
         Path journal = run.resolve("journal.jsonl");
         return Files.exists(journal)
                 ? RecordedRun.read(journal).map(read -> new Entry(journal, read))

@@ -1,5 +1,6 @@
 package dev.rappel.cli.session;
 
+import dev.rappel.engine.plan.WriteScope;
 import dev.rappel.engine.text.DigestKey;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.text.KnownSecrets;
@@ -58,6 +59,18 @@ public record StateDirectory(Path directory) {
         return create(runs(), now, plan);
     }
 
+    /** Creates the directory for a run, and records in it where the run may write. */
+    Path newRun(Instant now, String plan, WriteScope scope) throws Failure {
+        Path run = newRun(now, plan);
+        try {
+            RunMarker.write(run, scope);
+            return run;
+        } catch (IOException e) {
+            boolean _ = run.toFile().delete();
+            throw cannotCreate(run, e);
+        }
+    }
+
     /** Creates the directory for a rehearsal, apart from the runs that can be resumed or reported. */
     public Path newRehearsal(Instant now, String id) throws Failure {
         return create(directory.resolve("rehearsals"), now, id);
@@ -66,6 +79,10 @@ public record StateDirectory(Path directory) {
     /** Returns the directory of a fleet run, which it creates unless another shard has. It is a state directory too. */
     public StateDirectory fleet(String name) throws Failure {
         return new StateDirectory(create(fleets(), name, true));
+    }
+
+    public boolean hasFleet(String name) {
+        return Files.isDirectory(fleets().resolve(name));
     }
 
     /** Returns a name that sorts by time. */
@@ -89,10 +106,14 @@ public record StateDirectory(Path directory) {
             }
             return runDirectory;
         } catch (IOException e) {
-            throw Failure.of(Failure.Kind.REFUSED, "cannot create " + runDirectory)
-                    .why(e.getClass().getSimpleName() + " " + e.getMessage())
-                    .help("choose another directory with RAPPEL_STATE=DIR")
-                    .cause(e);
+            throw cannotCreate(runDirectory, e);
         }
+    }
+
+    private static Failure cannotCreate(Path runDirectory, IOException e) {
+        return Failure.of(Failure.Kind.REFUSED, "cannot create " + runDirectory)
+                .why(e.getClass().getSimpleName() + " " + e.getMessage())
+                .help("choose another directory with RAPPEL_STATE=DIR")
+                .cause(e);
     }
 }

@@ -53,6 +53,7 @@ public sealed interface Event {
     }
 
     /**
+     * @param journal its path; empty if the run keeps none
      * @param by the user, machine and process that started the run
      * @param process the process ID
      */
@@ -326,6 +327,17 @@ public sealed interface Event {
     record LeftoversStopped(Instant at, String host, List<String> ended) implements Event {
         public LeftoversStopped {
             ended = List.copyOf(ended);
+        }
+    }
+
+    /**
+     * Another run has locked hosts that this run only reads.
+     *
+     * @param holder the user, machine, name and process of that run
+     */
+    record OtherRunSeen(Instant at, List<String> hosts, String holder) implements Event {
+        public OtherRunSeen {
+            hosts = List.copyOf(hosts);
         }
     }
 

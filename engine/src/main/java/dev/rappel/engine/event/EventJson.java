@@ -175,6 +175,8 @@ public final class EventJson {
                 to.event("soaking", e).number("play", e.play()).seconds("time", e.time());
             case Event.LeftoversStopped e ->
                 to.event("cleared", e).text("host", e.host()).texts("ended", e.ended());
+            case Event.OtherRunSeen e ->
+                to.event("other_run", e).texts("hosts", e.hosts()).text("holder", e.holder());
             case Event.StopRequested e -> to.event("stopping", e);
             case Event.HostLost e ->
                 to.event("host_lost", e).text("host", e.host()).failure("failure", e.failure());
@@ -316,6 +318,7 @@ public final class EventJson {
                         e.seconds("took"));
             case "rollback_changed" -> new Event.RollbackChanged(at, e.rollback("rollback"));
             case "soaking" -> new Event.SoakStarted(at, e.count("play"), e.seconds("time"));
+            case "other_run" -> new Event.OtherRunSeen(at, e.texts("hosts"), e.text("holder"));
             case "cleared" -> new Event.LeftoversStopped(at, e.text("host"), e.texts("ended"));
             case "stopping" -> new Event.StopRequested(at);
             case "host_lost" -> new Event.HostLost(at, e.text("host"), e.failure("failure"));

@@ -22,4 +22,26 @@ public interface EventListener {
     default Duration drainTimeout() {
         return Duration.ofDays(365);
     }
+
+    /** Returns a listener like this one that first passes each event to an observer. */
+    default EventListener alsoTo(EventListener observer) {
+        EventListener view = this;
+        return new EventListener() {
+            @Override
+            public void on(Event event) {
+                observer.on(event);
+                view.on(event);
+            }
+
+            @Override
+            public boolean showsOutput() {
+                return view.showsOutput();
+            }
+
+            @Override
+            public Duration drainTimeout() {
+                return view.drainTimeout();
+            }
+        };
+    }
 }

@@ -1,46 +1,16 @@
 package dev.rappel.engine.event;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.text.KnownSecrets;
-import dev.rappel.engine.text.SecretsFile;
-import java.io.FileOutputStream;
-import java.io.IOException;
-import java.io.RandomAccessFile;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Optional;
 
 /**
- * Stores the events of a run as JSON lines, readable only by the owner. The first line carries the
- * {@code format} version.
+ * Stores the events of a run as JSON lines, readable only by the owner. The first line carries the {@code format}
+ * version.
  */
-public final class Journal implements AutoCloseable {
+public abstract sealed class Journal implements AutoCloseable permits FileJournal, Journal.None {
     static final int FORMAT = 3;
-
-    /**
-     * Disk space reserved in a separate file, so that the end of the run can be recorded even when
-     * the disk is full.
-     */
-    private static final int RESERVED_BYTES = 64 * 1024;
-
-    private final Path file;
-    private final FileOutputStream out;
-    private final EventJson json;
-    private final SecretsFile kept;
-    private long last;
-    private long length;
-    private Optional<IOException> broken = Optional.empty();
-
-    private Journal(Path file, FileOutputStream out, KnownSecrets secrets) {
-        this.file = file;
-        this.out = out;
-        this.json = EventJson.forJournal(secrets);
-        this.kept = new SecretsFile(file, secrets);
-    }
 
     /**
      * Creates a journal.
@@ -48,109 +18,42 @@ public final class Journal implements AutoCloseable {
      * @throws Failure of kind REFUSED if the file exists or cannot be created
      */
     public static Journal create(Path file, KnownSecrets secrets) throws Failure {
-        try {
-            Files.createFile(file, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
-            Files.write(reserveFile(file), new byte[RESERVED_BYTES]);
-            // Not a FileChannel: interrupting one thread would close it for all.
-            return new Journal(file, new FileOutputStream(file.toFile(), true), secrets);
-        } catch (IOException e) {
-            throw Failure.of(Failure.Kind.REFUSED, "cannot create the journal " + file)
-                    .why(e.getClass().getSimpleName() + " " + e.getMessage())
-                    .help("a run cannot be rolled back without a journal; check free space and permissions")
-                    .cause(e);
-        }
+        return FileJournal.open(file, secrets);
     }
 
-    public Path file() {
-        return file;
+    /** Returns a journal that stores nothing, for a run that changes no host and so has nothing to roll back. */
+    public static Journal none() {
+        return new None();
     }
 
-    private static Path reserveFile(Path file) {
-        return file.resolveSibling(file.getFileName() + ".room");
-    }
+    public abstract Optional<Path> file();
 
     /** Writes an event without syncing it to disk. */
-    synchronized void write(Event event) {
-        try {
-            line(event);
-        } catch (IOException e) {
-            stop(event, e);
-        }
-    }
+    abstract void write(Event event);
 
     /**
      * Syncs all events written so far to disk.
      *
      * @throws Failure of kind FAILED if the sync or an earlier write failed
      */
-    synchronized void sync(Event last) throws Failure {
-        try {
-            if (broken.isPresent()) {
-                throw broken.get();
-            }
-            out.getFD().sync();
-        } catch (IOException e) {
-            stop(last, e);
-            throw Failure.of(Failure.Kind.FAILED, "cannot write the journal " + file)
-                    .why(String.valueOf(e.getMessage()))
-                    .help("free up disk space; no change is made unless it is journaled first")
-                    .cause(e);
-        }
-    }
-
-    /** Stops writing events; only the end of the run is still written. */
-    private void stop(Event event, IOException why) {
-        if (broken.isPresent()) {
-            return;
-        }
-        broken = Optional.of(why);
-        try {
-            Files.deleteIfExists(reserveFile(file));
-            try (RandomAccessFile torn = new RandomAccessFile(file.toFile(), "rw")) {
-                torn.setLength(length);
-            }
-            line(new Event.JournalBroken(event.at(), String.valueOf(why.getMessage())));
-        } catch (IOException e) {
-            // Nothing more can be written.
-            why.addSuppressed(e);
-        }
-    }
-
-    private static boolean isFinalEvent(Event event) {
-        return event instanceof Event.JournalBroken
-                || event instanceof Event.UndoEnded
-                || event instanceof Event.RunEnded;
-    }
-
-    private void line(Event event) throws IOException {
-        if (broken.isPresent() && !isFinalEvent(event)) {
-            return;
-        }
-        ObjectNode line = JsonNodeFactory.instance.objectNode().put("seq", last + 1);
-        if (last == 0) {
-            line.put("format", FORMAT);
-        }
-        line.setAll(json.write(event));
-        String text = line + "\n";
-        // A final event needs no secret, and must be written even if the disk is full.
-        if (!isFinalEvent(event)) {
-            kept.keep(text);
-        }
-        byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
-        out.write(bytes);
-        last++;
-        length += bytes.length;
-    }
+    abstract void sync(Event last) throws Failure;
 
     @Override
-    public synchronized void close() {
-        try {
-            out.getFD().sync();
-            out.close();
-            Files.deleteIfExists(reserveFile(file));
-        } catch (IOException e) {
-            // Everything essential was synced when it was written.
-            broken = broken.or(() -> Optional.of(e));
+    public abstract void close();
+
+    static final class None extends Journal {
+        @Override
+        public Optional<Path> file() {
+            return Optional.empty();
         }
+
+        @Override
+        void write(Event event) {}
+
+        @Override
+        void sync(Event last) {}
+
+        @Override
+        public void close() {}
     }
 }

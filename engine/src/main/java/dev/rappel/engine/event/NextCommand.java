@@ -29,4 +29,9 @@ public record NextCommand(Purpose purpose, List<String> arguments, List<Rollback
     public String line() {
         return "rappel " + PlanRequest.quote(arguments);
     }
+
+    /** Whether the command reads the journal of the run that suggests it. */
+    public boolean needsJournal() {
+        return purpose == Purpose.RESUME || purpose == Purpose.UNDO;
+    }
 }

@@ -13,9 +13,15 @@ import java.util.SequencedMap;
  *
  * @param divided the services' clusters that {@code --each} divides
  * @param took how long planning took
+ * @param wroteLocally whether plans that write only on the control machine were run
  */
 public record FleetPlan(
-        FleetRequest request, List<Cluster> clusters, List<String> sharedHosts, List<Divided> divided, Duration took) {
+        FleetRequest request,
+        List<Cluster> clusters,
+        List<String> sharedHosts,
+        List<Divided> divided,
+        Duration took,
+        boolean wroteLocally) {
     public FleetPlan {
         clusters = List.copyOf(clusters);
         sharedHosts = List.copyOf(sharedHosts);

@@ -3,6 +3,7 @@ package dev.rappel.engine.module;
 import dev.rappel.engine.text.Failure;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 
 /** Provides access to the hosts of a run. Thread-safe. */
 public interface Hosts {
@@ -33,6 +34,11 @@ public interface Hosts {
      * @throws Failure of kind LOCKED if another run holds the lock; names the holder and start time
      */
     void lock(String host, String holder) throws Failure, InterruptedException;
+
+    /** Describes the run that has locked the host; empty if there is none or that cannot be determined. Read-only. */
+    default Optional<String> lockHolder(String host) throws InterruptedException {
+        return Optional.empty();
+    }
 
     /**
      * Returns the inventory name under which this run first locked the host's machine, for

@@ -72,6 +72,14 @@ public interface Module<A extends Record, S> {
     }
 
     /**
+     * Whether the acts of every call write only on the control machine. Like a read-only task, such a task needs no
+     * lock on its host.
+     */
+    default boolean writesOnlyLocally() {
+        return false;
+    }
+
+    /**
      * Whether the result selects the current phase of a multi-phase procedure, and that phase cannot be derived from
      * the hosts' state alone. If so, a resumed run passes the earlier result as {@link ModuleCall#resumed}.
      */
@@ -143,6 +151,14 @@ public interface Module<A extends Record, S> {
 
     /** Returns the value for {@code register}, of the type that the spec declares. Has no side effects. */
     Value.MapValue result(S state, ModuleCall<A> call);
+
+    /**
+     * Returns the figures of a {@link #result} that {@code --metrics} exports. Any field may be missing, as after a
+     * failure. The labels {@code textfile}, {@code cluster} and {@code host} are reserved. Has no side effects.
+     */
+    default List<Gauge.Sample> metrics(Value.MapValue result) {
+        return List.of();
+    }
 
     /** Returns the declared facts that the state provides, by full name. Has no side effects. */
     default Value.MapValue facts(S state) {

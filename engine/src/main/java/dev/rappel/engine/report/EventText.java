@@ -94,6 +94,11 @@ public final class EventText implements RunText {
                         + host(host)
                         + "  stopped processes left behind by an earlier run: "
                         + plain(String.join("; ", ended)));
+            case Event.OtherRunSeen(var _, List<String> hosts, String holder) ->
+                style.wrap(
+                        0,
+                        "note: ",
+                        plain("another run is in progress on " + HostNameRanges.brief(hosts) + ": " + holder));
             case Event.StopRequested _ ->
                 List.of(mark(TextStyle.WARNING, "▸")
                         + "stopping: finishing the current step (press Ctrl-C again to stop immediately)");
@@ -132,7 +137,10 @@ public final class EventText implements RunText {
         return style.wrap(
                 0,
                 style.paint(TextStyle.BOLD, "run") + "  ",
-                plain(started.run()) + "   journal " + plain(started.journal()));
+                plain(started.run())
+                        + (started.journal().isEmpty()
+                                ? "   without a journal"
+                                : "   journal " + plain(started.journal())));
     }
 
     private List<String> order(Event.OrderDecided order) {

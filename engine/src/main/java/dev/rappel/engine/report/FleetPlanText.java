@@ -80,7 +80,8 @@ public final class FleetPlanText {
         }
         unchanged.forEach((messages, clusters) -> {
             lines.add("");
-            lines.addAll(names(style.paint(TextStyle.BOLD, "No changes") + "   ", clusters));
+            lines.addAll(
+                    names(style.paint(TextStyle.BOLD, plan.wroteLocally() ? "Done" : "No changes") + "   ", clusters));
             messages.forEach(message -> lines.addAll(style.message(0, style.text("  · "), message)));
         });
         lines.addAll(fleetText.failures(
@@ -123,7 +124,9 @@ public final class FleetPlanText {
         int pending = plan.clusters().size() - others.size();
         String rest = FleetText.counts(others);
         String summary = pending == 0
-                ? "No changes. " + QuantityText.count(others.size(), "cluster") + (others.isEmpty() ? "" : ": " + rest)
+                ? (plan.wroteLocally() ? "No host was changed. " : "No changes. ")
+                        + QuantityText.count(others.size(), "cluster")
+                        + (others.isEmpty() ? "" : ": " + rest)
                 : "Fleet: " + QuantityText.count(pending, "cluster") + " to change"
                         + (others.isEmpty() ? "" : ", " + rest);
         List<String> lines = new ArrayList<>(List.of(""));

@@ -7,6 +7,7 @@ import dev.rappel.engine.plan.Allowance;
 import dev.rappel.engine.plan.CallResolution;
 import dev.rappel.engine.plan.Evidence;
 import dev.rappel.engine.plan.PlayPlan;
+import dev.rappel.engine.plan.WriteScope;
 import dev.rappel.engine.text.Failure;
 import java.util.List;
 import java.util.Optional;
@@ -26,6 +27,10 @@ record ApprovalCheck(
     List<Act> unapproved(List<Act> needed) {
         if (needed.stream().noneMatch(act -> act.kind().changes())) {
             return List.of();
+        }
+        // A task that is known later is allowed anything, but this run may hold no lock.
+        if (!context.approval().scope().includes(WriteScope.of(ready))) {
+            return needed.stream().filter(act -> act.kind().changes()).toList();
         }
         Allowance allowance = allowance();
         if (allowance.unapproved(needed, Evidence.UNCHANGED).isEmpty()) {

@@ -2,6 +2,7 @@ package dev.rappel.engine.run;
 
 import dev.rappel.engine.event.Event;
 import dev.rappel.engine.ledger.Place;
+import dev.rappel.engine.plan.WriteScope;
 import dev.rappel.engine.text.Failure;
 import java.util.Map;
 import java.util.Optional;
@@ -20,6 +21,15 @@ final class ApprovalState {
 
     private final Map<PlayOnHost, Baseline> baselines = new ConcurrentHashMap<>();
     private final Map<String, FailedTask> failures = new ConcurrentHashMap<>();
+    private volatile WriteScope scope = WriteScope.HOSTS;
+
+    WriteScope scope() {
+        return scope;
+    }
+
+    void restrictTo(WriteScope planned) {
+        scope = planned;
+    }
 
     /** Returns the latest baseline of a host in a play. */
     Optional<Baseline> baseline(int play, String host) {

@@ -21,12 +21,15 @@ import dev.rappel.engine.plan.Plan;
 import dev.rappel.engine.plan.PlayPlan;
 import dev.rappel.engine.plan.StrategyHostSorter;
 import dev.rappel.engine.plan.TaskPlan;
+import dev.rappel.engine.plan.WriteScope;
 import dev.rappel.engine.playbook.model.Play;
 import dev.rappel.engine.playbook.model.Playbook;
 import dev.rappel.engine.playbook.model.Strategy;
 import dev.rappel.engine.text.DiagnosticCollector;
 import dev.rappel.engine.text.Failure;
+import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -110,8 +113,12 @@ public final class PlanRunner {
             }
         } catch (ExecutionException e) {
             throw new IllegalStateException(
-                    "internal error during the run; its journal is "
-                            + context.log().journal().file(),
+                    "internal error during the run"
+                            + context.log()
+                                    .journal()
+                                    .file()
+                                    .map(file -> "; its journal is " + file)
+                                    .orElse(""),
                     e.getCause());
         } finally {
             context.log().flush();
@@ -152,7 +159,7 @@ public final class PlanRunner {
                 context.now(),
                 context.settings().run(),
                 plan,
-                context.log().journal().file().toString(),
+                context.log().journal().file().map(Path::toString).orElse(""),
                 context.settings().holder(),
                 ProcessHandle.current().pid()));
         Optional<Failure> failure;
@@ -179,7 +186,9 @@ public final class PlanRunner {
         boolean refused = failure.kind() == Failure.Kind.REFUSED || failure.kind() == Failure.Kind.STALE;
         return refused && !context.state().isChanged()
                 ? List.of(commands.plan())
-                : commands.afterStop(context.settings().run(), context.state());
+                : commands.afterStop(context.settings().run(), context.state()).stream()
+                        .filter(command -> context.log().journal().file().isPresent() || !command.needsJournal())
+                        .toList();
     }
 
     private static List<String> hosts(Plan plan) {
@@ -204,7 +213,9 @@ public final class PlanRunner {
             context.reservations().releaseAll();
         }
         try {
-            new BackupRetention(context, plays).apply(closedChanges(plan));
+            if (context.approval().scope() == WriteScope.HOSTS) {
+                new BackupRetention(context, plays).apply(closedChanges(plan));
+            }
         } catch (InterruptedException stopped) {
             // The user asked to stop: leave the backups rather than delay the exit.
         }
@@ -265,7 +276,13 @@ public final class PlanRunner {
         try {
             check(plan, plays);
             new BackupRetention(context, plays).validate(plan);
-            lock(hosts(plan, playbooks));
+            WriteScope scope = WriteScope.of(plan, plays, context.calls().modules());
+            context.approval().restrictTo(scope);
+            if (scope == WriteScope.HOSTS) {
+                lock(hosts(plan, playbooks));
+            } else {
+                reportOtherRuns(hosts(plan));
+            }
             if (plan.resumed().isReverting()) {
                 List<HostFailure> failures = new ReversalRun(context, plan, plays).run();
                 return failures.isEmpty() ? Optional.empty() : Optional.of(failure(failures));
@@ -362,6 +379,16 @@ public final class PlanRunner {
         each(hosts, host -> context.hosts().lock(host, context.settings().holder()));
         hosts.forEach(context.machines()::add);
         each(hosts, this::clear);
+    }
+
+    /** Names the runs that have locked these hosts, because their work may explain what this run finds. */
+    private void reportOtherRuns(List<String> hosts) throws Failure, InterruptedException {
+        Map<String, String> holders = new ConcurrentHashMap<>();
+        each(hosts, host -> context.hosts().lockHolder(host).ifPresent(holder -> holders.put(host, holder)));
+        hosts.stream()
+                .filter(holders::containsKey)
+                .collect(Collectors.groupingBy(holders::get, LinkedHashMap::new, Collectors.toList()))
+                .forEach((holder, locked) -> context.emit(new Event.OtherRunSeen(context.now(), locked, holder)));
     }
 
     /** Kills processes left behind by a dead run, because they would race with this run's tasks. */

@@ -91,6 +91,15 @@ public final class HostConnections implements Hosts, AutoCloseable {
     }
 
     @Override
+    public Optional<String> lockHolder(String host) throws InterruptedException {
+        try {
+            return HostLock.holder(to(host, RunAs.LOGIN)).map(LockHolder::who);
+        } catch (Failure unknown) {
+            return Optional.empty();
+        }
+    }
+
+    @Override
     public String machine(String host) {
         HostConnection connection = connections.get(host);
         return connection == null ? host : connection.machine();

@@ -1,6 +1,8 @@
 package dev.rappel.engine.ssh;
 
+import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.RunAs;
+import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.ShellResource;
 import dev.rappel.engine.ssh.shell.OrphanedScript;
 import dev.rappel.engine.ssh.shell.RemoteCommand;
@@ -37,14 +39,14 @@ final class HostLock {
     static final String NAME = "rappel-lock-";
 
     private static final String HOLD_SCRIPT = ShellResource.compact(HostLock.class, "hold-lock.sh");
+    private static final String HOLDER_FUNCTIONS = ShellResource.compact(HostLock.class, "lock-holder.sh") + "\n";
 
     /**
      * The script that acquires the lock. $1 is the lock's nonce, $2 describes the requester, $3 is {@link #HOLD_SCRIPT}, $4
      * is this run's token, $5 identifies the local Rappel process, $6 is {@link OrphanedScript#FIND} and $7
      * describes the timeout. No argument may look like the name of a lock-holding process, or this script could be mistaken for the lock holder.
      */
-    private static final String ACQUIRE_SCRIPT = """
-        for p in /run/systemd/system /run /; do [ ! -r "$p" ] || break; done
+    private static final String ACQUIRE_SCRIPT = HOLDER_FUNCTIONS + """
         exec 9<"$p" || { echo "$1 failed cannot open $p"; exit; }
         n=0
         while :; do
@@ -57,24 +59,13 @@ final class HostLock {
           75) ;;
           *) echo "$1 failed $said"; exit ;;
           esac
-          # Who has just taken it can be seen a moment later. (Without the [l], grep would find
-          # itself.)
-          all=$(grep -alzx "rappel-[l]ock-[0-9a-f]*" /proc/[0-9]*/cmdline 2>/dev/null)
+          # A run that has just taken the lock can be seen a moment later.
+          find_holders
           [ -z "$all" ] && [ $n -lt 10 ] || break
           n=$((n + 1))
           sleep 0.1
         done
-        for f in $all; do
-          pid=${f#/proc/}
-          pid=${pid%/*}
-          # A holder inside a container is visible here, but it has locked a different directory. Only its own user
-          # can see that; anyone can see that it has a process ID in one more namespace.
-          [ "$(grep ^NSpid "/proc/$pid/status" | wc -w)" = "$(grep ^NSpid /proc/$$/status | wc -w)" ] || continue
-          [ ! -e "/proc/$pid/fd/9" ] || [ "/proc/$pid/fd/9" -ef "$p" ] || continue
-          echo "$1 who $pid $(stat -c %U "/proc/$pid")"
-          tr '\\0\\n' '\\n ' <"$f" | tail -n 5 | while read -r line; do echo "$1 who $line"; done
-          break
-        done 2>/dev/null
+        describe_holder "$1"
         echo "$1 locked"
         """;
 
@@ -120,6 +111,14 @@ final class HostLock {
                     .why(String.valueOf(e.getMessage()))
                     .cause(e);
         }
+    }
+
+    /** Returns the holder of a host's lock without trying to acquire it, which could make another run fail. */
+    static Optional<LockHolder> holder(HostAccess host) throws Failure, InterruptedException {
+        String out = host.run(Script.of(HOLDER_FUNCTIONS + "find_holders; describe_holder lock", TIMEOUT))
+                .out();
+        return LockHolder.of(
+                after("lock " + HOLDER_PREFIX, out.lines().toList()).toList());
     }
 
     String word() {

@@ -174,6 +174,7 @@ public final class Samples {
         RollbackRecipe.Input previous = new RollbackRecipe.Input("OLD", "the previous release");
         return List.of(
                 new Event.RunStarted(AT, "20261121-100211-7K3", plan(), "/state/journal.jsonl", "ops on jump", 4711),
+                new Event.OtherRunSeen(AT, List.of("h1", "h2"), "ops on jump, run 20261121-100211-7K3, process 812"),
                 new Event.LeftoversStopped(AT, "h2", List.of("sleep (process 812)")),
                 new Event.RollbackChanged(
                         AT,

@@ -67,6 +67,11 @@ public final class FetchModule implements LocalFileWriter<FetchArguments, FetchM
     }
 
     @Override
+    public boolean writesOnlyLocally() {
+        return true;
+    }
+
+    @Override
     public ObservationMethod<State> observe(ModuleCall<FetchArguments> call) {
         FetchArguments args = call.args();
         return ExpandedPath.observe(List.of(args.src()), new LinkedHashMap<>(), paths -> {

@@ -61,6 +61,12 @@ public final class SnapshotModule implements LocalFileWriter<SnapshotArguments, 
         return SPEC;
     }
 
+    /** A test restore uses a private temporary directory on the host, which it removes. */
+    @Override
+    public boolean writesOnlyLocally() {
+        return true;
+    }
+
     @Override
     public Optional<Path> localOutput(ModuleCall<SnapshotArguments> call) {
         return Optional.of(call.args().directory());

@@ -1,0 +1,52 @@
+package dev.rappel.cli.session;
+
+import dev.rappel.engine.event.RecordedRun;
+import dev.rappel.engine.plan.WriteScope;
+import dev.rappel.engine.text.Failure;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.stream.Stream;
+
+/** Removes the directories of old runs that only read. Those of all other runs stay. */
+final class RunRetention {
+    static final int MAX_READ_ONLY_RUNS = 100;
+
+    private RunRetention() {}
+
+    /** Leaves room for one more run. Other processes may be pruning at the same time. */
+    static void prune(Path runs) throws Failure {
+        new RunHistory(runs)
+                .newestFirst().stream()
+                        .filter(run -> RunMarker.read(run) == WriteScope.NOTHING)
+                        .skip(MAX_READ_ONLY_RUNS - 1)
+                        .filter(RunRetention::isDisposable)
+                        .forEach(RunRetention::remove);
+    }
+
+    private static boolean isDisposable(Path run) {
+        try {
+            return RunHistory.readEntry(run)
+                    .map(RunHistory.Entry::run)
+                    .filter(recorded -> recorded.hasChanges() || recorded.state() instanceof RecordedRun.State.Running)
+                    .isEmpty();
+        } catch (Failure unreadable) {
+            return false;
+        }
+    }
+
+    /** Removes the marker last, so that a later run finishes a removal that was interrupted. */
+    private static void remove(Path run) {
+        Path marker = run.resolve(RunMarker.READ_ONLY);
+        try (Stream<Path> files = Files.list(run)) {
+            for (Path file : files.filter(file -> !file.equals(marker)).toList()) {
+                Files.deleteIfExists(file);
+            }
+            Files.deleteIfExists(marker);
+            Files.deleteIfExists(run);
+        } catch (IOException | UncheckedIOException e) {
+            // Another process was first, or the next one tries again.
+        }
+    }
+}
