@@ -7,7 +7,7 @@
   defaults: # the inventory or -e can override these
     etcd_target: "{{etcd_to}}"
     etcd_step_version: "{{etcd_target}}" # the target of this step
-    etcd_archive: "" # required for systemd units; for static pods, etcd_target or etcd_image selects the image
+    etcd_archive: "" # required for binaries; for static pods and containers, etcd_target or etcd_image selects the image
     etcd_image_archive: ""
     etcd_backups: backups
     etcd_allow_learners: false # true: change learners too
@@ -163,7 +163,14 @@
         msg: >-
           the next kubeadm upgrade will overwrite the image in the manifest: set etcd.local.imageTag in its
           ClusterConfiguration
-      when: "!binary.path.startsWith('/')"
+      when: binary.runs_as == 'static_pod'
+
+    - name: Reminder to pin the image where the unit comes from
+      debug:
+        msg: >-
+          a tool that writes the unit or its script will restore the previous image: set the new one there too
+          (Kubespray: etcd_image_tag)
+      when: binary.runs_as == 'container'
 
     - name: Verify the cluster
       etcd.verify:

@@ -41,6 +41,9 @@ final class MemberInspection {
 
     /** @param cluster all members, whose addresses this one must be able to resolve */
     InspectedMember inspect(ListedMember listed, List<ListedMember> cluster) throws Failure, InterruptedException {
+        if (member.container().isPresent()) {
+            throw refusal("it runs in a container, and only systemd units can be copied");
+        }
         if (member.isPod()) {
             throw refusal("it is a static pod, and only systemd units can be copied");
         }

@@ -5,6 +5,7 @@ import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.ScriptFactory;
 import dev.rappel.modules.etcd.host.member.DiscoveredMember;
 import dev.rappel.modules.etcd.host.member.DiscoveredMember.RunningMember;
+import dev.rappel.modules.etcd.host.member.MemberContainer;
 import dev.rappel.modules.etcd.host.member.MemberDiscovery;
 import dev.rappel.modules.tls.PemReader;
 import java.security.cert.X509Certificate;
@@ -54,6 +55,7 @@ record MemberTlsFiles(
     static MemberTlsFiles on(HostAccess host, MemberDiscovery discovery, String unit)
             throws Failure, InterruptedException {
         DiscoveredMember member = discovery.on(host, unit);
+        MemberContainer.requireNone(member, "renewing certificates");
         Map<String, String> paths = new LinkedHashMap<>();
         KEY_PAIR_PREFIXES.forEach(
                 prefix -> path(member, prefix + "cert-file").ifPresent(p -> paths.put(prefix + "cert-file", p)));

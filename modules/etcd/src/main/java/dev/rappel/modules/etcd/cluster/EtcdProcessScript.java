@@ -9,6 +9,9 @@ public final class EtcdProcessScript {
     /** {@code embedded_data PID} prints the data directory of an etcd that runs inside another program, as in k3s. */
     public static final String EMBEDDED = ScriptFactory.text(EtcdProcessScript.class, "embedded.sh");
 
+    /** The functions of {@code containers.sh}, which find a member in a container. They need {@link #SCRIPT}. */
+    public static final String CONTAINERS = ScriptFactory.text(EtcdProcessScript.class, "containers.sh");
+
     /**
      * {@code find_etcd MAIN_PID CONTROL_GROUP} sets {@code pid} and {@code exe}, both empty if the
      * unit has no etcd process. It also finds an etcd that a wrapper script started.
@@ -48,6 +51,7 @@ public final class EtcdProcessScript {
           for l in 'rancher/rke2 RKE2' 'rancher/k3s k3s'; do
             if [ -d "/var/lib/${l% *}/server/db/etcd" ]; then echo "${l#* }"; fi
           done
+          if [ -d /var/lib/k0s/etcd/member ]; then echo k0s; fi
           if [ -d /etc/kubernetes/static-pod-resources/etcd-certs ]; then echo OpenShift; fi
         }
         etcd_elsewhere() {
@@ -55,6 +59,8 @@ public final class EtcdProcessScript {
           sed -n 's/^ *- --etcd-servers=/servers /p' /etc/kubernetes/manifests/kube-apiserver.yaml 2>/dev/null
           for p in /proc/[0-9]*; do
             { read -r word < "$p/comm"; } 2>/dev/null && [ "$word" = etcd ] || continue
+            # A wrapper script may have that name too.
+            case $(readlink "$p/exe") in '' | */etcd*) ;; *) continue ;; esac
             where="process ${p#/proc/}"
             while IFS= read -r l; do
               case $l in

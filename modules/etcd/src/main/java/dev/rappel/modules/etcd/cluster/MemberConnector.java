@@ -192,7 +192,7 @@ public final class MemberConnector {
                 .or(() -> listenUrls.stream().filter(u -> isWildcard(u.host())).findFirst())
                 .map(MemberConnector::loopbackIfWildcard)
                 .orElseGet(listenUrls::getFirst);
-        return new Target(url, isWildcard(name.host()) ? url.host() : name.host());
+        return new Target(running.fromHost(url), isWildcard(name.host()) ? url.host() : name.host());
     }
 
     private static List<Endpoint.Url> listenUrls(RunningMemberOptions running) throws Failure {
@@ -217,8 +217,10 @@ public final class MemberConnector {
         String option = "listen-client-http-urls";
         return running.option(option).isEmpty()
                 ? Optional.empty()
-                : Optional.of(
-                        new Target(loopbackIfWildcard(urls(running, option).getFirst()), name));
+                : Optional.of(new Target(
+                        running.fromHost(
+                                loopbackIfWildcard(urls(running, option).getFirst())),
+                        name));
     }
 
     /** Replaces a wildcard address with the loopback address. */

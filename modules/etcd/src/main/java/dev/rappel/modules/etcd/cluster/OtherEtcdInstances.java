@@ -53,7 +53,7 @@ public record OtherEtcdInstances(
         } else if (!units.isEmpty()) {
             return named + "; etcd runs there as " + String.join(" and as ", units);
         } else if (container) {
-            return named + "; etcd runs in a container there, which is not supported";
+            return named + "; etcd runs in a container there that cannot be identified as this member";
         } else if (!users.isEmpty()) {
             return named
                     + "; etcd runs under the systemd user instance of user "
@@ -73,8 +73,9 @@ public record OtherEtcdInstances(
         } else if (!units.isEmpty()) {
             return "specify the unit: -e etcd_unit=" + String.join(" or -e etcd_unit=", units);
         } else if (container) {
-            return "manage this etcd with your container tooling; to check its health, set etcd_endpoint and,"
-                    + " for TLS, etcd_client_cacert, etcd_client_cert and etcd_client_key";
+            return "set etcd_unit to the unit that runs the container, or to the container's name if no unit does; to"
+                    + " only check its health, set etcd_endpoint and, for TLS, etcd_client_cacert, etcd_client_cert"
+                    + " and etcd_client_key";
         } else if (!users.isEmpty()) {
             return "run etcd as a system unit instead";
         }

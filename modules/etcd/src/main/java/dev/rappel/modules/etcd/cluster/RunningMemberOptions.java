@@ -5,6 +5,7 @@ import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.ScriptResult;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
+import dev.rappel.modules.etcd.rpc.Endpoint;
 import dev.rappel.modules.systemd.StartLimitHelp;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -27,9 +28,16 @@ import org.yaml.snakeyaml.error.YAMLException;
  * @param workingDirectory the working directory
  * @param listening the listening sockets; set only if the configuration file has changed since the
  *     member started
+ * @param container its container, if Docker or Podman runs it
+ * @param isolated whether that container has a network of its own
  */
 record RunningMemberOptions(
-        String process, Map<String, String> options, String workingDirectory, List<ListeningSocket> listening) {
+        String process,
+        Map<String, String> options,
+        String workingDirectory,
+        List<ListeningSocket> listening,
+        Optional<EtcdContainer> container,
+        boolean isolated) {
     /** A placeholder for when the member's options are not needed. */
     static final RunningMemberOptions NONE = new RunningMemberOptions("", Map.of(), "/", List.of());
 
@@ -42,38 +50,58 @@ record RunningMemberOptions(
 
     private static final String FIND = """
         # How the member runs
-        main= group= began=0 state=
-        while IFS= read -r l; do # systemd 219 knows no --value
-            case $l in MainPID=*) main=${l#*=} ;; ControlGroup=*) group=${l#*=} ;;
-            LoadState=*) state=${l#*=} ;; ExecMainStartTimestampMonotonic=*) began=${l#*=} ;; esac
-        done <<X
-        $(systemctl show -p MainPID -p ControlGroup -p LoadState -p ExecMainStartTimestampMonotonic "$1" 2>/dev/null)
+        show() {
+          unit=${1%.service}.service main= group= began=0 state=
+          while IFS= read -r l; do # systemd 219 knows no --value
+            case $l in MainPID=*) main=${l#*=} ;; ControlGroup=*) group=${l#*=} ;; Id=*) unit=${l#*=} ;;
+              LoadState=*) state=${l#*=} ;; ExecMainStartTimestampMonotonic=*) began=${l#*=} ;; esac
+          done <<X
+        $(systemctl show -p Id -p MainPID -p ControlGroup -p LoadState -p ExecMainStartTimestampMonotonic "$1" 2>/dev/null)
         X
+        }
+        pid= container=
+        show "$1"
         if [ "$state" = not-found ]; then
-            find_pod
-            main=$pid
-            if [ -z "$pid" ]; then
-                others=$(etcd_elsewhere)
-                locate_manifest
-                if [ -n "$manifest" ] && ! printf %s "$others" | grep -qv '^servers '; then
-                    echo "$manifest"
-                    exit 9
+          find_pod
+          locate_manifest
+          case $pid$manifest/$unit/$(managed_by) in
+            /etcd.service/k3s) show k3s ;;
+            /etcd.service/k0s) show k0scontroller ;;
+            /*) if adopt_container "$unit"; then
+                if [ -n "$container_unit" ]; then
+                  show "$container_unit"
+                elif [ -z "$pid" ]; then
+                  echo "$container"
+                  exit 10
                 fi
-                echo "$others"
-                [ -z "$manifest" ] || exit 5 # the pod may just be starting or exiting
-                exit 6
+              fi ;;
+          esac
+        fi
+        if [ "$state" = not-found ]; then
+          main=$pid
+          if [ -z "$pid" ]; then
+            others=$(etcd_elsewhere)
+            if [ -n "$manifest" ] && ! printf %s "$others" | grep -qv '^servers '; then
+              echo "$manifest"
+              exit 9
             fi
+            echo "$others"
+            [ -z "$manifest" ] || exit 5 # the pod may just be starting or exiting
+            exit 6
+          fi
         fi
         [ -n "$main" ] || exit 7
         if [ "$main" = 0 ]; then
-          case $(systemctl is-active "$1" 2>/dev/null) in
+          pid=
+          find_unit_container "$unit" || case $(systemctl is-active "$unit" 2>/dev/null) in
             active) exit 8 ;;
-            inactive) ;; # One that was only stopped has nothing to say.
-            *) journalctl -q -o cat --no-pager -n 200 -u "$1" 2>/dev/null ;;
+            inactive) echo "$unit"; exit 3 ;; # One that was only stopped has nothing to say.
+            *) echo "$unit"; journalctl -q -o cat --no-pager -n 200 -u "$unit" 2>/dev/null; exit 3 ;;
           esac
-          exit 3
+        elif [ -z "$container" ] || [ -z "$pid" ]; then
+          find_etcd "$main" "$group"
+          [ "$state" = not-found ] || find_unit_container "$unit"
         fi
-        find_etcd "$main" "$group"
         embedded=
         [ -n "$pid" ] || embedded=$(embedded_data "$main")
         if [ -n "$embedded" ] && [ -f "$embedded/config" ]; then pid=$main; fi
@@ -96,9 +124,10 @@ record RunningMemberOptions(
             file=$(printf '%s\\n' "$told" "$words" | sed -n 's/^ETCD_CONFIG_FILE=//p; s/^--*config-file=//p
                 /^--*config-file$/{n;p;}' | tail -n 1)
             case $file in /*) ;; *) file=$cwd/$file ;; esac
+          [ -z "$container" ] || file=/proc/$pid/root$file
             read -r up _ </proc/uptime
             started=$(($(date +%s) - ${up%.*} + ${began:-0} / 1000000))
-            if [ "$(stat -L -c %Y -- "$file" 2>/dev/null || echo 0)" -gt $((started + 1)) ]; then
+            if [ "$began" != 0 ] || [ -z "$container" ] && [ "$(stat -L -c %Y -- "$file" 2>/dev/null || echo 0)" -gt $((started + 1)) ]; then
                 open=$(ls -l "/proc/$pid/fd" | sed -n 's/.*socket:\\[\\(.*\\)\\]$/ \\1 /p')
                 cat "/proc/$pid/net/tcp" "/proc/$pid/net/tcp6" 2>/dev/null |
                     while read -r _ at _ state _ _ _ _ _ socket _; do
@@ -106,6 +135,11 @@ record RunningMemberOptions(
                     done
             fi ;;
         esac
+        if [ -n "$container" ]; then
+          echo container
+          [ "/proc/$pid/ns/net" -ef /proc/self/ns/net ] || echo isolated
+          echo "$container"
+        fi
         printf 'env\\n%s\\nargs\\n%s\\n' "$told" "$words"
         """;
 
@@ -114,12 +148,30 @@ record RunningMemberOptions(
         listening = List.copyOf(listening);
     }
 
+    /** Creates the options of a member outside any container. */
+    RunningMemberOptions(
+            String process, Map<String, String> options, String workingDirectory, List<ListeningSocket> listening) {
+        this(process, options, workingDirectory, listening, Optional.empty(), false);
+    }
+
     static RunningMemberOptions of(HostAccess host, String unit) throws Failure, InterruptedException {
-        ScriptResult reply = host.run(
-                Script.of(EtcdProcessScript.SCRIPT + EtcdProcessScript.EMBEDDED + FIND, SCRIPT, new Value.Text(unit))
-                        .withImpact(new Script.Impact.Shared("how runs " + unit, CACHE_TTL)));
+        ScriptResult reply = host.run(Script.of(
+                        EtcdProcessScript.SCRIPT + EtcdProcessScript.CONTAINERS + EtcdProcessScript.EMBEDDED + FIND,
+                        SCRIPT,
+                        new Value.Text(unit))
+                .withImpact(new Script.Impact.Shared("how runs " + unit, CACHE_TTL)));
         if (reply.status() == 3) {
-            throw notRunning(host.name(), unit, reply.out().lines().toList());
+            List<String> lines = reply.out().lines().toList();
+            String found = lines.isEmpty() || lines.getFirst().equals(unit)
+                    ? unit
+                    : lines.getFirst().replaceFirst("\\.service$", "");
+            throw notRunning(host.name(), found, lines.stream().skip(1).toList());
+        } else if (reply.status() == 10) {
+            EtcdContainer stopped = EtcdContainer.parse(reply.out()).orElseThrow();
+            throw Failure.of(Failure.Kind.FAILED, "etcd is not running on " + host.name())
+                    .reason(MemberReason.NOT_RUNNING)
+                    .why("the container " + stopped.name() + " has no etcd process")
+                    .help("check: " + stopped.engine() + " logs " + stopped.name());
         } else if (reply.status() == 5 || reply.status() == 6) {
             // Do not fall back to the default address: another cluster may be listening there.
             OtherEtcdInstances other = OtherEtcdInstances.parse(reply.out());
@@ -153,14 +205,23 @@ record RunningMemberOptions(
         String directory = lines.get(1);
         Map<String, String> options = ProcessOptionsReader.of(
                 lines.subList(arguments + 1, lines.size()), lines.subList(environment + 1, arguments));
-        String file = options.get("config-file");
-        if (file != null && !file.isEmpty()) {
-            options = fromFile(host, directory, file);
-        }
-        List<ListeningSocket> listening = lines.subList(2, environment).stream()
-                .map(ListeningSocket::parse)
-                .toList();
-        return new RunningMemberOptions(lines.getFirst(), options, directory, listening);
+        int described = lines.subList(0, environment).indexOf("container");
+        List<String> description = described < 0 ? List.of() : lines.subList(described, environment);
+        RunningMemberOptions running = new RunningMemberOptions(
+                lines.getFirst(),
+                options,
+                directory,
+                lines.subList(2, environment - description.size()).stream()
+                        .map(ListeningSocket::parse)
+                        .toList(),
+                EtcdContainer.parse(String.join("\n", description)),
+                description.contains("isolated"));
+        Optional<String> file = running.path("config-file");
+        return file.isEmpty() ? running : running.with(fromFile(host, file.get()));
+    }
+
+    private RunningMemberOptions with(Map<String, String> other) {
+        return new RunningMemberOptions(process, other, workingDirectory, listening, container, isolated);
     }
 
     private static Failure notRunning(String host, String unit, List<String> journal) {
@@ -176,9 +237,7 @@ record RunningMemberOptions(
                                 : reason.flatMap(ExitExplainer::help).orElse(statusHelp));
     }
 
-    private static Map<String, String> fromFile(HostAccess host, String directory, String file)
-            throws Failure, InterruptedException {
-        String path = file.startsWith("/") ? file : directory + "/" + file;
+    private static Map<String, String> fromFile(HostAccess host, String path) throws Failure, InterruptedException {
         byte[] bytes = host.read(path, MAX_FILE_SIZE)
                 .orElseThrow(() -> Failure.of(
                                 Failure.Kind.FAILED, "the configuration of etcd on " + host.name() + " cannot be read")
@@ -216,12 +275,32 @@ record RunningMemberOptions(
         return Optional.ofNullable(options.get(name)).filter(v -> !v.isEmpty());
     }
 
+    /** Returns where the host can read the file that an option names, as the process sees it. */
     Optional<String> path(String name) {
-        return option(name).map(this::absolute);
+        return option(name).map(path -> throughProcess(absolute(path)));
     }
 
-    String absolute(String path) {
+    private String absolute(String path) {
         return path.startsWith("/") ? path : workingDirectory + "/" + path;
+    }
+
+    private String throughProcess(String path) {
+        return container.isEmpty() ? path : "/proc/" + process.substring(0, process.indexOf(' ')) + "/root" + path;
+    }
+
+    /** Returns the address at which the host reaches one of the member's listeners. */
+    Endpoint.Url fromHost(Endpoint.Url listener) throws Failure {
+        if (!isolated) {
+            return listener;
+        }
+        // Another cluster may be listening at that address on the host.
+        return container
+                .flatMap(own -> own.fromHost(listener))
+                .orElseThrow(
+                        () -> Failure.of(Failure.Kind.REFUSED, "the member's container cannot be reached from its host")
+                                .why("it has a network of its own, and no address or published port " + listener.port()
+                                        + " is known")
+                                .help("set etcd_endpoint"));
     }
 
     /**
@@ -243,8 +322,9 @@ record RunningMemberOptions(
                 .map(_ -> dataDir() + "/fixtures/" + directoryName + "/cert.pem");
     }
 
-    /** Returns the data directory, which defaults to {@code NAME.etcd}. */
+    /** Returns the data directory's path on the host. It defaults to {@code NAME.etcd}. */
     String dataDir() {
-        return absolute(option("data-dir").orElseGet(() -> option("name").orElse("default") + ".etcd"));
+        String path = absolute(option("data-dir").orElseGet(() -> option("name").orElse("default") + ".etcd"));
+        return container.flatMap(own -> own.hostPath(path)).orElseGet(() -> throughProcess(path));
     }
 }

@@ -28,7 +28,7 @@ final class ConfigFileRewriter {
     /** The YAML end-of-document marker. Text appended after it would start a new document. */
     private static final Pattern END_OF_YAML = Pattern.compile("(?m)^\\.\\.\\.\\s*\\z");
 
-    private static final String HEADING = "# Written by rappel.\n";
+    static final String HEADING = "# Written by rappel.\n";
 
     private final MemberConfig config;
     private final List<ConfigTranslator.Outcome> outcomes;
@@ -57,12 +57,23 @@ final class ConfigFileRewriter {
                 change(outcome);
             }
         }
-        if (hidden) {
+        if (config.source().container().isPresent()) {
+            outcomes.stream()
+                    .filter(outcome -> outcome.changed()
+                            && isInsideContainer(outcome.setting().location()))
+                    .findFirst()
+                    .ifPresent(outcome -> refuseInContainer(outcome.setting().written()));
+        } else if (hidden) {
             bypassWrapper();
         }
         overridePackagedUnits();
         if (config.configFile().isPresent()) {
             added.forEach(this::addToMapping);
+            added.stream()
+                    .filter(_ -> isInsideContainer(config.configFile().get()))
+                    .forEach(given -> refuseInContainer(given.name()));
+        } else if (config.source().container().isPresent()) {
+            addToContainer();
         } else {
             config.source().manifest().ifPresentOrElse(manifest -> edit(manifest.add(added)), this::addToUnit);
         }
@@ -78,6 +89,38 @@ final class ConfigFileRewriter {
                         other -> edit(List.of(other.before(line(given)))),
                         () -> keys().filter(key -> given.key().startsWith(key.key() + "."))
                                 .forEach(key -> edit(key.rewrite(List.of()))));
+    }
+
+    private static boolean isInsideContainer(SettingLocation location) {
+        return location instanceof SettingLocation.Running || isInsideContainer(location.path());
+    }
+
+    /** Whether the host reaches a file only through the container's process, so that an edit would not last. */
+    private static boolean isInsideContainer(String path) {
+        return path.startsWith("/proc/");
+    }
+
+    private void refuseInContainer(String setting) {
+        refusal = Optional.of(new Refusal(
+                setting,
+                config.source().unit(),
+                "the container gets this option from no place that can be edited",
+                "change the option where the container is defined, restart the member, and try again"));
+    }
+
+    private void addToContainer() {
+        Optional<ContainerDefinition> definition = ContainerDefinition.of(config.source());
+        if (definition.filter(ContainerDefinition::inheritsUnitEnvironment).isPresent()) {
+            addToUnit();
+            return;
+        }
+        for (ReplacementOption given : added) {
+            definition
+                    .flatMap(container -> container.add(
+                            ReplacementOption.variable(given.name()),
+                            given.value().orElse("")))
+                    .ifPresentOrElse(addition -> edit(List.of(addition)), () -> refuseInContainer(given.name()));
+        }
     }
 
     /** Adds the new options to the drop-in, and unsets the variables that would override them. */
@@ -101,6 +144,8 @@ final class ConfigFileRewriter {
             case SettingLocation.FileKey key -> key.rewrite(outcome.replacements());
             case SettingLocation.ManifestFlag flag ->
                 flag.rewrite(outcome.setting().value(), outcome.replacements());
+            case SettingLocation.RunVariable variable ->
+                variable.rewrite(outcome.setting().value(), outcome.replacements());
             case SettingLocation.Running _ -> List.of();
         };
         edit(all);

@@ -1,8 +1,12 @@
 package dev.rappel.modules.etcd.config;
 
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /**
  * The files and process state that a member's configuration is read from.
@@ -16,6 +20,7 @@ import java.util.Optional;
  * @param links resolved symbolic links, by the path used in the configuration
  * @param scripts the scripts that started the running member, and the files they source
  * @param manifest the static pod manifest; empty if a unit runs the member
+ * @param container present if the member runs in a Docker or Podman container
  */
 public record ConfigSources(
         String unit,
@@ -26,7 +31,20 @@ public record ConfigSources(
         Map<String, String> specifiers,
         Map<String, String> links,
         List<String> scripts,
-        Optional<ParsedPodManifest> manifest) {
+        Optional<ParsedPodManifest> manifest,
+        Optional<Container> container) {
+    /**
+     * What else configures a member in a container.
+     *
+     * @param files the content of the unit's scripts and of the files that they or the engine read, by path
+     * @param unchanged whether no file has changed since the process started
+     */
+    public record Container(Map<String, String> files, boolean unchanged) {
+        public Container {
+            files = Map.copyOf(files);
+        }
+    }
+
     /** Whether a package owns the file, so that an update would overwrite any edit. */
     static boolean isPackaged(String path) {
         return path.startsWith("/usr/lib/") || path.startsWith("/lib/");
@@ -58,6 +76,30 @@ public record ConfigSources(
         scripts = List.copyOf(scripts);
     }
 
+    /** Creates the sources of a member outside a container. */
+    public ConfigSources(
+            String unit,
+            List<TextFile> unitFiles,
+            List<TextFile> environmentFiles,
+            Map<String, String> configFiles,
+            Optional<Running> process,
+            Map<String, String> specifiers,
+            Map<String, String> links,
+            List<String> scripts,
+            Optional<ParsedPodManifest> manifest) {
+        this(
+                unit,
+                unitFiles,
+                environmentFiles,
+                configFiles,
+                process,
+                specifiers,
+                links,
+                scripts,
+                manifest,
+                Optional.empty());
+    }
+
     /** Creates sources without symbolic links, scripts or a pod manifest. */
     public ConfigSources(
             String unit,
@@ -76,6 +118,38 @@ public record ConfigSources(
                 Map.of(),
                 List.of(),
                 Optional.empty());
+    }
+
+    /** Returns the content of every file that may define the member's container, by path. */
+    Map<String, String> containerFiles() {
+        Map<String, String> files =
+                new HashMap<>(container.map(Container::files).orElse(Map.of()));
+        Stream.concat(unitFiles.stream(), environmentFiles.stream())
+                .forEach(file -> files.put(file.path(), file.text()));
+        return files;
+    }
+
+    /** Returns a copy in which one of {@link #containerFiles} has another content. A new file is the last drop-in. */
+    public ConfigSources with(String path, String text) {
+        UnaryOperator<TextFile> edit = file -> file.path().equals(path) ? new TextFile(path, text) : file;
+        List<TextFile> units = new ArrayList<>(unitFiles.stream().map(edit).toList());
+        if (!containerFiles().containsKey(path)) {
+            units.add(new TextFile(path, text));
+        }
+        Map<String, String> files =
+                new HashMap<>(container.map(Container::files).orElse(Map.of()));
+        files.replace(path, text);
+        return new ConfigSources(
+                unit,
+                units,
+                environmentFiles.stream().map(edit).toList(),
+                configFiles,
+                process,
+                specifiers,
+                links,
+                scripts,
+                manifest,
+                container.map(_ -> new Container(files, false)));
     }
 
     /** Whether the executable is a wrapper script, which may itself be named {@code etcd}. */

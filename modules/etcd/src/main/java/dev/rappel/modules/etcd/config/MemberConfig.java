@@ -5,6 +5,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * A member's parsed configuration, with the location of each option.
@@ -71,7 +74,8 @@ public record MemberConfig(
         return source.manifest()
                 .filter(manifest -> manifest.path().equals(path))
                 .map(ParsedPodManifest::text)
-                .or(() -> Optional.ofNullable(source.configFiles().get(path)));
+                .or(() -> Optional.ofNullable(source.configFiles().get(path)))
+                .or(() -> Optional.ofNullable(source.containerFiles().get(path)));
     }
 
     /** Holds the intermediate state while a configuration is parsed. */
@@ -94,10 +98,14 @@ public record MemberConfig(
             if (source.manifest().isPresent()) {
                 ParsedPodManifest manifest = source.manifest().get();
                 return withFile(
+                        environment,
                         manifest.imageName().orElse(""),
                         false,
                         manifest.flags(),
                         manifest.parseError().map(why -> manifest.path() + ": " + why));
+            }
+            if (source.container().isPresent()) {
+                return ofContainer(source.container().get());
             }
             Optional<Exec> exec = exec();
             if (exec.isEmpty()) {
@@ -123,7 +131,37 @@ public record MemberConfig(
                         + executable
                         + ", so the member's flags can only be read while it is running; start the member first");
             }
-            return withFile(executable, wrapper, flags, problem);
+            return withFile(environment, executable, wrapper, flags, problem);
+        }
+
+        /**
+         * Reads the options from the container's definition. The process has the others, which come from the image or
+         * its entrypoint, or from a definition that cannot be read.
+         */
+        private MemberConfig ofContainer(ConfigSources.Container container) {
+            Optional<ContainerDefinition> definition = ContainerDefinition.of(source);
+            List<ConfigSetting> flags =
+                    new ArrayList<>(definition.map(ContainerDefinition::flags).orElse(List.of()));
+            List<UnitEnvironment.Assigned> variables = new ArrayList<>(
+                    definition.map(ContainerDefinition::variables).orElse(List.of()));
+            Optional<ConfigSources.Running> process =
+                    source.process().filter(_ -> definition.isEmpty() || container.unchanged());
+            if (process.isPresent()) {
+                Set<String> defined = flags.stream().map(ConfigSetting::name).collect(Collectors.toSet());
+                FlagParser.read(process.get().command(), source.unit()).stream()
+                        .filter(flag -> !defined.contains(flag.name()))
+                        .forEach(flags::add);
+                Map<String, String> assigned = new UnitEnvironment(variables).values();
+                process.get().environment().stream()
+                        .map(variable -> variable.split("=", 2))
+                        .filter(parts -> parts.length == 2 && !assigned.containsKey(parts[0]))
+                        .forEach(parts -> variables.add(new UnitEnvironment.Assigned(
+                                parts[0], parts[1], new SettingLocation.Running(source.unit()))));
+            }
+            Optional<String> problem = definition.isEmpty() && process.isEmpty()
+                    ? Optional.of("the options of its container can only be read while it is running")
+                    : Optional.empty();
+            return withFile(new UnitEnvironment(variables), "", false, flags, problem);
         }
 
         /**
@@ -148,18 +186,22 @@ public record MemberConfig(
         }
 
         private MemberConfig withFile(
-                String executable, boolean wrapper, List<ConfigSetting> flags, Optional<String> problem) {
+                UnitEnvironment variables,
+                String executable,
+                boolean wrapper,
+                List<ConfigSetting> flags,
+                Optional<String> problem) {
             Optional<String> file = flags.stream()
                     .filter(s -> s.name().equals("config-file"))
                     .map(ConfigSetting::value)
                     .findFirst()
-                    .or(() -> environment.last("ETCD_CONFIG_FILE").map(UnitEnvironment.Assigned::value))
+                    .or(() -> variables.last("ETCD_CONFIG_FILE").map(UnitEnvironment.Assigned::value))
                     .filter(path -> !path.isEmpty())
                     .map(path -> source.links().getOrDefault(path, path));
             List<ConfigSetting> all = new ArrayList<>(flags);
             if (file.isEmpty()) {
                 // An option that the wrapper sets replaces the unit's variable.
-                environment.options().stream()
+                variables.options().stream()
                         .filter(o -> !wrapper
                                 || flags.stream().noneMatch(f -> f.name().equals(o.name())))
                         .forEach(all::add);
@@ -243,28 +285,22 @@ public record MemberConfig(
             return environment.last(name).map(Reading::flagsIn).orElse(List.of());
         }
 
-        /**
-         * Parses the flags in a variable's value, split by systemd's quoting rules. The flags can be edited only if
-         * the raw text in the file splits into the same arguments.
-         */
+        /** Parses the flags in a variable's value, up to the first argument that is none. */
         private static List<ConfigSetting> flagsIn(UnitEnvironment.Assigned given) {
-            SettingLocation place = given.place();
-            List<String> words =
-                    texts(UnitWordSplitter.of(given.value(), 0, given.value().length()));
-            Optional<SettingLocation.ValueText> written = place.valueText();
-            List<UnitWord> rawWords =
-                    written.map(SettingLocation.ValueText::words).orElse(List.of());
-            if (texts(rawWords).equals(words)) {
-                return written.map(w -> FlagParser.read(place.path(), w.text(), rawWords, true))
-                        .orElse(List.of());
-            }
-            List<String> command = new ArrayList<>(List.of(""));
-            command.addAll(words);
-            return FlagParser.read(command, place.path());
-        }
-
-        private static List<String> texts(List<UnitWord> words) {
-            return words.stream().map(UnitWord::value).toList();
+            List<CommandWord> words = UnitCommands.split(given);
+            List<CommandWord.Origin> origins =
+                    words.stream().flatMap(word -> word.origin().stream()).toList();
+            String path = given.place().path();
+            return origins.isEmpty()
+                    ? FlagParser.read(
+                            Stream.concat(Stream.of(""), words.stream().map(CommandWord::value))
+                                    .toList(),
+                            path)
+                    : FlagParser.read(
+                            path,
+                            origins.getFirst().text(),
+                            origins.stream().map(CommandWord.Origin::word).toList(),
+                            true);
         }
     }
 }

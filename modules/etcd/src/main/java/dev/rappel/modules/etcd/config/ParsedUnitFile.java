@@ -63,8 +63,12 @@ record ParsedUnitFile(String path, String text, List<Directive> directives) {
     }
 
     List<Directive> service(String key) {
+        return directives("Service", key);
+    }
+
+    List<Directive> directives(String section, String key) {
         return directives.stream()
-                .filter(d -> d.section().equals("Service") && d.key().equals(key))
+                .filter(d -> d.section().equals(section) && d.key().equals(key))
                 .toList();
     }
 

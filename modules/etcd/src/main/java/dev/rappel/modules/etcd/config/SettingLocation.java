@@ -115,6 +115,21 @@ public sealed interface SettingLocation {
         }
     }
 
+    /** An {@code -e NAME=value} of {@code docker run}, between two offsets. */
+    record RunVariable(String path, String text, int start, int end) implements SettingLocation {
+        List<TextEdit> rewrite(String value, List<ReplacementOption> instead) {
+            if (instead.isEmpty()) {
+                return new Flag(path, text, start, end, "", false).rewrite(instead);
+            }
+            String options = instead.stream()
+                    .map(g -> "-e "
+                            + UnitWordSplitter.quoted(ReplacementOption.variable(g.name()) + "="
+                                    + g.value().orElse(value)))
+                    .collect(Collectors.joining(" "));
+            return List.of(new TextEdit(path, start, end, options));
+        }
+    }
+
     /** A line of an EnvironmentFile. */
     record FileVariable(String path, String text, ParsedEnvironmentFile.Variable variable) implements SettingLocation {
         List<TextEdit> rewrite(List<ReplacementOption> instead) {

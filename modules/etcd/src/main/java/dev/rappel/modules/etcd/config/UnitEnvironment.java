@@ -66,7 +66,7 @@ record UnitEnvironment(List<Assigned> all) {
         return new UnitEnvironment(all);
     }
 
-    private static List<Assigned> assigned(
+    static List<Assigned> assigned(
             ParsedUnitFile unit, ParsedUnitFile.Directive directive, Map<String, String> specifiers) {
         List<Assigned> found = new ArrayList<>();
         List<UnitWord> words = unit.words(directive);

@@ -13,8 +13,12 @@ import dev.rappel.engine.module.ServiceMember;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
 import dev.rappel.modules.etcd.cluster.MemberAccess;
+import dev.rappel.modules.etcd.host.member.BinaryVersionCache;
+import dev.rappel.modules.etcd.host.member.ContainerDataCheck;
 import dev.rappel.modules.etcd.host.member.HostProblem;
+import dev.rappel.modules.etcd.host.member.MemberDiscovery;
 import dev.rappel.modules.etcd.host.restart.DataMountCheck;
+import dev.rappel.modules.etcd.space.DefragArguments;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -41,7 +45,26 @@ public final class EtcdGuard implements ServiceGuard {
             HostAccess host, List<Disruption.Target> targets, GuardSettings settings, ScriptResult detected)
             throws Failure, InterruptedException {
         HostMembers onHost = HostMembers.read(host.name(), detected);
-        return List.copyOf(query(host, onHost, onHost.affectedBy(targets), settings));
+        List<HostMembers.Member> affected = onHost.affectedBy(targets);
+        // A defragmentation leaves the member's container alone, and requireDataSurvives checks a reboot.
+        if (!targets.contains(new Disruption.WholeHost())
+                && !(settings.taskArguments(host.name()).orElse(null) instanceof DefragArguments)) {
+            for (HostMembers.Member member : affected) {
+                if (onHost.contained().contains(member.unit())) {
+                    refuse(ContainerDataCheck.loss(
+                            new MemberDiscovery(BinaryVersionCache.persistent()).on(host, member.unit())));
+                }
+            }
+        }
+        return List.copyOf(query(host, onHost, affected, settings));
+    }
+
+    private static void refuse(Optional<HostProblem> loss) throws Failure {
+        if (loss.isPresent()) {
+            throw Failure.of(Failure.Kind.REFUSED, "etcd would lose its data")
+                    .why(loss.get().what())
+                    .help(loss.get().help());
+        }
     }
 
     @Override
@@ -92,16 +115,11 @@ public final class EtcdGuard implements ServiceGuard {
         }
         HostMembers onHost = HostMembers.query(host, EtcdGuardSettings.unit(settings, host.name()));
         for (HostMembers.Member member : onHost.members()) {
-            if (member.kind() == HostMembers.Kind.OTHER || member.kind() == HostMembers.Kind.EMBEDDED) {
+            if ((member.kind() == HostMembers.Kind.OTHER && !onHost.contained().contains(member.unit()))
+                    || member.kind() == HostMembers.Kind.EMBEDDED) {
                 continue;
             }
-            Optional<HostProblem> loss =
-                    DataMountCheck.ofUnit(host, member.unit(), EtcdGuardSettings.assumeMounted(settings, host.name()));
-            if (loss.isPresent()) {
-                throw Failure.of(Failure.Kind.REFUSED, "etcd would lose its data")
-                        .why(loss.get().what())
-                        .help(loss.get().help());
-            }
+            refuse(DataMountCheck.ofUnit(host, member.unit(), EtcdGuardSettings.assumeMounted(settings, host.name())));
         }
     }
 

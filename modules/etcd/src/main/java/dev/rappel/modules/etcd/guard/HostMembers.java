@@ -24,8 +24,9 @@ import java.util.stream.Stream;
  * The etcd members of one host, as reported by {@code members.sh}.
  *
  * @param affectedUnits the units that stop when the target units stop
+ * @param contained the units of the members that run in a Docker or Podman container
  */
-record HostMembers(List<Member> members, Set<String> affectedUnits) {
+record HostMembers(List<Member> members, Set<String> affectedUnits, Set<String> contained) {
     private static final String SCRIPT = ProcessFinder.WITH_MANIFESTS
             + EtcdProcessScript.EMBEDDED
             + ScriptFactory.text(HostMembers.class, "members.sh");
@@ -103,6 +104,7 @@ record HostMembers(List<Member> members, Set<String> affectedUnits) {
     static HostMembers parse(String output) {
         List<Member> members = new ArrayList<>();
         Set<String> affected = new HashSet<>();
+        Set<String> contained = new HashSet<>();
         for (String line : output.lines().toList()) {
             String[] fields = line.split(" ", -1);
             if (fields[0].equals("member") && fields.length >= 5) {
@@ -114,9 +116,11 @@ record HostMembers(List<Member> members, Set<String> affectedUnits) {
                         Stream.of(fields).skip(5).findFirst()));
             } else if (fields[0].equals("affected") && fields.length == 2) {
                 affected.add(fields[1]);
+            } else if (fields[0].equals("contained") && fields.length == 2) {
+                contained.add(fields[1]);
             }
         }
-        return new HostMembers(members, affected);
+        return new HostMembers(members, affected, contained);
     }
 
     /** Returns the running members that disrupting the targets would stop. */

@@ -46,10 +46,11 @@ record MemberCheckpoint(
         String pid = member.hasProcess() && member.state() == HostMembers.State.ACTIVE
                 ? member.pids().getFirst()
                 : "";
-        if (member.kind() != HostMembers.Kind.OTHER
-                && (member.unit().contains("etcd") || HostMembers.isSameUnit(member.unit(), configuredUnit))) {
+        if (member.unit().contains("etcd") || HostMembers.isSameUnit(member.unit(), configuredUnit)) {
             DiscoveredMember found = new MemberDiscovery(BinaryVersionCache.persistent()).on(host, member.unit());
-            if (found.installed().isPresent()) {
+            if (found.installed().isPresent()
+                    && (member.kind() != HostMembers.Kind.OTHER
+                            || found.container().isPresent())) {
                 return ofDiscovered(host, member.unit(), pid, found);
             }
         }

@@ -14,6 +14,7 @@ import dev.rappel.modules.etcd.cluster.PendingDowngradeProbe;
 import dev.rappel.modules.etcd.config.ConfigTranslator;
 import dev.rappel.modules.etcd.config.MemberConfig;
 import dev.rappel.modules.etcd.host.member.DiscoveredMember;
+import dev.rappel.modules.etcd.host.member.MemberContainer;
 import dev.rappel.modules.etcd.host.member.MemberDiscovery;
 import dev.rappel.modules.etcd.host.member.MemberTimeouts;
 import dev.rappel.modules.etcd.host.options.ConfigValidator;
@@ -79,6 +80,8 @@ record JoinPlanner(
                 .findFirst()
                 .orElseThrow();
         DiscoveredMember member = discover(source);
+        MemberContainer.requireNone(member, "adding a member");
+        MemberContainer.requireNone(newHost, "adding a member");
         checkAddresses(remainingMembers());
         if (newHost.isPod()) {
             return Remaining.of(rejoinPod(newHost, template));

@@ -23,6 +23,7 @@ import dev.rappel.modules.etcd.cluster.MemberReport;
 import dev.rappel.modules.etcd.consistency.DataComparator;
 import dev.rappel.modules.etcd.host.member.DiscoveredMember;
 import dev.rappel.modules.etcd.host.member.HostProblem;
+import dev.rappel.modules.etcd.host.member.MemberContainer;
 import dev.rappel.modules.etcd.host.member.MemberDiscovery;
 import dev.rappel.modules.etcd.host.member.MemberTimeouts;
 import dev.rappel.modules.etcd.host.restart.RestartGuard;
@@ -114,6 +115,7 @@ public final class LeaveModule implements Module<RemovalArguments, LeaveModule.S
         }
         String unit = call.args().access().unit();
         DiscoveredMember member = discovery.on(host, unit);
+        MemberContainer.requireNone(member, "removing a member");
         if (!member.isUnit() || member.installed().isEmpty()) {
             return State.OTHER;
         }

@@ -82,7 +82,7 @@ final class HostChecks {
         packages(seen);
         others(seen, member);
         String type = member.property("Type");
-        if (!UNIT_TYPES.contains(type)) {
+        if (!UNIT_TYPES.contains(type) && member.container().isEmpty()) {
             found.add(new ClusterProblem(
                     seen.host(), member.unit() + " has Type=" + type + ", which is not supported", "set Type=notify"));
         }

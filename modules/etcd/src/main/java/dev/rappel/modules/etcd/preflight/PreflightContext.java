@@ -17,6 +17,7 @@ import dev.rappel.modules.etcd.host.binary.ArchiveVersionReader;
 import dev.rappel.modules.etcd.host.binary.LocalReleaseCache;
 import dev.rappel.modules.etcd.host.member.DiscoveredMember;
 import dev.rappel.modules.etcd.host.member.HostProblem;
+import dev.rappel.modules.etcd.host.member.ImageName;
 import dev.rappel.modules.etcd.host.member.MemberDiscovery;
 import dev.rappel.modules.etcd.host.member.PackagedBinary;
 import dev.rappel.modules.etcd.host.member.V2KeysCheck;
@@ -90,7 +91,7 @@ record PreflightContext(
                     account,
                     pending,
                     Optional.empty(),
-                    image.flatMap(ArchiveVersionReader::ofImage),
+                    image.flatMap(ImageName::version),
                     Optional.empty());
         }
         try {

@@ -7,6 +7,7 @@ import dev.rappel.modules.ScriptFactory;
 import dev.rappel.modules.etcd.cluster.ClusterProblem;
 import dev.rappel.modules.etcd.host.member.DiscoveredMember;
 import dev.rappel.modules.etcd.host.member.HostProblem;
+import dev.rappel.modules.etcd.host.member.MemberContainer;
 import dev.rappel.modules.etcd.host.member.MemberDiscovery;
 import dev.rappel.modules.etcd.rpc.Endpoint;
 import dev.rappel.modules.etcd.snapshot.SnapshotSummary;
@@ -39,6 +40,7 @@ record MemberToRestore(String host, DiscoveredMember member, Map<String, String>
     static MemberToRestore on(HostAccess host, MemberDiscovery discovery, String unit)
             throws Failure, InterruptedException {
         DiscoveredMember member = discovery.on(host, unit);
+        MemberContainer.requireNone(member, "restoring a snapshot");
         Optional<String> directory = member.hostPath("data-dir");
         Map<String, String> state = new HashMap<>();
         if (directory.isPresent()) {

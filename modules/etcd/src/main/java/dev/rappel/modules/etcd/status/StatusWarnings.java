@@ -104,6 +104,9 @@ final class StatusWarnings {
     /** Returns the warning about the next restart of a running member, if there is one. */
     static Optional<StatusWarning> ofRestart(String host, RestartNeed need) {
         DiscoveredMember member = need.member();
+        if (!member.isUnit() && member.otherInstances().managed().isPresent()) {
+            return Optional.empty(); // its distribution restarts it
+        }
         List<String> hosts = List.of(host);
         Optional<HostProblem> blocker =
                 member.supervisor().refusal(member).or(() -> need.blocker().filter(_ -> !need.isFresh()));
@@ -122,8 +125,7 @@ final class StatusWarnings {
                     "the binary or configuration has changed since the member started" + files,
                     "etcd-rolling-restart.yml"));
         }
-        return member.scripts().stream()
-                .findFirst()
+        return member.opaqueScript()
                 .map(script -> new StatusWarning(
                         Kind.UNCHECKED,
                         hosts,

@@ -8,6 +8,8 @@
 #     STATE: active, changing (starting, stopping, or a job or shutdown is pending) or stopped
 #     PIDS: the etcd server processes, separated by commas, or - if none was found
 #     OWNER: the unit of the Kubernetes distribution that contains or restarts the member
+#   contained UNIT
+#     that member runs in a Docker or Podman container
 #   affected UNIT
 #     a unit that goes down with the interrupted ones; printed only if there is a member
 configured=$1 stopping_containers=$2
@@ -37,6 +39,8 @@ for p in /proc/[0-9]*; do
   case $(tr '\0' ' ' <"$p/cmdline") in
   *' gateway '* | *' grpc-proxy '*) proxies="$proxies$where " ;;
   *)
+    # A wrapper script may be named etcd too.
+    case $(tr '\0' '\n' <"$p/cmdline" | head -n 1) in sh | bash | */sh | */bash | */dash) continue ;; esac
     processes="$processes $where=${p##*/}"
     case $nl$servers in *"$nl$where$nl"*) ;; *) servers=$servers$where$nl ;; esac
     ;;
@@ -141,7 +145,7 @@ pod_state() {
 }
 
 show "$configured"
-own=$id own_load=$load own_state=$state own_pids=- container='' container_units=''
+own=$id own_load=$load own_state=$state own_pids=- container='' container_units='' inside='' adopted=''
 set -f
 for where in $servers; do
   case $where in
@@ -149,9 +153,14 @@ for where in $servers; do
     pids=$(pids_in pod) owner=$(pod_owner)
     member pod "$own" "$(pod_state "$pids")" "$pids" ${owner:+"$owner"}
     ;;
-  k0s*.service) show "$where" && member unit "$id" "$state" "$(pids_in "$where")" "$id" ;;
+  k0s*.service) show "$where" && member unit "$id" "$state" "$(pids_in "$where")" "$id" && adopted=$id ;;
   other | docker | podman) ;;
-  *) show "$where" && member unit "$id" "$state" "$(pids_in "$where")" ;;
+  *)
+    pids=$(pids_in "$where")
+    show "$where" && member unit "$id" "$state" "$pids"
+    # Quadlet keeps the container in the unit's cgroup.
+    if grep -qs libpod- "/proc/${pids%%,*}/cgroup"; then inside="$inside $id=$pids"; fi
+    ;;
   esac
 done
 for pid in $embedded; do
@@ -163,7 +172,7 @@ for pid in $embedded; do
   esac
   show "$supervisor"
   member embedded "$id" "$state" "$pid" "$id"
-  servers=$servers$id$nl
+  servers=$servers$id$nl adopted=$id
 done
 outside=$(pids_in other docker podman)
 [ -z "$outside" ] || outside_units "$outside"
@@ -181,10 +190,17 @@ esac
 [ -n "$found" ] || exit 0
 affected=$(print_affected "$@")
 printf '%s\n' "$affected"
-[ -n "$container" ] || exit 0
-for name in $stopping_containers; do
-  if runs_server "$name" "$outside"; then echo "affected $container"; fi
+for contained in $inside ${container:+"$container=$outside"}; do
+  adopted=${contained%=*}
+  echo "contained $adopted"
+  for name in $stopping_containers; do
+    if runs_server "$name" "${contained##*=}"; then echo "affected $adopted"; fi
+  done
 done
+# The modules use the configured unit's name for a member that they have found without it.
+if [ "$own_load" = not-found ] && [ -n "$adopted" ]; then
+  case $nl$affected$nl in *"${nl}affected $own$nl"*) echo "affected $adopted" ;; esac
+fi
 for unit in $container_units; do
   case $nl$affected$nl in *"${nl}affected $unit$nl"*) echo "affected $container" ;; esac
 done

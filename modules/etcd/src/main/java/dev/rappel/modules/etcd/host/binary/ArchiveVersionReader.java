@@ -18,8 +18,6 @@ import java.util.regex.Pattern;
 public final class ArchiveVersionReader {
     private static final Pattern RELEASE_DIRECTORY = Pattern.compile("(?:\\./)?etcd-v([0-9][^/]*?)-linux-.*");
 
-    private static final Pattern TAG = Pattern.compile(":v?(\\d+\\.\\d+\\.\\d+)[^:/]*$");
-
     private ArchiveVersionReader() {}
 
     /**
@@ -87,12 +85,6 @@ public final class ArchiveVersionReader {
                                     : ""));
         }
         return wanted;
-    }
-
-    /** Returns the version in an image tag such as {@code v3.6.17-0}; empty if there is none. */
-    public static Optional<VersionNumber> ofImage(String image) {
-        Matcher tag = TAG.matcher(image.replaceFirst("@.*", ""));
-        return tag.find() ? VersionNumber.parse(tag.group(1)) : Optional.empty();
     }
 
     /** Whether the version has no patch number. */

@@ -33,7 +33,8 @@ public record BinaryArguments(
         @ExampleValue("true")
         boolean back,
 
-        @Doc("For a static pod: the etcd image. Default: the image in the manifest, tagged with the version and `-0`.")
+        @Doc(
+                "For a static pod or a container: the etcd image. Default: the current image, with the version in its tag replaced.")
         @DefaultFromVariable("etcd_image")
         @ExampleValue("registry.k8s.io/etcd:3.6.17-0")
         Optional<String> image,

@@ -17,11 +17,13 @@ import dev.rappel.engine.value.ValueType;
 import dev.rappel.engine.value.VersionNumber;
 import dev.rappel.modules.ResultBuilder;
 import dev.rappel.modules.etcd.host.member.BinaryVersionCache;
+import dev.rappel.modules.etcd.host.member.ContainerUnit;
 import dev.rappel.modules.etcd.host.member.DiscoveredMember;
 import dev.rappel.modules.etcd.host.member.DiscoveredMember.Binary;
 import dev.rappel.modules.etcd.host.member.HostProblem;
 import dev.rappel.modules.etcd.host.member.MemberDiscovery;
 import dev.rappel.modules.etcd.host.member.MemberScripts;
+import dev.rappel.modules.etcd.host.member.StandaloneContainer;
 import dev.rappel.modules.etcd.host.member.StaticPod;
 import dev.rappel.modules.etcd.host.member.SystemdUnit;
 import dev.rappel.modules.etcd.host.member.VersionChangeCheck;
@@ -48,7 +50,12 @@ public final class BinaryModule implements Module<BinaryArguments, BinaryState> 
             archive: etcd-v3.6.14-linux-amd64.tar.gz
         """)
             .results(
-                    new DeclaredOutput("path", ValueType.Simple.TEXT, "The path of the etcd binary."),
+                    new DeclaredOutput(
+                            "path", ValueType.Simple.TEXT, "The path of the etcd binary, or the name of the image."),
+                    new DeclaredOutput(
+                            "runs_as",
+                            ValueType.Simple.TEXT,
+                            "How the member is run: `binary`, `static_pod` or `container`."),
                     new DeclaredOutput("installed", ValueType.Simple.TEXT, "The installed version."),
                     new DeclaredOutput(
                             "shared",
@@ -78,6 +85,9 @@ public final class BinaryModule implements Module<BinaryArguments, BinaryState> 
         String unit = call.args().unit();
         return new ObservationMethod.Direct<>(host -> {
             DiscoveredMember member = discovery.answer(unit, host.run(discovery.query(unit)));
+            if (member.supervisor().versionRefusal(member).isPresent()) {
+                return new BinaryState(member, plain(call.args().version()), Map.of(), false); // diff reports it
+            }
             Optional<BinaryState> before = call.args().back() ? before(member, call) : Optional.empty();
             if (before.isPresent()) {
                 return before.get();
@@ -98,8 +108,9 @@ public final class BinaryModule implements Module<BinaryArguments, BinaryState> 
 
     private VersionReplacement binaries(DiscoveredMember member) {
         return switch (member.supervisor()) {
+            case ContainerUnit _, StandaloneContainer _ -> new ContainerImageReplacement();
             case SystemdUnit _ -> new BinaryReplacement(releases);
-            case StaticPod _ -> new ImageReplacement();
+            case StaticPod _ -> new PodImageReplacement();
         };
     }
 
@@ -117,7 +128,7 @@ public final class BinaryModule implements Module<BinaryArguments, BinaryState> 
 
     @Override
     public Change<BinaryState> diff(BinaryState state, ModuleCall<BinaryArguments> call) {
-        Optional<HostProblem> refusal = state.member().supervisor().refusal(state.member());
+        Optional<HostProblem> refusal = state.member().supervisor().versionRefusal(state.member());
         if (refusal.isPresent()) {
             return refusal.get().blocked();
         }
@@ -245,6 +256,11 @@ public final class BinaryModule implements Module<BinaryArguments, BinaryState> 
                         etcd.flatMap(Binary::version)
                                 .map(VersionNumber::written)
                                 .orElse(""))
+                .put(
+                        "runs_as",
+                        state.member().isPod()
+                                ? "static_pod"
+                                : state.member().container().isPresent() ? "container" : "binary")
                 .put("shared", shared(state.member()))
                 .fields();
     }

@@ -7,15 +7,12 @@ import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.ScriptResult;
 import dev.rappel.engine.module.Step;
-import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.module.Upload;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.VersionNumber;
-import dev.rappel.modules.ScriptFactory;
-import dev.rappel.modules.etcd.host.member.ConfigFileInstaller;
 import dev.rappel.modules.etcd.host.member.DiscoveredMember;
 import dev.rappel.modules.etcd.host.member.DiscoveredMember.Binary;
-import dev.rappel.modules.etcd.host.member.FileRevert;
+import dev.rappel.modules.etcd.host.member.ImageName;
 import dev.rappel.modules.etcd.host.member.MemberScripts;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -24,12 +21,34 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 
-/** Replaces the etcd image in a static pod manifest. */
-final class ImageReplacement implements VersionReplacement {
-    private static final Duration TIMEOUT = Duration.ofMinutes(10);
+/** Changes a member's version by replacing its image. Subclasses know the runtime, and the file that names the image. */
+abstract sealed class ImageReplacement implements VersionReplacement
+        permits PodImageReplacement, ContainerImageReplacement {
+    static final Duration TIMEOUT = Duration.ofMinutes(10);
 
-    /** The tag suffix of the etcd images published by Kubernetes. */
-    private static final String TAG_SUFFIX = "-0";
+    /** Returns the format of a version's tag, for an image whose current tag has no version. */
+    abstract String defaultTag();
+
+    /** Returns a script that fails if the image cannot be pulled. */
+    abstract Script lookUp(DiscoveredMember member, String image);
+
+    /**
+     * Returns the steps that get the image onto the host.
+     *
+     * @param archive the path of an archive with it on the host; empty to pull it
+     */
+    abstract List<Step> fetch(BinaryState state, String image, String archive);
+
+    /** Returns the file that {@link #write} changes. */
+    abstract String file(DiscoveredMember member, String image);
+
+    /** Returns the steps that select the image for the next start. */
+    abstract List<Step> write(DiscoveredMember member, String image);
+
+    /** Whether the host has the image, although it is not staged yet. */
+    boolean hasImage(DiscoveredMember member, String image) {
+        return false;
+    }
 
     @Override
     public BinaryState wanted(DiscoveredMember member, ModuleCall<BinaryArguments> call) throws Failure {
@@ -43,16 +62,10 @@ final class ImageReplacement implements VersionReplacement {
                             + version
                             + ".17, or the image: -e etcd_image=NAME:TAG");
         }
-        String written = image.flatMap(ArchiveVersionReader::ofImage)
-                .map(VersionNumber::written)
-                .orElse(BinaryModule.plain(version));
-        String name = image.orElseGet(() -> repository(installed(member)) + ":" + written + TAG_SUFFIX);
+        String written =
+                image.flatMap(ImageName::version).map(VersionNumber::written).orElse(BinaryModule.plain(version));
+        String name = image.orElseGet(() -> ImageName.withVersion(installed(member), written, defaultTag()));
         return new BinaryState(member, written, Map.of("etcd", name), false);
-    }
-
-    /** Returns an image's name without its tag and digest. */
-    static String repository(String image) {
-        return image.replaceFirst("@.*", "").replaceFirst(":[^:/]*$", "");
     }
 
     /** Fails if the image is neither on the host, nor in the archive, nor in its registry. */
@@ -67,8 +80,8 @@ final class ImageReplacement implements VersionReplacement {
             ImageArchive.requireContains(archive.file(), image);
             return;
         }
-        ScriptResult reply = host.run(ScriptFactory.reading(MemberScripts.withPodFunctions("find-image.sh"), image)
-                .withImpact(new Script.Impact.Shared("find " + image, TIMEOUT)));
+        ScriptResult reply =
+                host.run(lookUp(state.member(), image).withImpact(new Script.Impact.Shared("find " + image, TIMEOUT)));
         if (!reply.ok()) {
             throw Failure.of(Failure.Kind.REFUSED, "cannot pull " + image)
                     .why(String.join(" ", reply.lastLines()))
@@ -77,7 +90,7 @@ final class ImageReplacement implements VersionReplacement {
         }
     }
 
-    private static String installed(DiscoveredMember member) {
+    static String installed(DiscoveredMember member) {
         return Objects.requireNonNull(member.binaries().get("etcd")).path();
     }
 
@@ -86,20 +99,21 @@ final class ImageReplacement implements VersionReplacement {
         String image = Objects.requireNonNull(state.wanted().get("etcd"));
         List<Step> steps = new ArrayList<>();
         String archive = "";
-        if (call.contents().get("image_archive") instanceof FileContent.Local local) {
+        boolean present = hasImage(state.member(), image);
+        if (!present && call.contents().get("image_archive") instanceof FileContent.Local local) {
             archive = MemberScripts.STAGING_DIRECTORY + "/image.tar";
             steps.add(MemberScripts.run("folder.sh", TIMEOUT, MemberScripts.STAGING_DIRECTORY));
             steps.add(new Step.Put(new Upload(local, archive, "600", Optional.of("root:root"))));
         }
-        steps.add(MemberScripts.pod("stage-image.sh", TIMEOUT, image, state.version(), archive));
+        steps.addAll(fetch(state, image, archive));
         return Act.quiet(
                 Act.Kind.CREATE,
                 image,
-                archive.isEmpty() ? "from its registry" : "from the archive",
+                present ? "on the host; verified" : archive.isEmpty() ? "from its registry" : "from the archive",
                 steps.toArray(Step[]::new));
     }
 
-    /** Does nothing: the kubelet garbage-collects unused images when the disk fills up. */
+    /** Does nothing: an unused image is left to the kubelet's garbage collection, or to {@code docker image prune}. */
     @Override
     public List<Step> unstage(Act staged) {
         return List.of();
@@ -112,7 +126,7 @@ final class ImageReplacement implements VersionReplacement {
         return Act.quiet(
                         Act.Kind.CHANGE,
                         installed(member),
-                        "→ " + image + " in " + member.property("Manifest"),
+                        "→ " + image + " in " + file(member, image),
                         write(member, image).toArray(Step[]::new))
                 .withDetails(Map.of("image", image));
     }
@@ -120,30 +134,13 @@ final class ImageReplacement implements VersionReplacement {
     /**
      * Returns the requested image or, in a rollback, the previous image that is still on the host.
      */
-    private static String image(BinaryState state) {
+    static String image(BinaryState state) {
         String wanted = Objects.requireNonNull(state.wanted().get("etcd"));
         return wanted.isEmpty() ? Objects.requireNonNull(state.staged().get("etcd")) : wanted;
-    }
-
-    private static List<Step> write(DiscoveredMember member, String image) {
-        var manifest = member.manifest().orElseThrow();
-        List<Step> steps = new ArrayList<>(ConfigFileInstaller.beforeChange(member, manifest.path()));
-        steps.add(ConfigFileInstaller.put(
-                manifest.path(), manifest.withImage(image), ConfigFileInstaller.found(member, manifest.path())));
-        return steps;
     }
 
     @Override
     public Binary installed(Binary old, String sha256, String version) {
         return new Binary(sha256, sha256, VersionNumber.parse(version), old.kept());
-    }
-
-    @Override
-    public Undo.Steps putBack(BinaryState before, Binary old) {
-        var manifest = before.member().manifest().orElseThrow();
-        return ConfigFileInstaller.restore(
-                before.member(),
-                ConfigFileInstaller.found(before.member(), manifest.path()).orElseThrow(),
-                FileRevert.digest(manifest.withImage(image(before))));
     }
 }

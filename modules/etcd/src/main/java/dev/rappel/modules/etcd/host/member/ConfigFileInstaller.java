@@ -158,7 +158,7 @@ public final class ConfigFileInstaller {
     }
 
     /** Returns the steps that restore the files changed by these acts. */
-    public static Undo undo(DiscoveredMember before, List<Act> acts) {
+    public static Undo.Steps undo(DiscoveredMember before, List<Act> acts) {
         List<Step> steps = new ArrayList<>();
         List<Step> tidy = new ArrayList<>();
         for (Act act : acts.reversed()) {

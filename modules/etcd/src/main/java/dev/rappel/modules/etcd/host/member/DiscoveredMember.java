@@ -1,6 +1,7 @@
 package dev.rappel.modules.etcd.host.member;
 
 import dev.rappel.engine.value.VersionNumber;
+import dev.rappel.modules.etcd.cluster.EtcdContainer;
 import dev.rappel.modules.etcd.cluster.OtherEtcdInstances;
 import dev.rappel.modules.etcd.cluster.ProcessOptionsReader;
 import dev.rappel.modules.etcd.config.ConfigSources;
@@ -73,6 +74,9 @@ public record DiscoveredMember(
     /** Synthetic property: where to install etcdutl, if the host has none. */
     public static final String MISSING_ETCDUTL = "missing_etcdutl";
 
+    /** Synthetic property: the description of its container, for {@link EtcdContainer#parse}. */
+    static final String CONTAINER = "container";
+
     /** The purpose of a file for the member. */
     public enum Role {
         UNIT,
@@ -86,10 +90,12 @@ public record DiscoveredMember(
          */
         TRUSTED,
         /**
-         * A wrapper script that starts the member, or a file that it reads. The content is not
-         * fetched.
+         * A wrapper script that starts the member, or a file that it reads. The content is
+         * fetched only if it starts a container.
          */
         SCRIPT,
+        /** A file that the container engine reads, such as an env file. */
+        CONTAINER_INPUT,
         /** A symlink or relative name for another file; the text is that file's real path. */
         LINK
     }
@@ -153,6 +159,11 @@ public record DiscoveredMember(
                     .filter(p -> !p.isEmpty())
                     .orElseGet(() -> option.apply("name").orElse("default") + ".etcd");
             return absolute(path);
+        }
+
+        RunningMember withSha256(String other) {
+            return new RunningMember(
+                    pid, exe, other, version, command, environment, common, workingDirectory, owner, started);
         }
 
         /** Resolves a path against the working directory of the process. */
@@ -241,7 +252,13 @@ public record DiscoveredMember(
     }
 
     public Supervisor supervisor() {
-        return isPod() ? Supervisor.POD : Supervisor.UNIT;
+        return container()
+                .<Supervisor>map(container -> container.lifecycle() == MemberContainer.Lifecycle.STANDALONE
+                        ? new StandaloneContainer(
+                                container.current().engine(),
+                                container.current().name())
+                        : Supervisor.CONTAINER_UNIT)
+                .orElse(isPod() ? Supervisor.POD : Supervisor.UNIT);
     }
 
     /** Whether the member is a static pod. */
@@ -268,7 +285,9 @@ public record DiscoveredMember(
     public boolean isRunning() {
         return process.isPresent()
                 && property("ActiveState").equals("active")
-                && property("SubState").equals("running");
+                // A unit that starts a detached container has no process of its own.
+                && (property("SubState").equals("running")
+                        || !property(CONTAINER).isEmpty());
     }
 
     public boolean startsWithHost() {
@@ -293,19 +312,46 @@ public record DiscoveredMember(
      * @param minor the version that it is written for
      */
     public MemberConfig config(MinorVersion minor) {
-        return MemberConfig.of(
-                new ConfigSources(
-                        unit,
-                        files(Role.UNIT),
-                        files(Role.ENVIRONMENT),
-                        byPath(Role.CONFIG),
-                        process.map(p ->
-                                new ConfigSources.Running(p.command(), variables(p), p.workingDirectory(), p.owner())),
-                        specifiers(),
-                        byPath(Role.LINK),
-                        scripts(),
-                        manifest()),
-                minor);
+        return MemberConfig.of(sources(), minor);
+    }
+
+    /** Returns the files and the process that its configuration is read from. */
+    public ConfigSources sources() {
+        boolean contained = !property(CONTAINER).isEmpty();
+        Map<String, String> inputs = new HashMap<>(byPath(Role.SCRIPT));
+        inputs.putAll(byPath(Role.CONTAINER_INPUT));
+        return new ConfigSources(
+                unit,
+                files(Role.UNIT),
+                files(Role.ENVIRONMENT),
+                byPath(Role.CONFIG),
+                process.map(p -> new ConfigSources.Running(
+                        p.command(), contained ? p.environment() : variables(p), p.workingDirectory(), p.owner())),
+                specifiers(),
+                byPath(Role.LINK),
+                scripts(),
+                manifest(),
+                contained ? Optional.of(new ConfigSources.Container(inputs, !isOlderThanFiles())) : Optional.empty());
+    }
+
+    /** Returns the member's Docker or Podman container; empty for a static pod, and for a process of the host. */
+    public Optional<MemberContainer> container() {
+        return EtcdContainer.parse(property(CONTAINER))
+                .map(current ->
+                        MemberContainer.of(current, !property("Standalone").isEmpty(), sources()));
+    }
+
+    /**
+     * Returns where the host has a path as the process sees it. That is below the root of the process for a path of a
+     * container that is on no mount.
+     */
+    public String locate(String path) {
+        String absolute = process.map(running -> running.absolute(path)).orElse(path);
+        return EtcdContainer.parse(property(CONTAINER))
+                .flatMap(container -> container
+                        .hostPath(absolute)
+                        .or(() -> process.map(running -> "/proc/" + running.pid() + "/root" + absolute)))
+                .orElse(absolute);
     }
 
     /** Returns the value of an option, parsed for the installed version; empty if it is not set. */
@@ -318,12 +364,15 @@ public record DiscoveredMember(
     }
 
     /**
-     * Returns the location on the host of the path in an option. For a static pod it is empty unless the path is on a
-     * {@code hostPath} volume.
+     * Returns the location on the host of the path in an option. For a static pod or a container it is empty unless the
+     * path is on a volume of the host.
      */
     public Optional<String> hostPath(String option) {
+        Optional<MemberContainer> container = container();
         return option(option)
-                .flatMap(path -> manifest().map(pod -> pod.hostPath(path)).orElse(Optional.of(path)));
+                .flatMap(path -> container.isPresent()
+                        ? container.get().nextHostPath(path)
+                        : manifest().map(pod -> pod.hostPath(path)).orElse(Optional.of(path)));
     }
 
     /** Returns the static pod manifest; empty for a systemd unit. */
@@ -405,7 +454,7 @@ public record DiscoveredMember(
 
     /** Returns the discovered data directory at a path. */
     public Optional<DataDirectory> dataDirectory(String named) {
-        String path = named.replaceAll("/+$", "");
+        String path = (property(CONTAINER).isEmpty() ? named : locate(named)).replaceAll("/+$", "");
         return data.stream()
                 .filter(d -> d.path().replaceAll("/+$", "").equals(path))
                 .findFirst();
@@ -440,6 +489,13 @@ public record DiscoveredMember(
                 .map(FoundText::path)
                 .distinct()
                 .toList();
+    }
+
+    /** Returns the wrapper script whose inputs are not all known, so that a change of them may go unnoticed. */
+    public Optional<String> opaqueScript() {
+        return scripts().stream()
+                .findFirst()
+                .filter(_ -> container().flatMap(MemberContainer::next).isEmpty());
     }
 
     /** Returns the wrapper scripts that start the member, and the files that they read. */
@@ -483,6 +539,28 @@ public record DiscoveredMember(
                 inactive,
                 texts,
                 Optional.empty(),
+                binaries,
+                data,
+                freeBytes,
+                readOnlyDirectory,
+                noexecDirectory,
+                home,
+                staged,
+                arch,
+                node,
+                machine,
+                clock,
+                isRoot,
+                others,
+                past);
+    }
+
+    DiscoveredMember withProcess(Optional<RunningMember> other) {
+        return new DiscoveredMember(
+                unit,
+                properties,
+                texts,
+                other,
                 binaries,
                 data,
                 freeBytes,

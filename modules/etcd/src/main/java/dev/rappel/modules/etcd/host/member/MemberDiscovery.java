@@ -7,6 +7,7 @@ import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
 import dev.rappel.engine.value.VersionNumber;
 import dev.rappel.modules.ScriptFactory;
+import dev.rappel.modules.etcd.cluster.EtcdProcessScript;
 import dev.rappel.modules.etcd.host.member.DiscoveredMember.Binary;
 import dev.rappel.modules.etcd.host.member.DiscoveredMember.DataDirectory;
 import dev.rappel.modules.etcd.host.member.DiscoveredMember.FoundText;
@@ -64,6 +65,8 @@ public final class MemberDiscovery {
                         DependentUnits.SCRIPT
                                 + MemberScripts.POD_FUNCTIONS
                                 + UnreadUnitFiles.SCRIPT
+                                + EtcdProcessScript.CONTAINERS
+                                + text("container.sh")
                                 + text("discover.sh"),
                         TIMEOUT,
                         new Value.Text(fullName(unit)),
@@ -96,7 +99,10 @@ public final class MemberDiscovery {
                                     : reply.err().strip())
                     .help("the host needs systemd and coreutils; try `systemctl show " + unit + "`");
         }
-        return new Answer(reply.out(), digests).member(fullName(unit));
+        DiscoveredMember member = new Answer(reply.out(), digests).member(fullName(unit));
+        return member.container()
+                .map(container -> ContainerImages.describe(member, container))
+                .orElse(member);
     }
 
     /**
@@ -120,7 +126,8 @@ public final class MemberDiscovery {
      * common+ NAME=VALUE        such variables in systemctl show-environment
      * text+ ROLE MODE,USER:GROUP,MTIME,CTIME BASE64 PATH
      *                           ROLE is unit, env, config or manifest; or trusted or
-     *                           script, for which BASE64 is empty
+     *                           script, for which BASE64 is empty except for a container;
+     *                           or input, a file that the container engine reads
      * link+ CTIME TARGET NAME   a symlink or relative name for one of these files
      * program+ NAME SHA256 VERSION KEPT_VERSION,... PATH
      *                           an installed binary
@@ -142,9 +149,14 @@ public final class MemberDiscovery {
      *                           a data directory and its newest raft snapshot
      * free+ KIB DIR             free space in a data directory
      * room+ KIB DIR             free space in the install or staging directory
+     * container+ LINE           its Docker or Podman container; see EtcdContainer
+     * open_data DIR, open_wal DIR
+     *                           the directories that are open in that container
+     * image+ LINE, recorded+ LINE
+     *                           the engine's images; see ContainerImages
      * </pre>
      *
-     * <p>For a static pod, the image name replaces the SHA-256 and the path of a binary.
+     * <p>For a static pod or a container, the image name replaces the SHA-256 and the path of a binary.
      */
     private static final class Answer {
         private final Map<String, String> values = new HashMap<>();
@@ -207,8 +219,16 @@ public final class MemberDiscovery {
                     String[] part = rest.split(" ", 2);
                     translationTargets.put(part[0], part[1]);
                 }
-                case "show", "cmdline", "environ", "common", "other", "down", "elsewhere" ->
-                    values.merge(keyword, rest, (x, y) -> x + "\n" + y);
+                case "show",
+                        "cmdline",
+                        "environ",
+                        "common",
+                        "other",
+                        "down",
+                        "elsewhere",
+                        "container",
+                        "image",
+                        "recorded" -> values.merge(keyword, rest, (x, y) -> x + "\n" + y);
                 default -> values.put(keyword, rest);
             }
         }
@@ -226,6 +246,7 @@ public final class MemberDiscovery {
                 case "manifest" -> Role.MANIFEST;
                 case "trusted" -> Role.TRUSTED;
                 case "script" -> Role.SCRIPT;
+                case "input" -> Role.CONTAINER_INPUT;
                 default -> Role.CONFIG;
             };
             texts.add(new FoundText(
@@ -280,6 +301,11 @@ public final class MemberDiscovery {
             properties.put(DiscoveredMember.DEPENDENTS, value("down"));
             properties.put(DiscoveredMember.ELSEWHERE, value("elsewhere"));
             properties.put(DiscoveredMember.MISSING_ETCDUTL, value("missing_etcdutl"));
+            properties.put(DiscoveredMember.CONTAINER, value("container"));
+            properties.put(ContainerImages.LISTED, value("image"));
+            properties.put(ContainerImages.RECORDED, value("recorded"));
+            properties.put(ContainerDataCheck.OPEN_DATA, value("open_data"));
+            properties.put(ContainerDataCheck.OPEN_WAL, value("open_wal"));
             // The requested name may be an alias.
             String id = properties.getOrDefault("Id", "");
             return new DiscoveredMember(

@@ -7,6 +7,7 @@ import dev.rappel.engine.module.Step;
 import dev.rappel.engine.module.StepRunner;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
+import dev.rappel.modules.etcd.cluster.EtcdContainer;
 import dev.rappel.modules.etcd.cluster.EtcdProcessScript;
 import dev.rappel.modules.systemd.DependentUnits;
 import dev.rappel.modules.systemd.UnreadUnitFiles;
@@ -41,6 +42,20 @@ public final class MemberScripts {
                 DependentUnits.SCRIPT + UnreadUnitFiles.SCRIPT + MemberDiscovery.text("start.sh"),
                 deadline,
                 parameters);
+    }
+
+    /** Returns a step that first records the member's container, by which discovery finds it while it is down. */
+    static Step notingContainer(DiscoveredMember member, Step step) {
+        EtcdContainer container = member.container().orElseThrow().current();
+        Script script = ((Step.Run) step).script();
+        return new Step.Run(Script.of(
+                EtcdProcessScript.CONTAINERS + MemberDiscovery.text("container-note.sh") + script.text(),
+                script.deadline(),
+                Stream.concat(
+                                Stream.of(member.unit(), container.engine(), container.name())
+                                        .map(Value.Text::new),
+                                script.parameters().stream())
+                        .toArray(Value[]::new)));
     }
 
     /** Returns a step that runs a script resource with the static pod helpers. */

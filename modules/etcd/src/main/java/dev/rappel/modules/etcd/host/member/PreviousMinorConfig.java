@@ -1,6 +1,9 @@
 package dev.rappel.modules.etcd.host.member;
 
 import dev.rappel.engine.module.Sha256;
+import dev.rappel.modules.etcd.config.ConfigTranslation;
+import dev.rappel.modules.etcd.config.ContainerDefinition;
+import dev.rappel.modules.etcd.config.ImageEdit;
 import dev.rappel.modules.etcd.config.ParsedPodManifest;
 import dev.rappel.modules.etcd.host.member.DiscoveredMember.FoundText;
 import dev.rappel.modules.etcd.host.member.DiscoveredMember.TranslatedFile;
@@ -66,35 +69,39 @@ public record PreviousMinorConfig(List<TranslatedFile> files) {
         return of(member.past(), from).stream().anyMatch(p -> isAsWritten(member, p));
     }
 
-    /** Keeps the current image in a restored static pod manifest, because other tasks manage it. */
+    /** Keeps the current image in a restored file that names it, because other tasks manage it. */
     private static TranslatedFile withCurrentImage(DiscoveredMember member, TranslatedFile past) {
-        Optional<String> image = manifest(member, past).flatMap(ParsedPodManifest::imageName);
-        return image.isEmpty()
-                ? past
-                : new TranslatedFile(
-                        past.minor(),
-                        past.to(),
-                        past.path(),
-                        past.sha256(),
-                        past.before()
-                                .map(text ->
-                                        ParsedPodManifest.of(past.path(), text).withImage(image.get())));
-    }
-
-    private static Optional<ParsedPodManifest> manifest(DiscoveredMember member, TranslatedFile past) {
-        return member.manifest().filter(manifest -> manifest.path().equals(past.path()));
+        Optional<String> before = past.before()
+                .map(text -> text(member, past.path())
+                        .map(now -> withImageOf(member, past.path(), text, now))
+                        .orElse(text));
+        return new TranslatedFile(past.minor(), past.to(), past.path(), past.sha256(), before);
     }
 
     private static boolean isAsWritten(DiscoveredMember member, TranslatedFile past) {
-        Optional<String> originalImage = past.before()
-                .filter(_ -> manifest(member, past).isPresent())
-                .flatMap(text -> ParsedPodManifest.of(past.path(), text).imageName());
-        Optional<String> now = originalImage.isPresent()
-                ? manifest(member, past).map(m -> m.withImage(originalImage.get()))
-                : text(member, past.path());
-        return now.map(text -> Sha256.of(text.getBytes(StandardCharsets.UTF_8)))
+        return text(member, past.path())
+                .map(now -> past.before()
+                        .map(text -> withImageOf(member, past.path(), now, text))
+                        .orElse(now))
+                .map(text -> Sha256.of(text.getBytes(StandardCharsets.UTF_8)))
                 .filter(past.sha256()::equals)
                 .isPresent();
+    }
+
+    /** Returns one text of a file with the image that another text of it selects, if the file names the image. */
+    private static String withImageOf(DiscoveredMember member, String path, String text, String other) {
+        if (member.manifest().filter(manifest -> manifest.path().equals(path)).isPresent()) {
+            return ParsedPodManifest.of(path, other)
+                    .imageName()
+                    .map(ParsedPodManifest.of(path, text)::withImage)
+                    .orElse(text);
+        }
+        return member.container()
+                .flatMap(_ -> ContainerDefinition.of(member.sources().with(path, other)))
+                .flatMap(definition -> ImageEdit.of(member.sources().with(path, text), definition.image()))
+                .filter(edit -> edit.path().equals(path))
+                .map(ConfigTranslation.FileChange::after)
+                .orElse(text);
     }
 
     private static Optional<String> text(DiscoveredMember member, String path) {

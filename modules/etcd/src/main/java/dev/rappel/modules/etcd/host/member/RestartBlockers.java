@@ -61,7 +61,8 @@ public final class RestartBlockers {
      * I/O.
      */
     public static Optional<HostProblem> blocker(DiscoveredMember member) {
-        return skippedMinor(member)
+        return ContainerImages.ofNextStart(member)
+                .or(() -> skippedMinor(member))
                 .or(() -> missingCompatibilityFlag(member))
                 .or(() -> ofConfig(member))
                 .or(() -> diskFull(member));
@@ -69,7 +70,9 @@ public final class RestartBlockers {
 
     /** Returns the first blocker in the configuration alone. */
     public static Optional<HostProblem> ofConfig(DiscoveredMember member) {
-        return minor(member).flatMap(m -> blockers(member, member.config(m)).findFirst());
+        return ContainerDataCheck.ofRestart(member)
+                .or(() -> minor(member)
+                        .flatMap(m -> blockers(member, member.config(m)).findFirst()));
     }
 
     /** Runs the installed binary to check that it accepts the configured options. */

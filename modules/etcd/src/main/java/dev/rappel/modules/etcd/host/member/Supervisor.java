@@ -10,15 +10,21 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The process manager of a member: systemd or the kubelet. Modules change a member only through
+ * The process manager of a member: systemd, the kubelet or a container engine. Modules change a member only through
  * this interface, so they need not know which one it is.
  */
-public sealed interface Supervisor permits SystemdUnit, StaticPod {
+public sealed interface Supervisor permits SystemdUnit, StaticPod, StandaloneContainer {
     Supervisor UNIT = new SystemdUnit();
     Supervisor POD = new StaticPod();
+    Supervisor CONTAINER_UNIT = new ContainerUnit();
 
     /** Returns why this supervisor cannot manage the member now. */
     Optional<HostProblem> refusal(DiscoveredMember member);
+
+    /** Returns why the member's version cannot be changed, which includes every {@link #refusal}. */
+    default Optional<HostProblem> versionRefusal(DiscoveredMember member) {
+        return refusal(member);
+    }
 
     /** Returns the unit or container that stopping the member disrupts. */
     Disruption.Target target(DiscoveredMember member);

@@ -11,12 +11,13 @@ import dev.rappel.engine.value.Value;
 import dev.rappel.engine.value.VersionNumber;
 import dev.rappel.modules.ScriptFactory;
 import dev.rappel.modules.etcd.cluster.JournalExplainer;
+import dev.rappel.modules.etcd.cluster.OtherEtcdInstances;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
 /** A systemd unit that starts etcd, directly or through a wrapper script. */
-public final class SystemdUnit implements Supervisor {
+public sealed class SystemdUnit implements Supervisor permits ContainerUnit {
     /** Extra time for systemd itself, on top of the member's timeouts. */
     private static final Duration MARGIN = Duration.ofSeconds(60);
 
@@ -30,6 +31,16 @@ public final class SystemdUnit implements Supervisor {
                     new HostProblem(member.unit() + " is masked", "run `systemctl unmask " + member.unit() + "`"));
         }
         return Optional.empty();
+    }
+
+    /** k0s unpacks its own etcd binary again at each start. */
+    @Override
+    public Optional<HostProblem> versionRefusal(DiscoveredMember member) {
+        OtherEtcdInstances k0s = OtherEtcdInstances.parse("managed k0s");
+        return member.unit().startsWith("k0s")
+                ? Optional.of(
+                        new HostProblem("etcd's version belongs to k0s, so Rappel does not change it", k0s.help()))
+                : refusal(member);
     }
 
     @Override
@@ -61,7 +72,7 @@ public final class SystemdUnit implements Supervisor {
                 member.process().isPresent() ? List.of(control(member, timeouts, "back")) : List.of());
     }
 
-    private static Step control(DiscoveredMember member, MemberTimeouts timeouts, String action) {
+    Step control(DiscoveredMember member, MemberTimeouts timeouts, String action) {
         return MemberScripts.start(
                 timeouts.total().plus(MARGIN),
                 member.unit(),

@@ -93,7 +93,7 @@ public final class UnreadableWalEntries {
         }
         String log = config.value("wal-dir")
                 .filter(w -> !w.isEmpty())
-                .map(w -> member.process().map(p -> p.absolute(w)).orElse(w))
+                .map(member::locate)
                 .orElse(data.get().path() + "/member/wal");
         long snapshot = data.get().snapshotIndex();
         return newest(host, log, request, snapshot) > snapshot;

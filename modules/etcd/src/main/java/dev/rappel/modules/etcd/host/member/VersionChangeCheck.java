@@ -27,7 +27,7 @@ public final class VersionChangeCheck {
     public static List<HostProblem> of(
             DiscoveredMember member, MinorVersion from, MinorVersion to, double freeSpaceFactor) {
         List<HostProblem> found = new ArrayList<>();
-        Optional<HostProblem> unusable = member.supervisor().refusal(member);
+        Optional<HostProblem> unusable = member.supervisor().versionRefusal(member);
         if (unusable.isPresent()) {
             return List.of(unusable.get());
         }
@@ -102,8 +102,7 @@ public final class VersionChangeCheck {
         return member.property(DiscoveredMember.ELSEWHERE).isEmpty()
                 ? new HostProblem(
                         member.unit() + " does not start an etcd binary installed on this host",
-                        "point ExecStart at the etcd binary; containers, images and scripts named etcd are not"
-                                + " supported")
+                        "point ExecStart at the etcd binary, or at a `docker run` or `podman run` of it")
                 : new HostProblem(other.why(member.unit(), true), other.help());
     }
 

@@ -87,7 +87,7 @@ public final class ConfigTranslationModule implements Module<ConfigTranslationAr
 
     @Override
     public Change<DiscoveredMember> diff(DiscoveredMember member, ModuleCall<ConfigTranslationArguments> call) {
-        Optional<HostProblem> refusal = member.supervisor().refusal(member);
+        Optional<HostProblem> refusal = member.supervisor().versionRefusal(member);
         if (refusal.isPresent()) {
             return refusal.get().blocked();
         }

@@ -4,6 +4,7 @@ import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.ScriptFactory;
 import dev.rappel.modules.etcd.host.member.BinaryVersionCache;
+import dev.rappel.modules.etcd.host.member.ContainerDataCheck;
 import dev.rappel.modules.etcd.host.member.DiscoveredMember;
 import dev.rappel.modules.etcd.host.member.HostProblem;
 import dev.rappel.modules.etcd.host.member.MemberDiscovery;
@@ -36,6 +37,10 @@ public final class DataMountCheck {
      */
     static Optional<HostProblem> problem(HostAccess host, DiscoveredMember member, boolean assumeMounted)
             throws Failure, InterruptedException {
+        Optional<HostProblem> discarded = ContainerDataCheck.loss(member);
+        if (discarded.isPresent()) {
+            return discarded;
+        }
         // Only root can see which of the configured directories holds the database.
         Stream<String> data = member.data().stream()
                 .filter(dir ->
@@ -43,8 +48,7 @@ public final class DataMountCheck {
                 .flatMap(dir -> Stream.of(dir.path(), dir.path() + "/member/snap", dir.path() + "/member/wal"));
         Optional<String> wal = RestartBlockers.minor(member)
                 .flatMap(_ -> member.option("wal-dir"))
-                .map(dir ->
-                        member.process().map(process -> process.absolute(dir)).orElse(dir));
+                .map(member::locate);
         String[] directories = Stream.concat(data, wal.stream()).toArray(String[]::new);
         List<String> lines = host.run(ScriptFactory.reading(SCRIPT, directories))
                 .out()

@@ -470,18 +470,18 @@ public final class MemberRestartModule implements Module<MemberRestartArguments,
     public Optional<Message> message(RestartNeed state, ModuleCall<MemberRestartArguments> call) {
         DiscoveredMember member = state.member();
         List<String> newer = member.newer();
-        List<String> scripts = member.scripts();
+        Optional<String> script = member.opaqueScript();
         if (!call.args().readOnly() || member.process().isEmpty()) {
             return Optional.empty();
         }
         if (!newer.isEmpty()) {
             return note("changed since etcd was started: " + String.join(", ", newer));
         }
-        return scripts.isEmpty() || !state.isFresh()
+        return script.isEmpty() || !state.isFresh()
                 ? Optional.empty()
                 : note(
                         "etcd is started by "
-                                + scripts.getFirst()
+                                + script.get()
                                 + ", so changes to the script's inputs may not be detected; after such a change, restart with -e etcd_restart_all=true");
     }
 

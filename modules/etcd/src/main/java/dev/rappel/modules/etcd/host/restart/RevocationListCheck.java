@@ -41,7 +41,7 @@ public final class RevocationListCheck {
                             .isPresent())
                     .flatMap(options -> options.value(option))
                     .filter(file -> !file.isEmpty() && RestartBlockers.isLiteral(file))
-                    .flatMap(file -> member.process().map(process -> process.absolute(file)));
+                    .flatMap(file -> member.process().map(_ -> member.locate(file)));
             if (path.isPresent()) {
                 host.read(path.get(), MAX_BYTES)
                         .flatMap(content -> problem(option, path.get(), content, minor))

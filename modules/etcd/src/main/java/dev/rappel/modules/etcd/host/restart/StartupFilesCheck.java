@@ -44,12 +44,15 @@ public final class StartupFilesCheck {
                     + " CA in stages; or use a certificate issued by the CA that the running members trust";
 
     private final HostAccess host;
+    private final DiscoveredMember member;
     private final MemberConfig config;
     private final DiscoveredMember.RunningMember process;
     private final List<HostProblem> found = new ArrayList<>();
 
-    private StartupFilesCheck(HostAccess host, MemberConfig config, DiscoveredMember.RunningMember process) {
+    private StartupFilesCheck(
+            HostAccess host, DiscoveredMember member, MemberConfig config, DiscoveredMember.RunningMember process) {
         this.host = host;
+        this.member = member;
         this.config = config;
         this.process = process;
     }
@@ -64,8 +67,11 @@ public final class StartupFilesCheck {
         if (process.isEmpty() || config.isEmpty()) {
             return List.of();
         }
-        StartupFilesCheck files = new StartupFilesCheck(host, config.get(), process.get());
-        files.checkReadable();
+        StartupFilesCheck files = new StartupFilesCheck(host, member, config.get(), process.get());
+        // The directories above a mount's source do not restrict a container.
+        if (member.container().isEmpty()) {
+            files.checkReadable();
+        }
         var _ = files.pair("");
         var _ = files.pair(AS_CLIENT);
         var _ = files.certificates(files.read("trusted-ca-file"));
@@ -245,6 +251,6 @@ public final class StartupFilesCheck {
     private Optional<String> path(String name) {
         return config.value(name)
                 .filter(path -> !path.isEmpty() && RestartBlockers.isLiteral(path))
-                .map(process::absolute);
+                .map(member::locate);
     }
 }

@@ -79,7 +79,7 @@ public final class StartupPlacesCheck {
         return configured.isEmpty()
                 ? member.dataDirectory(process.dataDir(config::value))
                         .filter(DiscoveredMember.DataDirectory::isOpen)
-                        .map(data -> data.path() + "/member/wal")
+                        .map(_ -> process.dataDir(config::value) + "/member/wal")
                 : Optional.of(configured).filter(RestartBlockers::isLiteral).map(process::absolute);
     }
 

@@ -77,22 +77,26 @@ began "${clock#*"$nl"}"
 # busybox has no fractions.
 clock=${clock%%"$nl"*} clock=${clock%.%N} now=$ticks
 say clock "$clock"
-show=$(systemctl show "$u" -p Id -p LoadState -p ActiveState -p SubState -p Result -p MainPID \
+show_unit() {
+  show=$(systemctl show "$u" -p Id -p LoadState -p ActiveState -p SubState -p Result -p MainPID \
   -p NRestarts -p ExecStart -p Environment -p EnvironmentFiles -p User -p Group -p WorkingDirectory -p Type \
   -p FragmentPath -p DropInPaths -p TimeoutStartUSec -p TimeoutStopUSec -p NeedDaemonReload \
-  -p InvocationID -p ControlGroup -p UnitFileState -p Job \
+  -p InvocationID -p ControlGroup -p UnitFileState -p Job -p SourcePath \
   -p RequiredBy -p RequisiteOf -p BoundBy -p ConsistsOf -p PropagatesStopTo 2>&1) || {
-  printf '%s\n' "$show" >&2
-  exit 1
+    printf '%s\n' "$show" >&2
+    exit 1
+  }
 }
-manifest=
-case $show in *LoadState=not-found*) find_manifest ;; esac
+show_unit
+manifest= container= standalone= clients= source= relabelled=0
+case $show in *LoadState=not-found*) find_manifest; [ -n "$manifest" ] || adopt ;; esac
 fragment= dropins= envs= main=0 group= starts= id=$u
 while IFS= read -r l; do
   say show "$l"
   case $l in
   Id=*) id=${l#*=} ;;
   FragmentPath=*) fragment=${l#*=} ;;
+  SourcePath=*) source=${l#*=} ;;
   DropInPaths=*) dropins=${l#*=} ;;
   # systemd 219 leaves out the s.
   EnvironmentFiles=* | EnvironmentFile=*) l=${l#*=} envs="$envs ${l% (ignore_errors=*}" ;;
@@ -105,7 +109,7 @@ $show
 X
 # They count from the next start on, before which systemd is told to read them.
 unread=
-[ -n "$manifest" ] || unread "$id" "$fragment" "$dropins"
+[ -n "$manifest$standalone" ] || unread "$id" "$fragment" "$dropins"
 if [ -n "$unread" ]; then
   say show NeedDaemonReload=yes
   case $unread in /*) fragment=${unread%% *} ;; esac
@@ -117,6 +121,8 @@ if [ -n "$unread" ]; then
 fi
 pid= exe= cwd=
 find_etcd "$main" "$group"
+[ -n "$manifest$standalone" ] || unit_container
+[ -z "$container" ] || ask() { ask_as_nobody "$@"; }
 age=0
 if [ -n "$pid" ]; then
   cwd=$(readlink "/proc/$pid/cwd")
@@ -141,6 +147,7 @@ when() {
   t=${t##* },$since
   since=${since#*,}
   case $noted in *"$nl$since $1$nl"* | *"$nl${since%.*} $1$nl"*) t=${t%,*},0 ;; esac
+  [ "${since%.*}" -gt "$relabelled" ] || t=${t%,*},0
 }
 # Tells a file by the place where it really lies, so that it is rewritten there and links to it stay links.
 # $1 what it is to the member, $2 how the member is told its name
@@ -162,8 +169,8 @@ text() {
     seen="$seen$file "
   fi
   when "$file"
-  case $1 in
-  trusted | script) say text "$1 $t  $file" ;;
+  case $1${container:+ of a container} in
+  trusted* | script) say text "$1 $t  $file" ;;
   *)
     texts="$texts $file"
     say text "$1 $t $(base64 -w0 < "$file") $file"
@@ -227,6 +234,7 @@ dropped() {
   say dropped "$t"
   [ -z "$loose" ] || systemctl show-environment | sed -n 's/^ETCD_/common &/p; s/^GO[A-Z]/common &/p'
 }
+quadlet_sources
 text unit "$fragment"
 for f in $dropins; do text unit "$f"; done
 for f in $envs; do text env "$f"; done
@@ -234,6 +242,7 @@ set -f
 scripts
 set +f
 [ -z "$manifest" ] || draft_text
+[ -z "$container" ] || { container_inputs; report_container; }
 if [ -n "$pid" ]; then
   say pid "$pid"
   say exe "$exe"
@@ -283,7 +292,7 @@ is_program() {
 }
 # Takes the first program that there is. $1 a path
 etcd=
-try() { if [ -z "$etcd" ] && [ -f "$1" ] && [ -x "$1" ] && is_program "$1"; then etcd=$1; fi; }
+try() { if [ -z "$etcd$container" ] && [ -f "$1" ] && [ -x "$1" ] && is_program "$1"; then etcd=$1; fi; }
 # Whole words only: an etcd may lie beside the etcd_start that starts another one.
 IFS=" ;\"'=$nl"
 set -f
@@ -408,15 +417,21 @@ for f in /var/lib/rappel/etcd/config/"$id".*; do
 done
 places='data-dir|ETCD_DATA_DIR|trusted-ca-file|TRUSTED_CA_FILE'
 said "config-file|ETCD_CONFIG_FILE|$places"
-for f in $configs; do text config "$f"; done
+for f in $configs; do member_text config "$f"; done
 [ -z "$configs" ] || said "$places"
-for f in $trusted; do text trusted "$f"; done
+for f in $trusted; do member_text trusted "$f"; done
 # The running member's database is a file that it has mapped, whatever its configuration says by now.
 open=
 if [ -n "$pid" ]; then
   while read -r _ _ _ _ _ f; do
     case $f in */member/snap/db) open=${f%/member/snap/db}; break ;; esac
   done < "/proc/$pid/maps"
+fi
+if [ -n "$container" ]; then
+  say open_data "$open"
+  datas=$(for f in $datas $open; do on_host "$f"; echo "$path"; done)
+  [ -z "$open" ] || { on_host "$open"; open=$path; }
+  cwd=
 fi
 set --
 data() {
@@ -442,7 +457,7 @@ for f in $datas $open ${cwd:+"$cwd"/*.etcd}; do
 done
 folders=$#
 ready=
-[ -n "$manifest" ] || ready=/var/lib/rappel/etcd
+[ -n "$manifest$container" ] || ready=/var/lib/rappel/etcd
 while [ -n "$ready" ] && [ ! -d "$ready" ]; do ready=${ready%/*}; done
 [ -z "$ready" ] || case ,$(findmnt -n -o OPTIONS -T "$ready" 2>/dev/null), in *,noexec,*) say barred "$ready" ;; esac
 for f in "${etcd%/*}" "$ready"; do if [ -d "$f" ]; then set -- "$@" "$f"; fi; done

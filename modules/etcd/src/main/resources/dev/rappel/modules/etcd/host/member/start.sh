@@ -105,7 +105,7 @@ while :; do
   fi
   if [ "$main" != "$old" ] || [ "$job" = 0 ]; then
     case $active/$sub/$restarts in
-    active/running/*) break ;;
+    active/running/* | active/exited/*) break ;;
     failed/* | */auto-restart/* | */*/[1-9]*) why="it ended right after its start"; break ;;
     inactive/*) [ "$job" != 0 ] || { why="it ended by itself"; break; } ;;
     esac

@@ -1,0 +1,55 @@
+package dev.rappel.modules.etcd.host.binary;
+
+import dev.rappel.engine.module.Script;
+import dev.rappel.engine.module.Step;
+import dev.rappel.engine.module.Undo;
+import dev.rappel.modules.ScriptFactory;
+import dev.rappel.modules.etcd.host.member.ConfigFileInstaller;
+import dev.rappel.modules.etcd.host.member.DiscoveredMember;
+import dev.rappel.modules.etcd.host.member.DiscoveredMember.Binary;
+import dev.rappel.modules.etcd.host.member.FileRevert;
+import dev.rappel.modules.etcd.host.member.MemberScripts;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Replaces the etcd image in a static pod manifest. */
+final class PodImageReplacement extends ImageReplacement {
+    /** The tags of the etcd images published by Kubernetes. */
+    @Override
+    String defaultTag() {
+        return "%s-0";
+    }
+
+    @Override
+    Script lookUp(DiscoveredMember member, String image) {
+        return ScriptFactory.reading(MemberScripts.withPodFunctions("find-image.sh"), image);
+    }
+
+    @Override
+    List<Step> fetch(BinaryState state, String image, String archive) {
+        return List.of(MemberScripts.pod("stage-image.sh", TIMEOUT, image, state.version(), archive));
+    }
+
+    @Override
+    String file(DiscoveredMember member, String image) {
+        return member.property("Manifest");
+    }
+
+    @Override
+    List<Step> write(DiscoveredMember member, String image) {
+        var manifest = member.manifest().orElseThrow();
+        List<Step> steps = new ArrayList<>(ConfigFileInstaller.beforeChange(member, manifest.path()));
+        steps.add(ConfigFileInstaller.put(
+                manifest.path(), manifest.withImage(image), ConfigFileInstaller.found(member, manifest.path())));
+        return steps;
+    }
+
+    @Override
+    public Undo.Steps putBack(BinaryState before, Binary old) {
+        var manifest = before.member().manifest().orElseThrow();
+        return ConfigFileInstaller.restore(
+                before.member(),
+                ConfigFileInstaller.found(before.member(), manifest.path()).orElseThrow(),
+                FileRevert.digest(manifest.withImage(image(before))));
+    }
+}

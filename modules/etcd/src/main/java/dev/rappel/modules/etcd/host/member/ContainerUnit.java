@@ -1,0 +1,35 @@
+package dev.rappel.modules.etcd.host.member;
+
+import dev.rappel.engine.module.Step;
+import dev.rappel.modules.etcd.cluster.EtcdContainer;
+import java.util.Optional;
+
+/** A systemd unit that runs etcd in a Docker or Podman container. */
+public final class ContainerUnit extends SystemdUnit {
+    @Override
+    public Optional<HostProblem> refusal(DiscoveredMember member) {
+        return super.refusal(member).or(() -> uninspected(member));
+    }
+
+    /** Reports a running container that its engine does not describe. */
+    static Optional<HostProblem> uninspected(DiscoveredMember member) {
+        EtcdContainer container = member.container().orElseThrow().current();
+        return member.process().isEmpty() || container.isInspected()
+                ? Optional.empty()
+                : Optional.of(new HostProblem(
+                        "etcd runs in a container that " + container.engine() + " does not describe",
+                        "check `" + container.engine()
+                                + " ps` as root; rootless containers and other engines are not supported"));
+    }
+
+    @Override
+    public Optional<HostProblem> versionRefusal(DiscoveredMember member) {
+        return refusal(member)
+                .or(() -> ContainerOwnership.refusal(member, member.container().orElseThrow()));
+    }
+
+    @Override
+    Step control(DiscoveredMember member, MemberTimeouts timeouts, String action) {
+        return MemberScripts.notingContainer(member, super.control(member, timeouts, action));
+    }
+}
