@@ -8,6 +8,7 @@ import dev.rappel.lab.cluster.ClusterSpec;
 import dev.rappel.lab.cluster.KeyFormat;
 import dev.rappel.lab.cluster.TlsMode;
 import dev.rappel.lab.host.HostOptions;
+import dev.rappel.lab.host.LabHost;
 import dev.rappel.lab.load.LoadClient;
 import dev.rappel.lab.process.LocalCommand;
 import dev.rappel.testkit.LabTest;
@@ -16,6 +17,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Base64;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -123,6 +125,32 @@ public final class BackupIT {
         for (String host : roll.hosts()) {
             assertThat(roll.host(host).exec("ls /var/tmp").out()).doesNotContain("rappel-test-restore");
         }
+    }
+
+    @Test
+    void a_test_restore_fails_if_the_tool_fails_or_loses_data() throws Exception {
+        TestRoll roll = site.cluster(ClusterSpec.of(1, TestSite.NEW));
+        Map<String, String> faults = Map.of(
+                "[ \"$2\" != restore ] || { echo bad page; exit 1; }", "bad page",
+                "[ \"$2\" != status ] || { echo '{\"revision\":77}'; exit; }", "ends at revision 77 instead of 1");
+        LabHost host = roll.host("etcd1");
+        succeeds(host.exec("mv /usr/local/bin/etcdutl /root/"));
+        try {
+            for (Map.Entry<String, String> fault : faults.entrySet()) {
+                host.putText(
+                        "#!/bin/sh\n" + fault.getKey() + "\nexec /root/etcdutl \"$@\"\n",
+                        "/usr/local/bin/etcdutl",
+                        "0755",
+                        "root:root");
+                LocalCommand.Result failed = roll.rappel("run", BACKUP, "-y", "-e", KEEP_ONE, "-e", TEST_RESTORE);
+                assertThat(failed.status()).isNotZero();
+                assertThat(failed.out() + failed.err()).contains(fault.getValue());
+            }
+        } finally {
+            host.exec("mv /root/etcdutl /usr/local/bin/");
+        }
+        assertThat(files(roll, ".db")).hasSize(2);
+        assertThat(host.exec("ls /var/tmp").out()).doesNotContain("rappel-test-restore");
     }
 
     @Test

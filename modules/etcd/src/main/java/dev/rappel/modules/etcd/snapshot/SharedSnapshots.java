@@ -8,8 +8,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * Lets the hosts of a cluster share one snapshot when they run the task at the same time. Otherwise each would hash
- * every member, and their snapshots would use up the job's retention. Thread-safe.
+ * Lets the hosts of a cluster share one snapshot when they run the task at the same time. Otherwise their snapshots
+ * would use up the job's retention. Thread-safe.
  */
 final class SharedSnapshots {
     /** Takes a snapshot, and calls {@code starting} before it reads the revision that the snapshot will contain. */

@@ -2,6 +2,7 @@ package dev.rappel.modules.etcd.snapshot;
 
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Change;
+import dev.rappel.engine.module.Gauge;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.LocalFileWriter;
 import dev.rappel.engine.module.ModuleCall;
@@ -179,5 +180,10 @@ public final class SnapshotModule implements LocalFileWriter<SnapshotArguments, 
     @Override
     public Value.MapValue result(State state, ModuleCall<SnapshotArguments> call) {
         return state instanceof Taken taken ? taken.result() : SnapshotResult.placeholder();
+    }
+
+    @Override
+    public List<Gauge.Sample> metrics(Value.MapValue result) {
+        return SnapshotMetrics.of(result);
     }
 }
