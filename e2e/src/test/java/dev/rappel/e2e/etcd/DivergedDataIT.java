@@ -135,11 +135,11 @@ final class DivergedDataIT {
         run(roll, REFUSED, REPLACE, "-e", remove, "-l", "etcd2,etcd3");
         assertThat(exec(roll, "etcd2", "etcdctl member list").lines()).hasSize(3);
 
-        roll.killAt("\"act_started\".*\"member etcd1", REPLACE, "-y", "-e", remove);
+        roll.killAt("\"act_started\".*\"member etcd1", REPLACE, "-e", remove);
         Command command = new Command(roll.directory());
         command.killAt("\"act_started\".*alarm CORRUPT", List.of("resume", "-y"));
         command.killAt("\"act_started\".*its data is kept", List.of("resume", "-y"));
-        assertThat(command.run(List.of("resume", "-y")).status()).isZero();
+        assertThat(roll.resume().status()).isZero();
 
         assertKeptDamagedData(roll, "etcd1");
         run(roll, 0, REPLACE);
@@ -155,7 +155,7 @@ final class DivergedDataIT {
         run(roll, 0, REPLACE, "-e", "etcd_remove=etcd3");
 
         String blocked = run(roll, REFUSED, REPLACE);
-        assertThat(blocked).doesNotContain("etcd_remove");
+        assertThat(blocked).doesNotContain("etcd_remove=");
         run(roll.withInventoryOf("etcd1", "etcd2"), REFUSED, REPLACE, "-e", "etcd_remove=etcd2");
 
         exec(

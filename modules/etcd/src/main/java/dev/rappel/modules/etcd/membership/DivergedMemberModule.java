@@ -118,7 +118,7 @@ public final class DivergedMemberModule implements Module<RemovalArguments, Dive
                             "member " + MembersToRemove.names(List.of(member)),
                             member.learner()
                                     ? "a learner, which cannot be compared"
-                                    : "its data differs from the majority's")
+                                    : "if its data differs from the majority's")
                     .withEffects(List.of(new PlannedMemberRemoval(member.id()))));
         }
         return new Change.Some<>(acts, State.NONE, Set.of());
@@ -141,6 +141,7 @@ public final class DivergedMemberModule implements Module<RemovalArguments, Dive
             transferLeadership(host, connections, member, successor);
         }
         new MembershipChange(host, connections).remove(member);
+        host.reportOutcome(act.subject() + " removed");
         // Until it exits, later tasks would take its host for one that has a member.
         Poller.until(
                 host,

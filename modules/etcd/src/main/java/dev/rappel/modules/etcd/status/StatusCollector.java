@@ -50,7 +50,9 @@ final class StatusCollector {
                 .forEach(entry -> files.put(entry.getKey(), entry.getValue()));
         List<ClusterProblem> problems = problems(cluster, host.unreachableHosts());
         DataComparator data = new DataComparator(host, connections);
-        problems.addAll((args.hashes() ? data.hashes(args.hash().hashTimeout()) : data.revisions(cluster)).problems());
+        // Hash only once: in the run, unless other problems end a health check at its plan.
+        boolean hash = args.hashes() && (!host.isPlanning() || !problems.isEmpty());
+        problems.addAll((hash ? data.hashes(args.hash().hashTimeout()) : data.revisions(cluster)).problems());
         return new StatusReport(
                 Instant.now(),
                 cluster,
