@@ -50,6 +50,7 @@
     - name: Compare the members' data
       etcd.compare:
       run_once: true
+      when: etcd_compact || health.alarms.contains('NOSPACE')
 
     - name: Compact the history
       etcd.compaction:
@@ -69,6 +70,15 @@
   defaults:
     etcd_compact: false
   tasks:
+    - name: Check whether defragmenting is needed
+      etcd.defrag:
+        read_only: true
+      register: database
+
+    - name: Compare the members' data
+      etcd.compare:
+      when: database.due
+
     - name: Defragment the database
       etcd.defrag:
         always: "{{etcd_compact}}"

@@ -24,11 +24,6 @@
         any_patch: "{{etcd_any_patch}}"
       run_once: true
 
-    - name: Compare the members' data
-      etcd.compare:
-        optional: true # a rollback must work on a degraded cluster
-      run_once: true
-
     - name: Stage the binaries
       etcd.binary:
         version: "{{etcd_to}}"
@@ -68,6 +63,12 @@
       etcd.start:
         read_only: true
       register: before
+
+    # Members that are down start first, so that their data counts.
+    - name: Compare the members' data
+      etcd.compare:
+        optional: true # a rollback must work on a degraded cluster
+      when: etcd.answers && (etcd.version.minor == version(etcd_from).minor || before.fresh == false)
 
     - name: Restore the previous configuration
       etcd.config:

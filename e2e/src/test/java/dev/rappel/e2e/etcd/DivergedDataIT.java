@@ -9,6 +9,7 @@ import dev.rappel.lab.cluster.ClusterSpec;
 import dev.rappel.lab.host.HostOptions;
 import dev.rappel.lab.load.LoadClient;
 import dev.rappel.lab.load.LoadReport;
+import dev.rappel.lab.release.EtcdVersion;
 import dev.rappel.testkit.LabTest;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,6 +30,7 @@ import org.junit.jupiter.api.Test;
 final class DivergedDataIT {
     private static final Path HEALTH = Command.PLAYBOOKS.resolve("etcd-health.yml");
     private static final Path RESTART = Command.PLAYBOOKS.resolve("etcd-rolling-restart.yml");
+    private static final Path DEFRAG = Command.PLAYBOOKS.resolve("etcd-defrag.yml");
     private static final Path REPLACE = Command.PLAYBOOKS.resolve("etcd-replace-member.yml");
     private static final Path RESTORE = Command.PLAYBOOKS.resolve("etcd-restore.yml");
     private static final String REMOVE = "-e (etcd_remove=[\\w,]*\\w)";
@@ -65,6 +67,7 @@ final class DivergedDataIT {
         try (LoadClient clients = LoadClient.start(roll.load("load/").perSecond(300))) {
             assertThat(roll.rappel("plan", RESTART, "-e", ALL).status()).isZero();
             run(roll, 0, RESTART);
+            run(roll, 0, DEFRAG);
             run(roll, 0, HEALTH);
             assertThat(hashCount(roll)).isZero();
 
@@ -91,6 +94,7 @@ final class DivergedDataIT {
 
         assertThat(run(roll, REFUSED, HEALTH, "-e", HASHES, "-l", "etcd2")).contains("etcd1: its data differs");
         assertThat(run(roll, REFUSED, RESTART, "-e", ALL)).contains("etcd1: its data differs");
+        assertThat(run(roll, REFUSED, DEFRAG, "-e", "etcd_defrag_gain=0B")).contains("etcd1: its data differs");
         run(roll, REFUSED, REPLACE, "-e", "etcd_remove=etcd2");
         MatchResult remedy = remedy(run(four, REFUSED, REPLACE), REMOVE + " -l '([^']+)'");
         assertThat(roll.processes()).isEqualTo(processes);
@@ -121,10 +125,7 @@ final class DivergedDataIT {
         roll.lead("etcd2");
         damage(roll, "etcd1");
         roll.lead("etcd1");
-        exec(
-                roll,
-                "etcd1",
-                "etcdctl alarm disarm; for n in $(seq 60); do etcdctl alarm list | grep CORRUPT && exit; sleep 1; done; false");
+        awaitNewAlarm(roll);
 
         assertThat(run(roll, REFUSED, HEALTH))
                 .contains("etcd-replace-member.yml")
@@ -144,6 +145,26 @@ final class DivergedDataIT {
         assertKeptDamagedData(roll, "etcd1");
         run(roll, 0, REPLACE);
         assertRepaired(roll, "etcd1");
+    }
+
+    @Test
+    void under_an_alarm_a_stopped_member_is_removed_only_if_the_others_agree() throws Exception {
+        TestRoll roll = site.cluster(
+                ClusterSpec.of(3, new EtcdVersion(3, 5, 33)).flag("experimental-corrupt-check-time", "5s"));
+        roll.lead("etcd1");
+        damage(roll, "etcd3");
+        awaitNewAlarm(roll);
+
+        exec(roll, "etcd2", "systemctl stop etcd");
+        assertThat(run(roll, REFUSED, REPLACE, "-e", "etcd_remove=etcd2"))
+                .contains("If the data of etcd2 still exists");
+        exec(roll, "etcd2", "systemctl start etcd");
+        exec(roll, "etcd3", "systemctl stop etcd");
+        run(roll, 0, REPLACE, "-e", "etcd_remove=etcd3");
+
+        assertKeptDamagedData(roll, "etcd3");
+        run(roll, 0, REPLACE);
+        assertRepaired(roll, "etcd3");
     }
 
     @Test
@@ -180,6 +201,13 @@ final class DivergedDataIT {
             LC_ALL=C sed -i s/value-GOOD/value-EVIL/g /var/lib/etcd/member/snap/db
             systemctl start etcd
             etcdctl get balance --command-timeout 30s | grep -q value-EVIL""");
+    }
+
+    private static void awaitNewAlarm(TestRoll roll) throws Exception {
+        exec(roll, "etcd1", """
+            etcdctl alarm disarm
+            for n in $(seq 60); do etcdctl alarm list | grep CORRUPT && exit; sleep 1; done
+            false""");
     }
 
     private static void assertKeptDamagedData(TestRoll roll, String host) throws Exception {

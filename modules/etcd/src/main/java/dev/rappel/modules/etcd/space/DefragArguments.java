@@ -25,6 +25,11 @@ public record DefragArguments(
         @ExampleValue("true")
         boolean always,
 
+        @Doc("Change nothing, and only return whether the database needs defragmenting.")
+        @DefaultValue("false")
+        @ExampleValue("true")
+        boolean readOnly,
+
         @Doc("The timeout for defragmenting, which takes a few seconds per gigabyte, longer on a slow disk.")
         @DefaultFromVariable(TIMEOUT)
         @DefaultValue("10m")

@@ -59,7 +59,8 @@ public final class DefragModule implements Module<DefragArguments, DefragModule.
         """)
             .results(
                     new DeclaredOutput("size", ValueType.Simple.WHOLE, "The size of the database file in bytes."),
-                    new DeclaredOutput("unused", ValueType.Simple.WHOLE, "The unused bytes in the database file."));
+                    new DeclaredOutput("unused", ValueType.Simple.WHOLE, "The unused bytes in the database file."),
+                    new DeclaredOutput("due", ValueType.Simple.BOOL, "Whether the database needs defragmenting."));
 
     /**
      * Flushes the defragmented database to disk. Before 3.5.37, etcd does not sync the rename that replaces the old
@@ -126,7 +127,7 @@ public final class DefragModule implements Module<DefragArguments, DefragModule.
     @Override
     public Change<State> diff(State state, ModuleCall<DefragArguments> call) {
         // Defragment only once per run, because clients keep writing.
-        if (call.done().isPresent() || !state.due) {
+        if (call.done().isPresent() || !state.due || call.args().readOnly()) {
             return new Change.None<>();
         }
         // A member that cannot write its WAL exits (server/etcdserver/raft.go).
@@ -141,7 +142,7 @@ public final class DefragModule implements Module<DefragArguments, DefragModule.
         Act act = new Act(Act.Kind.INTERRUPT, "database", "defragment", Optional.empty(), true, List.of())
                 .withAddedEffects(List.of(
                         new Disruption(new Disruption.Unit(call.args().access().unit()), Disruption.Extent.TEMPORARY)));
-        return new Change.Some<>(List.of(act), state, Set.of("size", "unused"));
+        return new Change.Some<>(List.of(act), state, Set.of("size", "unused", "due"));
     }
 
     @Override
@@ -192,13 +193,14 @@ public final class DefragModule implements Module<DefragArguments, DefragModule.
         return new ResultBuilder()
                 .put("size", state.size)
                 .put("unused", state.unused)
+                .put("due", state.due)
                 .fields();
     }
 
     /** Gives the reason if the database is left as it is. */
     @Override
     public Optional<Message> message(State state, ModuleCall<DefragArguments> call) {
-        if (state.due || call.done().isPresent()) {
+        if (state.due || call.done().isPresent() || call.args().readOnly()) {
             return Optional.empty();
         }
         String reason = state.learner
