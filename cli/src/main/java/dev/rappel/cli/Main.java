@@ -23,6 +23,7 @@ import dev.rappel.cli.terminal.OutputCapabilities;
 import dev.rappel.cli.terminal.SignalHandling;
 import dev.rappel.cli.terminal.StandardOutput;
 import dev.rappel.cli.terminal.TimedWrite;
+import dev.rappel.engine.module.HomeDirectory;
 import dev.rappel.engine.report.FailureText;
 import dev.rappel.engine.ssh.HostConnections;
 import dev.rappel.engine.text.Failure;
@@ -108,6 +109,7 @@ public final class Main implements Callable<Integer>, SignalHandling.Source {
     }
 
     public static void main(String[] args) {
+        HomeDirectory.honourEnvironment();
         if (args.length > 0 && CONNECTING.contains(args[0])) {
             // Warms up SSH while arguments and files are parsed. No host is contacted until they
             // are valid.

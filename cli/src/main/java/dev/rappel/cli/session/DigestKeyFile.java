@@ -9,6 +9,7 @@ import java.nio.file.StandardOpenOption;
 import java.security.SecureRandom;
 import java.util.HexFormat;
 import java.util.Objects;
+import java.util.Optional;
 
 /** Stores the key of the digests in journals and plans. It is created on first use, readable only by its owner. */
 final class DigestKeyFile {
@@ -16,11 +17,17 @@ final class DigestKeyFile {
 
     private DigestKeyFile() {}
 
-    /** Returns the key in a file. If that cannot be written, no journal can be either, and a temporary key serves. */
-    static byte[] read(Path file) {
+    /**
+     * Returns the key in a file. If that cannot be written, no journal can be either, and a temporary key serves.
+     *
+     * @param former the key that a new file takes over if it exists, so that its journals and plans stay usable
+     */
+    static byte[] read(Path file, Optional<Path> former) {
         try {
             if (!Files.exists(file)) {
-                create(file);
+                create(
+                        file,
+                        former.filter(Files::isReadable).isPresent() ? Files.readAllBytes(former.get()) : generate());
             }
             byte[] key = Files.readAllBytes(file);
             return key.length == 0 ? generate() : key;
@@ -35,12 +42,12 @@ final class DigestKeyFile {
         return HexFormat.of().formatHex(key).getBytes(StandardCharsets.US_ASCII);
     }
 
-    private static void create(Path file) throws IOException {
+    private static void create(Path file, byte[] key) throws IOException {
         Path directory = Files.createDirectories(
                 Objects.requireNonNull(file.toAbsolutePath().getParent()));
         Path temporary = Files.createTempFile(directory, ".digest", ".key");
         try {
-            Files.write(temporary, generate(), StandardOpenOption.WRITE, StandardOpenOption.SYNC);
+            Files.write(temporary, key, StandardOpenOption.WRITE, StandardOpenOption.SYNC);
             publish(temporary, file);
         } catch (FileAlreadyExistsException raced) {
             // Another process was first; all use its key.

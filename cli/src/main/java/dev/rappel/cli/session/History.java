@@ -175,8 +175,7 @@ public record History(StateDirectory state) {
     /** Returns the directories of the fleet runs, the one that was last written to first. */
     private List<Path> fleets() throws Failure {
         Map<Path, Long> written = new HashMap<>();
-        new RunHistory(state.fleets())
-                .newestFirst()
+        state.fleetRuns()
                 .forEach(directory ->
                         written.put(directory, FleetLog.file(directory).toFile().lastModified()));
         return written.entrySet().stream()

@@ -20,8 +20,9 @@ import java.util.stream.Stream;
  * The current user's runs that have a journal.
  *
  * @param directory contains one directory per run, named so that they sort by time
+ * @param former another such directory; see {@link StateDirectory#former}
  */
-public record RunHistory(Path directory) {
+public record RunHistory(Path directory, Optional<Path> former) {
     public static final int MAX_RECENT = 5;
 
     private static final String RESUMED_BY = "resumed-by";
@@ -72,7 +73,7 @@ public record RunHistory(Path directory) {
     }
 
     public static RunHistory ofThisUser() {
-        return new RunHistory(StateDirectory.ofThisUser().runs());
+        return of(StateDirectory.ofThisUser());
     }
 
     /** Returns the most recent runs whose journals are readable. */
@@ -121,7 +122,7 @@ public record RunHistory(Path directory) {
     List<RecordedRun> begun(List<String> names) throws Failure {
         List<RecordedRun> begun = new ArrayList<>();
         for (String name : names) {
-            readEntry(directory.resolve(name)).map(Entry::run).ifPresent(begun::add);
+            readEntry(locate(name)).map(Entry::run).ifPresent(begun::add);
         }
         return begun;
     }
@@ -143,7 +144,7 @@ public record RunHistory(Path directory) {
 
     /** Returns the last of a fleet's runs that has begun, or the run of this history that has since resumed it. */
     public Optional<Entry> latestOf(StateDirectory fleet, List<String> runs) throws Failure {
-        Optional<Entry> last = lastBegun(fleet.runs(), runs);
+        Optional<Entry> last = of(fleet).lastBegun(runs);
         return last.isEmpty() ? last : Optional.of(withSuccessors(last.get()).getLast());
     }
 
@@ -152,7 +153,7 @@ public record RunHistory(Path directory) {
         List<Entry> chain = new ArrayList<>();
         for (Optional<Entry> next = Optional.of(first);
                 next.isPresent();
-                next = lastBegun(directory, next.get().resumedBy())) {
+                next = lastBegun(next.get().resumedBy())) {
             chain.add(next.get());
         }
         return chain;
@@ -168,9 +169,13 @@ public record RunHistory(Path directory) {
         }
     }
 
-    private static Optional<Entry> lastBegun(Path parent, List<String> runs) throws Failure {
+    private Path locate(String run) {
+        return former.map(old -> old.resolve(run)).filter(Files::exists).orElse(directory.resolve(run));
+    }
+
+    private Optional<Entry> lastBegun(List<String> runs) throws Failure {
         for (String run : runs.reversed()) {
-            Optional<Entry> found = readEntry(parent.resolve(run));
+            Optional<Entry> found = readEntry(locate(run));
             if (found.isPresent()) {
                 return found;
             }
@@ -179,7 +184,7 @@ public record RunHistory(Path directory) {
     }
 
     public static RunHistory of(StateDirectory state) {
-        return new RunHistory(state.runs());
+        return state.runHistory();
     }
 
     /** Like {@link #named}, but empty for an unknown name. */
@@ -227,11 +232,20 @@ public record RunHistory(Path directory) {
     }
 
     List<Path> newestFirst() throws Failure {
+        List<Path> runs = new ArrayList<>(list(directory));
+        if (former.filter(Files::isReadable).isPresent()) {
+            runs.addAll(list(former.get()));
+        }
+        runs.sort(Comparator.comparing(RunHistory::name).reversed());
+        return runs;
+    }
+
+    private static List<Path> list(Path directory) throws Failure {
         if (!Files.exists(directory)) {
             return List.of();
         }
         try (Stream<Path> runs = Files.list(directory)) {
-            return runs.sorted(Comparator.reverseOrder()).toList();
+            return runs.toList();
         } catch (IOException e) {
             throw Failure.of(Failure.Kind.REFUSED, "cannot list the runs in " + directory)
                     .why(e.getClass().getSimpleName() + " " + e.getMessage())

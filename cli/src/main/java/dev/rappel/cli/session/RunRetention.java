@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Removes the directories of old runs that only read. Those of all other runs stay. */
@@ -17,7 +18,7 @@ final class RunRetention {
 
     /** Leaves room for one more run. Other processes may be pruning at the same time. */
     static void prune(Path runs) throws Failure {
-        new RunHistory(runs)
+        new RunHistory(runs, Optional.empty())
                 .newestFirst().stream()
                         .filter(run -> RunMarker.read(run) == WriteScope.NOTHING)
                         .skip(MAX_READ_ONLY_RUNS - 1)

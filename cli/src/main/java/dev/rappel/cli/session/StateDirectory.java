@@ -1,5 +1,6 @@
 package dev.rappel.cli.session;
 
+import dev.rappel.engine.module.HomeDirectory;
 import dev.rappel.engine.plan.WriteScope;
 import dev.rappel.engine.text.DigestKey;
 import dev.rappel.engine.text.Failure;
@@ -12,35 +13,67 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The directory for state that outlives a run. Run directories are readable only by their owner.
+ *
+ * @param former where versions that ignored {@code HOME} kept the state; its runs are still found and continued
  */
-public record StateDirectory(Path directory) {
+public record StateDirectory(Path directory, Optional<Path> former) {
+    private static final String DIGEST_KEY = "digest.key";
     private static final DateTimeFormatter NAME =
             DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss", Locale.ROOT).withZone(ZoneOffset.UTC);
 
+    public StateDirectory(Path directory) {
+        this(directory, Optional.empty());
+    }
+
     /** Uses {@code $RAPPEL_STATE} if set, otherwise the XDG state directory. */
-    static StateDirectory of(Map<String, String> environment, String home) {
+    static StateDirectory of(Map<String, String> environment, Path home, Path accountHome) {
+        Path directory = locate(environment, home);
+        return new StateDirectory(
+                directory, Optional.of(locate(environment, accountHome)).filter(former -> isOther(former, directory)));
+    }
+
+    private static Path locate(Map<String, String> environment, Path home) {
         Optional<String> configured =
                 Optional.ofNullable(environment.get("RAPPEL_STATE")).filter(s -> !s.isBlank());
         Optional<Path> xdg = Optional.ofNullable(environment.get("XDG_STATE_HOME"))
                 .filter(s -> s.startsWith("/"))
                 .map(s -> Path.of(s).resolve("rappel"));
-        return new StateDirectory(
-                configured.map(Path::of).or(() -> xdg).orElse(Path.of(home, ".local", "state", "rappel")));
+        return configured.map(Path::of).or(() -> xdg).orElse(home.resolve(".local/state/rappel"));
+    }
+
+    private static boolean isOther(Path former, Path directory) {
+        try {
+            return Files.isReadable(former) && !(Files.exists(directory) && Files.isSameFile(former, directory));
+        } catch (IOException e) {
+            return false;
+        }
     }
 
     public static StateDirectory ofThisUser() {
-        return of(System.getenv(), System.getProperty("user.home"));
+        return of(System.getenv(), Path.of(System.getProperty("user.home")), HomeDirectory.ofAccount());
     }
 
     /** Returns an empty registry of secrets whose digests use this directory's key. */
     public KnownSecrets newSecrets() {
-        return new KnownSecrets(new DigestKey(() -> DigestKeyFile.read(directory.resolve("digest.key"))));
+        return new KnownSecrets(new DigestKey(
+                () -> DigestKeyFile.read(directory.resolve(DIGEST_KEY), former.map(old -> old.resolve(DIGEST_KEY)))));
+    }
+
+    RunHistory runHistory() {
+        return new RunHistory(runs(), former.map(old -> new StateDirectory(old).runs()));
+    }
+
+    /** Returns the directories of the fleet runs, in no particular order. */
+    List<Path> fleetRuns() throws Failure {
+        return new RunHistory(fleets(), former.map(old -> new StateDirectory(old).fleets())).newestFirst();
     }
 
     public Path fleets() {
@@ -78,11 +111,19 @@ public record StateDirectory(Path directory) {
 
     /** Returns the directory of a fleet run, which it creates unless another shard has. It is a state directory too. */
     public StateDirectory fleet(String name) throws Failure {
-        return new StateDirectory(create(fleets(), name, true));
+        Optional<Path> existing = existingFleet(name);
+        return new StateDirectory(existing.isPresent() ? existing.get() : create(fleets(), name, true));
     }
 
     public boolean hasFleet(String name) {
-        return Files.isDirectory(fleets().resolve(name));
+        return existingFleet(name).isPresent();
+    }
+
+    private Optional<Path> existingFleet(String name) {
+        return Stream.concat(Stream.of(this), former.map(StateDirectory::new).stream())
+                .map(state -> state.fleets().resolve(name))
+                .filter(Files::isDirectory)
+                .findFirst();
     }
 
     /** Returns a name that sorts by time. */

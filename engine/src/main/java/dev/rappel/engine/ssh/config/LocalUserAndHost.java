@@ -1,5 +1,6 @@
 package dev.rappel.engine.ssh.config;
 
+import dev.rappel.engine.module.HomeDirectory;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
@@ -21,9 +22,7 @@ public record LocalUserAndHost(String user, Path home, Map<String, String> envir
 
     public static LocalUserAndHost ofThisProcess() {
         return new LocalUserAndHost(
-                System.getProperty("user.name", "root"),
-                Path.of(System.getProperty("user.home", "/")),
-                System.getenv());
+                System.getProperty("user.name", "root"), HomeDirectory.ofAccount(), System.getenv());
     }
 
     public Optional<String> variable(String name) {
