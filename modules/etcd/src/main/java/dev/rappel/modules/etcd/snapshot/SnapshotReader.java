@@ -2,10 +2,10 @@ package dev.rappel.modules.etcd.snapshot;
 
 import dev.rappel.engine.module.FileContent;
 import dev.rappel.engine.module.Sha256;
+import dev.rappel.engine.module.UserCacheDirectory;
 import dev.rappel.engine.text.Failure;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.OutputStream;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -82,18 +82,22 @@ public final class SnapshotReader {
         return magic.startsWith(GZIP_MAGIC) ? gunzip(file.file()) : file;
     }
 
-    private FileContent.Local gunzip(Path file) throws IOException {
-        Files.createDirectories(directory);
-        deleteAbandonedCopies();
-        // A temporary file is readable by its owner only.
-        Path copy = Files.createTempFile(directory, ProcessHandle.current().pid() + "-", ".db");
+    private FileContent.Local gunzip(Path file) throws IOException, Failure {
+        Path copy;
+        try {
+            Files.createDirectories(directory);
+            deleteAbandonedCopies();
+            // A temporary file is readable by its owner only.
+            copy = Files.createTempFile(directory, ProcessHandle.current().pid() + "-", ".db");
+        } catch (IOException e) {
+            throw UserCacheDirectory.unusable(directory, e);
+        }
         copy.toFile().deleteOnExit();
         try (InputStream raw = Files.newInputStream(file);
-                InputStream in = new GZIPInputStream(raw, 1 << 16);
-                OutputStream out = Files.newOutputStream(copy)) {
-            in.transferTo(out);
+                InputStream in = new GZIPInputStream(raw, 1 << 16)) {
+            UserCacheDirectory.write(in, copy, directory);
         } catch (IOException e) {
-            throw new IOException("cannot decompress it into " + directory + ": " + e.getMessage(), e);
+            throw new IOException("cannot decompress it: " + e.getMessage(), e);
         }
         return new FileContent.Local(copy, Sha256.of(copy), Files.size(copy));
     }

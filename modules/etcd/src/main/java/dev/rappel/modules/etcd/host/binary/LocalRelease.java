@@ -2,6 +2,7 @@ package dev.rappel.modules.etcd.host.binary;
 
 import dev.rappel.engine.module.FileContent;
 import dev.rappel.engine.module.LocalFileDigest;
+import dev.rappel.engine.module.UserCacheDirectory;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.etcd.host.member.BinaryVersionCache;
 import java.io.IOException;
@@ -51,8 +52,7 @@ record LocalRelease(Map<String, FileContent.Local> binaries) {
             }
             return new LocalRelease(binaries);
         } catch (IOException e) {
-            throw unreadable(archive.file(), Optional.ofNullable(e.getMessage()).orElse(""))
-                    .cause(e);
+            throw UserCacheDirectory.unusable(cache, e);
         }
     }
 
@@ -65,8 +65,7 @@ record LocalRelease(Map<String, FileContent.Local> binaries) {
         Files.createDirectories(cache);
         Path temporary = Files.createTempDirectory(cache, "new-");
         try {
-            Set<String> found = ReleaseTarReader.extract(archive.file(), Set.copyOf(NAMES), temporary);
-            if (!found.contains("etcd")) {
+            if (!extract(archive.file(), temporary).contains("etcd")) {
                 throw unreadable(archive.file(), "it contains no etcd binary");
             }
             Files.move(temporary, directory, StandardCopyOption.ATOMIC_MOVE);
@@ -74,6 +73,15 @@ record LocalRelease(Map<String, FileContent.Local> binaries) {
             // Another process extracted the same archive first.
         } finally {
             remove(temporary);
+        }
+    }
+
+    private static Set<String> extract(Path archive, Path into) throws Failure {
+        try {
+            return ReleaseTarReader.extract(archive, Set.copyOf(NAMES), into);
+        } catch (IOException e) {
+            throw unreadable(archive, Optional.ofNullable(e.getMessage()).orElse(""))
+                    .cause(e);
         }
     }
 

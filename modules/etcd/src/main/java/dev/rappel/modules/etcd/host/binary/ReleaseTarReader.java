@@ -1,10 +1,13 @@
 package dev.rappel.modules.etcd.host.binary;
 
+import dev.rappel.engine.module.UserCacheDirectory;
+import dev.rappel.engine.text.Failure;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
+import java.util.Objects;
 import java.util.Set;
 import java.util.zip.GZIPInputStream;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
@@ -23,11 +26,13 @@ final class ReleaseTarReader {
     }
 
     /**
-     * Extracts the regular files with these base names directly into a directory.
+     * Extracts the regular files with these base names directly into a directory of the cache.
      *
      * @return the names that were found
+     * @throws IOException if the archive cannot be read
+     * @throws Failure if the cache cannot be written
      */
-    static Set<String> extract(Path archive, Set<String> names, Path into) throws IOException {
+    static Set<String> extract(Path archive, Set<String> names, Path into) throws IOException, Failure {
         Set<String> found = new HashSet<>();
         try (TarArchiveInputStream tar = open(archive)) {
             for (TarArchiveEntry entry = tar.getNextEntry(); entry != null; entry = tar.getNextEntry()) {
@@ -37,7 +42,7 @@ final class ReleaseTarReader {
                     throw new IOException("entry too large: " + entry.getSize() + " bytes");
                 }
                 if (entry.isFile() && names.contains(name) && depth(path) <= 1 && found.add(name)) {
-                    long _ = Files.copy(tar, into.resolve(name));
+                    UserCacheDirectory.write(tar, into.resolve(name), Objects.requireNonNull(into.getParent()));
                 }
             }
         }
