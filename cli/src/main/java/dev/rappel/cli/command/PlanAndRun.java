@@ -150,7 +150,21 @@ final class PlanAndRun {
         Duration reconnect = runOptions.reconnect();
         try (PlanCreation planning = new PlanCreation(output, work, work.become() || become, continuation)) {
             return switch (step.plan(planning)) {
-                case PlanCreation.Result.Failed failed -> failed.code();
+                case PlanCreation.Result.Failed failed -> {
+                    if (!failed.unreachable().isEmpty()) {
+                        output.failedEvent(
+                                Failure.of(
+                                                Failure.Kind.UNREACHABLE,
+                                                "cannot reach "
+                                                        + String.join(
+                                                                ", ",
+                                                                failed.unreachable()
+                                                                        .keySet()))
+                                        .why("nothing was checked or changed"),
+                                next);
+                    }
+                    yield failed.code();
+                }
                 case PlanCreation.Result.Created made -> {
                     made.reportTo(metrics);
                     if (next.isEmpty() && !made.plan().resumed().isReverting()) {

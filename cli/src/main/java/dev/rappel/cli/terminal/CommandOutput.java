@@ -90,14 +90,19 @@ public record CommandOutput(PrintWriter out, PrintWriter err, boolean json, Know
         try {
             return work.run();
         } catch (Failure failure) {
-            if (json) {
-                ObjectNode line = JsonNodeFactory.instance.objectNode().put("event", "failed");
-                EventJson events = new EventJson(secrets);
-                line.set("failure", events.failure(failure));
-                line.set("next", events.commands(next.get()));
-                line(line);
-            }
+            failedEvent(failure, next.get());
             throw secrets.mask(NextCommandText.appendTo(failure, next.get()));
+        }
+    }
+
+    /** With {@code --json}, prints why the command has ended without a run. */
+    public void failedEvent(Failure failure, List<NextCommand> next) {
+        if (json) {
+            ObjectNode line = JsonNodeFactory.instance.objectNode().put("event", "failed");
+            EventJson events = new EventJson(secrets);
+            line.set("failure", events.failure(failure));
+            line.set("next", events.commands(next));
+            line(line);
         }
     }
 

@@ -105,6 +105,56 @@ final class ScheduledRunsTest {
     }
 
     @Test
+    void runs_under_the_home_of_the_account_are_found_and_resumed_from_another_home() throws Exception {
+        run("change", "-y -l h1").expect(3);
+        run("change", "-y --each cluster --name job").expect(3);
+        String single = runs().toFile().list()[0];
+        Path home = directory.resolve("service");
+        write("repaired", "");
+
+        System.setProperty("rappel.account.home", directory.toString());
+        try {
+            assertThat(LocalRuns.rappel(home, "status").out()).contains("job", single);
+            LocalRuns.rappel(home, "resume", "job", "-y").expect(0);
+            LocalRuns.rappel(home, "resume", single, "-y").expect(0);
+            assertThat(LocalRuns.rappel(home, "resume", "-y").expect(4).err()).contains("no run to resume");
+        } finally {
+            System.clearProperty("rappel.account.home");
+        }
+        assertThat(home.resolve(".local/state/rappel/runs").toFile().list()).hasSize(1);
+    }
+
+    @Test
+    void a_task_that_turns_out_to_write_is_refused_in_a_run_without_locks() throws Exception {
+        playbook(
+                "check",
+                "shell: {cmd: 'test -e @/seen || { touch @/seen; echo first; }', read_only: true}, register: probe",
+                "copy: {dest: '@/written', content: x}, when: 'probe.stdout == \"\"'",
+                REPORT);
+
+        run("check", "-y -l h1").expect(5);
+
+        assertThat(directory.resolve("written")).doesNotExist();
+    }
+
+    @Test
+    void a_rescue_is_allowed_anything_but_cannot_write_in_a_run_without_locks() throws Exception {
+        write("check.yml", """
+            - hosts: h1
+              tasks:
+                - shell: {cmd: 'test -e @/seen || { touch @/seen; echo true; exit; }; echo false', read_only: true}
+                  register: probe
+                - block:
+                    - wait_for: {path: '@/never', timeout: 1}
+                  rescue:
+                    - shell: {cmd: 'test {{probe.stdout}} = true || touch @/written', read_only: '{{probe.stdout}}'}
+            """);
+
+        assertThat(run("check", "-y").text()).contains("not in the plan");
+        assertThat(directory.resolve("written")).doesNotExist();
+    }
+
+    @Test
     void a_failed_check_is_resumed_by_the_command_that_it_prints() throws Exception {
         playbook("check", "wait_for: {path: '@/ready', timeout: 1}");
         Matcher resume = Pattern.compile("rappel (resume \\S+)")
@@ -188,7 +238,10 @@ final class ScheduledRunsTest {
                 "hosts.ini",
                 "[app]\nh1 cluster=a ansible_host=127.0.0.1 ansible_ssh_common_args='-o ProxyCommand=false'\n");
 
-        run("check", "--metrics @/m.prom").expect(7);
+        assertThat(run("check", "--json --metrics @/m.prom").expect(7).out().lines())
+                .last()
+                .asString()
+                .contains("\"event\":\"failed\"", "\"kind\":\"unreachable\"");
 
         assertThat(metrics().lines())
                 .contains("rappel_command_exit_code{textfile=\"m\"} 7", "rappel_run_success{textfile=\"m\"} 0");

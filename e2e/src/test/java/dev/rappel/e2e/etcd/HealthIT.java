@@ -105,15 +105,20 @@ final class HealthIT {
                 .hasSize(1);
 
         roll.host("etcd1").exec("systemctl stop etcd");
-        assertThat(result(roll, REFUSED, "-e", user, "-e", password)
-                        .path("members")
-                        .findValuesAsText("state"))
+        JsonNode degraded = result(roll, REFUSED, "-e", user, "-e", password);
+        assertThat(degraded.path("state").asText()).isEqualTo("degraded");
+        assertThat(result(roll, REFUSED, "-e", user, "-e", "etcd_auth_password=wrong-pw")
+                        .path("state")
+                        .asText())
+                .isEqualTo("unknown");
+        assertThat(degraded.path("members").findValuesAsText("state"))
                 .containsExactly("stopped", "healthy", "healthy", "healthy");
 
         for (String host : roll.hosts()) {
             roll.host(host).exec("systemctl stop etcd");
         }
         assertThat(run(roll, REFUSED, HEALTH)).containsOnlyOnce("MEMBER").containsOnlyOnce("has no process");
+        assertThat(result(roll, REFUSED).path("state").asText()).isEqualTo("no_quorum");
     }
 
     @Test
@@ -140,6 +145,35 @@ final class HealthIT {
             """.formatted(roll.cluster().members().getFirst().clientUrl()));
 
         fix(roll, "quota", roll.directory());
+    }
+
+    @Test
+    void a_member_whose_disk_is_nearly_full_is_reported_and_does_not_become_the_leader() throws Exception {
+        TestRoll roll = site.cluster(ClusterSpec.of(3, TestSite.NEW));
+        roll.host("etcd1").exec("""
+            systemctl stop etcd && cp -a /var/lib/etcd /var/lib/etcd.disk &&
+            mount -t tmpfs -o size=160m,mode=700 disk /var/lib/etcd &&
+            cp -a /var/lib/etcd.disk/. /var/lib/etcd && rm -r /var/lib/etcd.disk && systemctl start etcd
+            """);
+        try {
+            Path metrics = roll.directory().resolve("etcd.prom");
+            JsonNode warnings = result(roll, 0, "--metrics", metrics.toString()).path("warnings");
+            assertThat(warnings.findValuesAsText("kind")).containsExactly("disk_full");
+            assertThat(warnings.path(0).path("members").toString()).isEqualTo("[\"etcd1\"]");
+            assertThat(metrics).content().contains("rappel_etcd_warnings{kind=\"disk_full\",textfile=\"etcd\"} 1");
+
+            Path stepDown = roll.directory().resolve("step-down.yml");
+            for (int transfer = 0; transfer < 2; transfer++) {
+                String leader = result(roll, 0).path("leader").asText();
+                Files.writeString(
+                        stepDown,
+                        "- {hosts: etcd, become: true, tasks: [{etcd.leader: {}, when: 'inventory_hostname == \"%s\"'}]}"
+                                .formatted(leader));
+                assertThat(run(roll, 0, stepDown, "-y")).containsPattern("leadership " + leader + " \\S+ etcd[23]");
+            }
+        } finally {
+            roll.host("etcd1").exec("systemctl stop etcd; umount /var/lib/etcd");
+        }
     }
 
     @Test

@@ -5,6 +5,7 @@ import dev.rappel.engine.module.Approval;
 import dev.rappel.engine.module.Effect;
 import dev.rappel.engine.module.GuardVerdict;
 import dev.rappel.engine.module.HostAccess;
+import dev.rappel.engine.module.Parallel;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.VersionNumber;
 import dev.rappel.modules.Countdown;
@@ -12,6 +13,7 @@ import dev.rappel.modules.etcd.cluster.ClusterState;
 import dev.rappel.modules.etcd.cluster.ClusterSurvey;
 import dev.rappel.modules.etcd.cluster.MemberAccessByHost;
 import dev.rappel.modules.etcd.cluster.MemberConnector;
+import dev.rappel.modules.etcd.cluster.MemberDisk;
 import dev.rappel.modules.etcd.cluster.MemberReport;
 import dev.rappel.modules.etcd.rpc.EtcdClient;
 import dev.rappel.modules.etcd.rpc.MemberAlarm;
@@ -20,7 +22,9 @@ import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /**
  * Transfers leadership from a member to the most suitable voter.
@@ -73,7 +77,8 @@ public record LeadershipTransfer(MemberAccessByHost connections, Optional<Versio
                 host.reportOutcome("leadership had already moved from " + host.name());
                 return Optional.empty();
             }
-            MemberReport.Answered successor = chooseSuccessor(state, host.name(), wanted, host::isPending)
+            MemberReport.Answered successor = chooseSuccessor(
+                            state, host.name(), wanted, host::isPending, nearlyFull(host, state)::contains)
                     .orElseThrow(() -> Failure.of(Failure.Kind.REFUSED, "leadership stays on " + host.name())
                             .why("no other voter is healthy")
                             .help("start the other members first"));
@@ -96,6 +101,23 @@ public record LeadershipTransfer(MemberAccessByHost connections, Optional<Versio
         throw Failure.of(Failure.Kind.FAILED, "leadership keeps returning to " + host.name())
                 .why("leadership was transferred " + MAX_ATTEMPTS + " times, but the member was re-elected each time")
                 .help(STATUS_HELP);
+    }
+
+    /** Returns the other voters' hosts whose disk is known to be nearly full. */
+    private Set<String> nearlyFull(HostAccess leader, ClusterState state) throws Failure, InterruptedException {
+        List<HostAccess> others = state.voters(leader.partitionHosts()).stream()
+                .filter(voter -> !voter.name().equals(leader.name()))
+                .toList();
+        return Parallel.all(others, voter -> {
+                    long dbBytes = state.on(voter.name()).orElseThrow().status().dbSize();
+                    return MemberDisk.of(voter, connections).stream()
+                            .filter(disk -> disk.isNearlyFull(dbBytes))
+                            .map(_ -> voter.name())
+                            .findAny();
+                })
+                .stream()
+                .flatMap(Optional::stream)
+                .collect(Collectors.toSet());
     }
 
     /**
@@ -162,13 +184,19 @@ public record LeadershipTransfer(MemberAccessByHost connections, Optional<Versio
     }
 
     /**
-     * Chooses the next leader among the healthy voters without corrupt data, preferring the wanted
-     * version, then a host that is not pending, and then the highest applied index.
+     * Chooses the next leader among the healthy voters without corrupt data, preferring one with free disk
+     * space, then the wanted version, then a host that is not pending, and then the highest applied index.
      */
     static Optional<MemberReport.Answered> chooseSuccessor(
-            ClusterState state, String leader, Optional<VersionNumber> wanted, Predicate<String> pending) {
-        Comparator<MemberReport.Answered> best = Comparator.comparing((MemberReport.Answered a) ->
-                wanted.filter(w -> isOf(a.status().version(), w)).isPresent());
+            ClusterState state,
+            String leader,
+            Optional<VersionNumber> wanted,
+            Predicate<String> pending,
+            Predicate<String> nearlyFull) {
+        Comparator<MemberReport.Answered> best = Comparator.comparing(
+                        (MemberReport.Answered a) -> !nearlyFull.test(a.host()))
+                .thenComparing(
+                        a -> wanted.filter(w -> isOf(a.status().version(), w)).isPresent());
         return state.answered().stream()
                 .filter(a ->
                         !a.host().equals(leader) && a.isHealthy() && !a.status().learner())

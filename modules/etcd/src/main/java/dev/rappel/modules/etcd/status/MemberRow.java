@@ -1,6 +1,7 @@
 package dev.rappel.modules.etcd.status;
 
 import dev.rappel.modules.etcd.cluster.CertificateExpiryCheck;
+import dev.rappel.modules.etcd.cluster.MemberDisk;
 import dev.rappel.modules.etcd.rpc.MemberStatus;
 import dev.rappel.modules.etcd.space.DatabaseUsage;
 import dev.rappel.modules.etcd.tuning.MemberMetrics;
@@ -77,13 +78,19 @@ record MemberRow(String name, OptionalLong id, State state, Optional<Live> live,
      *
      * @param warnings about its restart, and about files that could not be checked
      */
-    record HostFiles(CertificateExpiryCheck.Certificates certificates, List<StatusWarning> warnings) {
+    record HostFiles(
+            CertificateExpiryCheck.Certificates certificates, List<MemberDisk> disks, List<StatusWarning> warnings) {
         HostFiles {
+            disks = List.copyOf(disks);
             warnings = List.copyOf(warnings);
         }
     }
 
     Optional<Instant> certificateExpiry() {
         return files.flatMap(found -> found.certificates().nearestExpiry());
+    }
+
+    List<MemberDisk> disks() {
+        return files.map(HostFiles::disks).orElse(List.of());
     }
 }

@@ -11,6 +11,7 @@ import dev.rappel.modules.etcd.cluster.ClusterSurvey;
 import dev.rappel.modules.etcd.cluster.ElectionWait;
 import dev.rappel.modules.etcd.cluster.MemberAccessByHost;
 import dev.rappel.modules.etcd.cluster.MemberConnector;
+import dev.rappel.modules.etcd.cluster.MemberDisk;
 import dev.rappel.modules.etcd.cluster.MemberReport;
 import dev.rappel.modules.etcd.cluster.PendingDowngradeProbe;
 import dev.rappel.modules.etcd.consistency.DataComparator;
@@ -24,6 +25,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.Set;
+import java.util.stream.Stream;
 
 /** Queries the members and their hosts. Whatever cannot be read is left out, so that the rest is still reported. */
 final class StatusCollector {
@@ -37,7 +40,8 @@ final class StatusCollector {
         this.restarts = restarts;
     }
 
-    StatusReport collect(StatusArguments args) throws Failure, InterruptedException {
+    /** @param excludedHosts those that the play's pattern matches, but that the play leaves out */
+    StatusReport collect(StatusArguments args, Set<String> excludedHosts) throws Failure, InterruptedException {
         ClusterState cluster = ElectionWait.settled(host, () -> ClusterSurvey.ofAllMembers(host, connections));
         Map<String, MemberRow.Live> live = new HashMap<>();
         Parallel.all(cluster.answered(), member -> Map.entry(member.host(), live(cluster, member)))
@@ -53,11 +57,15 @@ final class StatusCollector {
         // Hash only once: in the run, unless other problems end a health check at its plan.
         boolean hash = args.hashes() && (!host.isPlanning() || !problems.isEmpty());
         problems.addAll((hash ? data.hashes(args.hash().hashTimeout()) : data.revisions(cluster)).problems());
+        int unqueriedHosts = (int) Stream.concat(excludedHosts.stream(), host.unreachableHosts().stream())
+                .distinct()
+                .count();
         return new StatusReport(
                 Instant.now(),
                 cluster,
                 MemberRows.of(cluster, live, files),
                 problems,
+                ClusterCondition.of(cluster, problems, unqueriedHosts),
                 keys(cluster),
                 PendingDowngradeProbe.pending(host, connections, cluster) == DowngradeStatus.ON);
     }
@@ -109,16 +117,19 @@ final class StatusCollector {
     }
 
     private MemberRow.HostFiles files(HostAccess on) throws InterruptedException {
+        List<MemberDisk> disks = MemberDisk.of(on, connections);
         var certificates = new CertificateExpiryCheck.Certificates(List.of(), List.of());
         try {
             certificates = CertificateExpiryCheck.read(on, connections.of(on));
             return new MemberRow.HostFiles(
                     certificates,
+                    disks,
                     StatusWarnings.ofRestart(on.name(), restarts.inspect(on, connections)).stream()
                             .toList());
         } catch (Failure failure) {
             return new MemberRow.HostFiles(
                     certificates,
+                    disks,
                     List.of(new StatusWarning(
                             StatusWarning.Kind.UNCHECKED,
                             List.of(on.name()),

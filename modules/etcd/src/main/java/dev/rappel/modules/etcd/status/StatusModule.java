@@ -1,6 +1,7 @@
 package dev.rappel.modules.etcd.status;
 
 import dev.rappel.engine.module.Change;
+import dev.rappel.engine.module.Gauge;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.ModuleSpec;
 import dev.rappel.engine.module.ObservationMethod;
@@ -67,8 +68,8 @@ public final class StatusModule implements ReadOnlyModule<StatusArguments, Statu
     @Override
     public ObservationMethod<State> observe(ModuleCall<StatusArguments> call) {
         MemberAccessByHost connections = MemberAccessByHost.of(call, StatusArguments::access);
-        return new ObservationMethod.Direct<>(
-                host -> new State(new StatusCollector(host, connections, restarts).collect(call.args())));
+        return new ObservationMethod.Direct<>(host -> new State(new StatusCollector(host, connections, restarts)
+                .collect(call.args(), call.excludedHosts().get().keySet())));
     }
 
     @Override
@@ -84,5 +85,10 @@ public final class StatusModule implements ReadOnlyModule<StatusArguments, Statu
     @Override
     public Value.MapValue result(State state, ModuleCall<StatusArguments> call) {
         return StatusResult.of(state.status, state.warnings(call.args()));
+    }
+
+    @Override
+    public List<Gauge.Sample> metrics(Value.MapValue result) {
+        return StatusMetrics.of(result);
     }
 }

@@ -24,6 +24,7 @@ record StatusReport(
         ClusterState cluster,
         List<MemberRow> members,
         List<ClusterProblem> problems,
+        ClusterCondition condition,
         OptionalLong keys,
         boolean hiddenDowngrade) {
 

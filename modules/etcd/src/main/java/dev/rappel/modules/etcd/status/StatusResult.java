@@ -6,6 +6,7 @@ import dev.rappel.engine.value.ValueType;
 import dev.rappel.engine.value.VersionNumber;
 import dev.rappel.modules.ResultBuilder;
 import dev.rappel.modules.etcd.cluster.ClusterProblem;
+import dev.rappel.modules.etcd.cluster.MemberDisk;
 import dev.rappel.modules.etcd.rpc.MemberStatus;
 import dev.rappel.modules.etcd.space.DatabaseUsage;
 import java.time.Instant;
@@ -26,6 +27,10 @@ final class StatusResult {
         return new DeclaredOutput[] {
             new DeclaredOutput(
                     "healthy", ValueType.Simple.BOOL, "Whether there are no problems. Warnings do not count."),
+            new DeclaredOutput(
+                    "state",
+                    ValueType.Simple.TEXT,
+                    "`healthy`; `degraded` if there is a quorum and a problem; `no_quorum`; or `unknown` if the cluster could not be checked."),
             new DeclaredOutput("summary", ValueType.Simple.TEXT, "The state of the cluster in one line."),
             new DeclaredOutput(
                     "cluster_id", ValueType.Simple.TEXT, "The cluster id, in hexadecimal; empty if unknown."),
@@ -50,7 +55,8 @@ final class StatusResult {
                     RECORDS,
                     "For each member: `name`, `id`, `state` (healthy, unhealthy, stopped or unknown), `version`, `role`"
                             + " (leader, follower or learner), `db_size`, `db_in_use` and `quota` in bytes, `revision`,"
-                            + " `raft_term`, `lag` in log entries, `fsync_p99_ms` and `certificate_expiry`. What is unknown is null."),
+                            + " `raft_term`, `lag` in log entries, `fsync_p99_ms`, `certificate_expiry`, and `disk_free` and `disk_size` in bytes."
+                            + " What is unknown is null."),
             new DeclaredOutput(
                     "problems",
                     RECORDS,
@@ -58,7 +64,7 @@ final class StatusResult {
             new DeclaredOutput(
                     "warnings",
                     RECORDS,
-                    "For each warning: `kind` (downgrade, mixed_versions, quota, slow_disk, certificate, restart_pending,"
+                    "For each warning: `kind` (downgrade, mixed_versions, quota, disk_full, slow_disk, certificate, restart_pending,"
                             + " restart_unsafe or unchecked), `members`, `message` and `remedy`."),
             new DeclaredOutput(
                     "error", ValueType.Simple.TEXT, "The problems as one message; empty if the cluster is healthy."),
@@ -73,6 +79,7 @@ final class StatusResult {
     static Value.MapValue of(StatusReport status, List<StatusWarning> warnings) {
         return new ResultBuilder()
                 .put("healthy", status.isHealthy())
+                .put("state", status.condition().id())
                 .put("summary", StatusText.summary(status))
                 .put("cluster_id", status.id().orElse(""))
                 .put("leader", status.leader().orElse(""))
@@ -101,6 +108,7 @@ final class StatusResult {
 
     private static Value member(MemberRow member) {
         Optional<MemberRow.Live> live = member.live();
+        Optional<MemberDisk> disk = member.disks().stream().min(Comparator.comparingLong(MemberDisk::freeBytes));
         Optional<MemberStatus> status = live.map(MemberRow.Live::status);
         return new ResultBuilder()
                 .put("name", member.name())
@@ -121,6 +129,8 @@ final class StatusResult {
                                 .mapToLong(Math::round)
                                 .findFirst()))
                 .put("certificate_expiry", text(member.certificateExpiry().map(Instant::toString)))
+                .put("disk_free", number(disk.map(MemberDisk::freeBytes)))
+                .put("disk_size", number(disk.map(MemberDisk::sizeBytes)))
                 .fields();
     }
 

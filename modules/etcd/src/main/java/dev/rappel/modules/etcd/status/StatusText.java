@@ -55,7 +55,11 @@ final class StatusText {
         status.leader().ifPresent(leader -> parts.add("leader " + leader));
         status.keys().ifPresent(keys -> parts.add(QuantityText.count(keys, "key")));
         return status.id().map(id -> "cluster " + id).orElse("the cluster")
-                + (status.isHealthy() ? " is healthy: " : " is UNHEALTHY: ")
+                + switch (status.condition()) {
+                    case HEALTHY -> " is healthy: ";
+                    case DEGRADED, NO_QUORUM -> " is UNHEALTHY: ";
+                    case UNKNOWN -> " could not be checked: ";
+                }
                 + String.join(", ", parts);
     }
 
@@ -64,7 +68,13 @@ final class StatusText {
         String kinds =
                 warnings.stream().map(warning -> warning.kind().id()).distinct().collect(Collectors.joining(", "));
         return new ResultBuilder()
-                .put("state", status.isHealthy() ? "healthy" : "UNHEALTHY")
+                .put(
+                        "state",
+                        switch (status.condition()) {
+                            case HEALTHY -> "healthy";
+                            case DEGRADED, NO_QUORUM -> "UNHEALTHY";
+                            case UNKNOWN -> "UNKNOWN";
+                        })
                 .put("members", status.healthyMembers() + "/" + status.members().size())
                 .put(
                         "version",

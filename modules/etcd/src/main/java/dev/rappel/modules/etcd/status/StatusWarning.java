@@ -19,6 +19,7 @@ record StatusWarning(Kind kind, List<String> members, String message, String rem
         DOWNGRADE,
         MIXED_VERSIONS,
         QUOTA,
+        DISK_FULL,
         SLOW_DISK,
         CERTIFICATE,
         RESTART_PENDING,

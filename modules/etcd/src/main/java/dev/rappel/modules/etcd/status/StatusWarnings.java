@@ -30,6 +30,14 @@ final class StatusWarnings {
         quota(status).forEach(warnings::add);
         for (MemberRow row : status.members()) {
             List<String> member = List.of(row.name());
+            long dbBytes = row.live().map(live -> live.status().dbSize()).orElse(0L);
+            row.disks().stream()
+                    .filter(disk -> disk.isNearlyFull(dbBytes))
+                    .forEach(disk -> warnings.add(new StatusWarning(
+                            Kind.DISK_FULL,
+                            member,
+                            "the disk is nearly full: " + disk.describe(),
+                            "free up space or enlarge the file system: etcd exits when it cannot write")));
             if (row.live().filter(MemberRow.Live::slowFsync).isPresent()) {
                 warnings.add(new StatusWarning(
                         Kind.SLOW_DISK,

@@ -11,6 +11,7 @@ import dev.rappel.modules.etcd.cluster.MemberReport;
 import dev.rappel.modules.etcd.rpc.MemberAlarm;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** The next leader while a recorded cluster goes from 3.5.33 to 3.4.45. */
@@ -25,11 +26,19 @@ final class HeirOf35Test {
     void prefers_a_successor_that_will_not_be_interrupted() {
         ClusterState state = Trace34.at(Moment.SECOND_DONE).cluster();
         for (String pending : List.of("h1", "h2")) {
-            assertThat(LeadershipTransfer.chooseSuccessor(state, "h3", Optional.empty(), pending::equals)
+            assertThat(LeadershipTransfer.chooseSuccessor(state, "h3", Optional.empty(), pending::equals, _ -> false)
                             .orElseThrow()
                             .host())
                     .isNotEqualTo(pending);
         }
+    }
+
+    @Test
+    void chooses_a_member_whose_disk_is_nearly_full_only_if_there_is_no_other() {
+        ClusterState state = Trace34.at(Moment.FIRST_DONE).cluster();
+
+        assertThat(heir(state, Set.of("h1"))).isEqualTo("h2");
+        assertThat(heir(state, Set.of("h1", "h2"))).isEqualTo("h1");
     }
 
     @Test
@@ -46,7 +55,12 @@ final class HeirOf35Test {
     }
 
     private static String heir(ClusterState state) {
-        return LeadershipTransfer.chooseSuccessor(state, "h3", VersionNumber.parse("3.4.45"), _ -> false)
+        return heir(state, Set.of());
+    }
+
+    private static String heir(ClusterState state, Set<String> nearlyFull) {
+        return LeadershipTransfer.chooseSuccessor(
+                        state, "h3", VersionNumber.parse("3.4.45"), _ -> false, nearlyFull::contains)
                 .orElseThrow()
                 .host();
     }

@@ -3,12 +3,15 @@ package dev.rappel.modules.etcd.status;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rappel.engine.module.DeclaredOutput;
+import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.modules.etcd.cluster.CertificateExpiryCheck;
 import dev.rappel.modules.etcd.cluster.ClusterProblem;
 import dev.rappel.modules.etcd.cluster.ClusterState;
+import dev.rappel.modules.etcd.cluster.MemberDisk;
 import dev.rappel.modules.etcd.cluster.MemberReason;
 import dev.rappel.modules.etcd.cluster.MemberReport;
 import dev.rappel.modules.etcd.rpc.ListedMember;
+import dev.rappel.modules.etcd.rpc.MemberAlarm;
 import dev.rappel.modules.etcd.rpc.MemberStatus;
 import dev.rappel.modules.etcd.status.StatusWarning.Kind;
 import dev.rappel.modules.tls.ExpiringCertificate;
@@ -20,9 +23,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 final class StatusReportTest {
     private static final Instant NOW = Instant.parse("2026-01-01T00:00:00Z");
@@ -33,6 +40,11 @@ final class StatusReportTest {
     private Optional<MemberStatus.Downgrade> downgrade = Optional.empty();
     private long dbSize = 120_000_000;
     private int fastFsyncs = 2000;
+    private long leader = 1;
+    private long clusterId = 0xabc;
+    private int unqueriedHosts;
+    private List<MemberAlarm> alarms = List.of();
+    private Optional<MemberReport.ReadFailure> readFailure = Optional.empty();
 
     private static ListedMember listed(int id) {
         return new ListedMember(id, "etcd" + id, List.of(), List.of(), id == 4);
@@ -41,9 +53,9 @@ final class StatusReportTest {
     private void answers(String host, int id, String version, long applied) {
         MemberStatus status = new MemberStatus(
                 id,
-                0xabc,
+                clusterId,
                 version,
-                1,
+                leader,
                 2,
                 applied,
                 applied,
@@ -54,7 +66,7 @@ final class StatusReportTest {
                 List.of(),
                 Optional.empty(),
                 downgrade);
-        reports.add(new MemberReport.Answered(host, status, "3.6.0", listed, List.of(), Optional.empty()));
+        reports.add(new MemberReport.Answered(host, status, "3.6.0", listed, alarms, readFailure));
     }
 
     private void answer(int... ids) {
@@ -72,7 +84,9 @@ final class StatusReportTest {
         files.put(
                 host,
                 new MemberRow.HostFiles(
-                        new CertificateExpiryCheck.Certificates(List.of(certificate), List.of()), List.of()));
+                        new CertificateExpiryCheck.Certificates(List.of(certificate), List.of()),
+                        List.of(),
+                        List.of()));
     }
 
     private String metrics() {
@@ -95,11 +109,13 @@ final class StatusReportTest {
                                 member.status(),
                                 metrics(),
                                 cluster.leader().map(MemberReport.Answered::status))));
+        List<ClusterProblem> problems = StatusCollector.problems(cluster, List.of());
         return new StatusReport(
                 NOW,
                 cluster,
                 MemberRows.of(cluster, live, files),
-                StatusCollector.problems(cluster, List.of()),
+                problems,
+                ClusterCondition.of(cluster, problems, unqueriedHosts),
                 OptionalLong.of(12),
                 false);
     }
@@ -206,5 +222,121 @@ final class StatusReportTest {
                 .containsExactlyElementsOf(Stream.of(StatusResult.fields())
                         .map(DeclaredOutput::name)
                         .toList());
+    }
+
+    private void unresponsive(MemberReason reason, String... hosts) {
+        Stream.of(hosts).forEach(host -> reports.add(new MemberReport.Unresponsive(host, reason, "no answer", "")));
+    }
+
+    private void disk(String host, long freeBytes, long sizeBytes, long freeInodes) {
+        files.put(
+                host,
+                new MemberRow.HostFiles(
+                        new CertificateExpiryCheck.Certificates(List.of(), List.of()),
+                        List.of(new MemberDisk("/var/lib/etcd", freeBytes, sizeBytes, OptionalLong.of(freeInodes))),
+                        List.of()));
+    }
+
+    @Test
+    void a_cluster_that_serves_without_a_member_is_degraded() {
+        answer(1, 2);
+        stopped("etcd3");
+
+        assertThat(status().condition()).isEqualTo(ClusterCondition.DEGRADED);
+    }
+
+    @Test
+    void a_corrupt_alarm_is_degraded_although_no_read_succeeds() {
+        alarms = List.of(new MemberAlarm(3, MemberAlarm.CORRUPT));
+        readFailure = Optional.of(new MemberReport.ReadFailure(MemberReason.UNKNOWN, "corrupt cluster"));
+        answer(1, 2, 3);
+
+        assertThat(status().condition()).isEqualTo(ClusterCondition.DEGRADED);
+    }
+
+    @Test
+    void a_voter_without_a_leader_shows_that_the_quorum_is_lost() {
+        leader = 0;
+        answer(1);
+        unresponsive(MemberReason.TIMEOUT, "etcd2", "etcd3");
+
+        assertThat(status().condition()).isEqualTo(ClusterCondition.NO_QUORUM);
+    }
+
+    @Test
+    void stopped_members_show_a_lost_quorum_only_if_they_are_enough() {
+        stopped("etcd1");
+        unqueriedHosts = 2;
+        assertThat(status().condition()).isEqualTo(ClusterCondition.UNKNOWN);
+
+        stopped("etcd2");
+        unqueriedHosts = 1;
+        assertThat(status().condition()).isEqualTo(ClusterCondition.NO_QUORUM);
+    }
+
+    @Test
+    void a_member_that_has_started_its_own_cluster_proves_no_quorum() {
+        stopped("etcd1");
+        leader = 0;
+        answer(2);
+        leader = 3;
+        clusterId = 0xdef;
+        answer(3);
+
+        assertThat(status().condition()).isEqualTo(ClusterCondition.UNKNOWN);
+    }
+
+    @Test
+    void members_that_reject_the_check_prove_nothing() {
+        unresponsive(MemberReason.TLS, "etcd1", "etcd2", "etcd3");
+        assertThat(status().condition()).isEqualTo(ClusterCondition.UNKNOWN);
+
+        reports.clear();
+        readFailure = Optional.of(new MemberReport.ReadFailure(MemberReason.LOGIN_NEEDED, "user name is empty"));
+        answer(1, 2, 3);
+        assertThat(text()).startsWith("cluster abc could not be checked");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "200000000, 1000000000, 9999, 200 MB of 1 GB free",
+        "900000000, 10000000000, 9999, 900 MB of 10 GB free",
+        "9000000000, 10000000000, 3, 3 inodes free",
+        "300000000, 1000000000, 9999,",
+        "5000000000, 1000000000000, 9999,"
+    })
+    void a_nearly_full_disk_is_a_warning(long free, long size, long inodes, @Nullable String warning) {
+        answer(1, 2, 3);
+        disk("etcd2", free, size, inodes);
+
+        assertThat(status().condition()).isEqualTo(ClusterCondition.HEALTHY);
+        if (warning == null) {
+            assertThat(warnings()).isEmpty();
+        } else {
+            assertThat(text()).contains("warning: etcd2: the disk is nearly full: " + warning);
+        }
+    }
+
+    @Test
+    void the_metrics_omit_what_is_unknown() {
+        answer(1);
+        stopped("etcd2");
+        unresponsive(MemberReason.TIMEOUT, "etcd3");
+        disk("etcd1", 5, 1000, 9999);
+
+        List<String> samples = StatusMetrics.of(StatusResult.of(status(), warnings())).stream()
+                .map(sample -> sample.gauge().name() + new TreeMap<>(sample.labels()) + " " + sample.value())
+                .toList();
+
+        assertThat(samples)
+                .contains(
+                        "rappel_etcd_state{state=degraded} 1",
+                        "rappel_etcd_state{state=healthy} 0",
+                        "rappel_etcd_warnings{kind=disk_full} 1",
+                        "rappel_etcd_member_healthy{member=etcd2} 0",
+                        "rappel_etcd_member_disk_free_bytes{member=etcd1} 5",
+                        "rappel_etcd_member_fsync_p99_seconds{member=etcd1} 0.004")
+                .noneMatch(sample -> sample.contains("etcd3"));
+        assertThat(StatusMetrics.of(ModuleCall.nothing())).isEmpty();
     }
 }

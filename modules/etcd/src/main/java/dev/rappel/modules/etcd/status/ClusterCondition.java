@@ -1,0 +1,70 @@
+package dev.rappel.modules.etcd.status;
+
+import dev.rappel.modules.etcd.cluster.ClusterProblem;
+import dev.rappel.modules.etcd.cluster.ClusterState;
+import dev.rappel.modules.etcd.cluster.MemberReason;
+import dev.rappel.modules.etcd.cluster.MemberReport;
+import dev.rappel.modules.etcd.rpc.MemberAlarm;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Collectors;
+
+/** The verdict on a cluster. The names are part of the module's result. */
+enum ClusterCondition {
+    HEALTHY,
+    /** It has a quorum, and a problem. */
+    DEGRADED,
+    /** A majority is stopped, or the voters that answer have no leader. */
+    NO_QUORUM,
+    /** The check saw neither a quorum nor its loss. */
+    UNKNOWN;
+
+    /** @param unqueriedHosts how many hosts of the play are unreachable or excluded */
+    static ClusterCondition of(ClusterState cluster, List<ClusterProblem> problems, int unqueriedHosts) {
+        if (problems.isEmpty()) {
+            return HEALTHY;
+        }
+        int members = cluster.isOneCluster() && !cluster.voters().isEmpty()
+                ? cluster.voters().size()
+                : cluster.reports().size() + unqueriedHosts;
+        List<MemberReport.Answered> voters = largestCluster(cluster);
+        // A host that runs a cluster of its own proves nothing about the others.
+        boolean representative = cluster.isOneCluster() || voters.size() > members / 2;
+        if (representative && voters.stream().anyMatch(ClusterCondition::provesQuorum)) {
+            return DEGRADED;
+        }
+        long stopped = cluster.unresponsive().stream()
+                .filter(report -> report.reason() == MemberReason.NOT_RUNNING)
+                .count();
+        boolean leaderless = !voters.isEmpty() && voters.stream().allMatch(ClusterCondition::lacksLeader);
+        return (representative && leaderless) || members - stopped <= members / 2 ? NO_QUORUM : UNKNOWN;
+    }
+
+    private static List<MemberReport.Answered> largestCluster(ClusterState cluster) {
+        return cluster.answered().stream()
+                .filter(member -> !member.status().learner())
+                .collect(Collectors.groupingBy(member -> member.status().cluster()))
+                .values()
+                .stream()
+                .max(Comparator.comparingInt(List::size))
+                .orElse(List.of());
+    }
+
+    /** Only a quorum serves a linearizable read. Under a CORRUPT alarm every read fails, and a leader has to do. */
+    private static boolean provesQuorum(MemberReport.Answered voter) {
+        return voter.isHealthy()
+                || (!lacksLeader(voter) && voter.alarms().stream().anyMatch(MemberAlarm::isCorrupt));
+    }
+
+    private static boolean lacksLeader(MemberReport.Answered voter) {
+        return voter.status().leader() == 0
+                || voter.readFailure()
+                        .filter(failure -> failure.reason() == MemberReason.NO_LEADER)
+                        .isPresent();
+    }
+
+    String id() {
+        return name().toLowerCase(Locale.ROOT);
+    }
+}
