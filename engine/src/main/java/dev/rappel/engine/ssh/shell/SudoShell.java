@@ -31,7 +31,12 @@ public final class SudoShell {
      * Matches sudo's messages for a wrong password, but not "reset your password and try again", which indicates an
      * expired account.
      */
-    private static final Pattern WRONG_PASSWORD = Pattern.compile("(?<!password and )try again|incorrect password");
+    private static final Pattern WRONG_PASSWORD =
+            Pattern.compile("(?<!password and )try again|incorrect (password|authentication attempt)");
+
+    /** How sudo, and then sudo-rs, say that no rule allows the command. */
+    private static final Pattern NOT_ALLOWED =
+            Pattern.compile("not in the sudoers|not allowed to|may not run|I'm afraid I can't do that");
 
     /** The error that {@code env} prints when sudo is missing, in any language. */
     private static final Pattern NO_SUDO = Pattern.compile("^env: \\W*sudo\\W*: ", Pattern.MULTILINE);
@@ -228,7 +233,7 @@ public final class SudoShell {
             return "install sudo on the host, or log in as " + user + " (ansible_user)";
         }
         String test = "%ssudo -n -u %s /bin/sh -c id".formatted(commandPrefix, user);
-        if (stderr.contains("not in the sudoers") || stderr.contains("not allowed to")) {
+        if (NOT_ALLOWED.matcher(stderr).find()) {
             return "allow %s to run /bin/sh as %s in the host's sudoers; verify with: %s".formatted(login, user, test);
         }
         return stderr.isBlank() || WRONG_PASSWORD.matcher(stderr).find()

@@ -31,4 +31,15 @@ final class SudoShellTest {
         assertThat(SudoShell.reason(expired, true)).isEqualTo("sudo reported: " + expired);
         assertThat(help(expired)).isEqualTo("try: ssh ops@h1 sudo -n -u root /bin/sh -c id");
     }
+
+    @Test
+    void a_missing_rule_is_recognized_from_sudo_and_from_sudo_rs() {
+        for (String said : new String[] {
+            "ops is not in the sudoers file.",
+            "sudo-rs: I'm sorry ops. I'm afraid I can't do that",
+            "sudo-rs: Sorry, user ops may not run sudo on h1."
+        }) {
+            assertThat(help(said)).startsWith("allow ops to run /bin/sh as root in the host's sudoers");
+        }
+    }
 }
