@@ -6,6 +6,8 @@ make_link() {
   # The mv of Ubuntu 25.10 mistakes a link to a directory for that directory.
   mv -f -T -- "$backup.link$$" "$1" 2>/dev/null || { rm -f -- "$backup.link$$" "$1" && ln -s -- "$2" "$1"; }
   linked=$?
+  # A renamed link keeps the SELinux label of the directory that it was created in.
+  if command -v restorecon > /dev/null; then restorecon -- "$1" 2>/dev/null; fi
   clean_up
   return "$linked"
 }
