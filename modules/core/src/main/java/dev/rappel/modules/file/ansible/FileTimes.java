@@ -9,6 +9,8 @@ import dev.rappel.modules.file.path.FileEffect;
 import dev.rappel.modules.file.path.PathChangeSteps;
 import dev.rappel.modules.file.path.PathQuery;
 import dev.rappel.modules.file.path.PathState;
+import java.math.BigDecimal;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -65,15 +67,13 @@ public record FileTimes(
         List<String> after = new ArrayList<>();
         for (int i = 0; i < 2; i++) {
             String kind = i == 0 ? "a" : "m";
-            Optional<String> actual = plan.snapshot().value(kind);
-            Optional<String> wanted = plan.snapshot().value("wanted_" + kind);
-            before.add(actual.map(seconds -> "@" + seconds).orElse(""));
+            Optional<String> actual = plan.snapshot().value(kind).map(FileTimes::date);
+            Optional<String> wanted = plan.snapshot().value("wanted_" + kind).map(FileTimes::date);
+            before.add(actual.orElse(""));
             after.add(
                     requested.get(i).equals(NOW) && !current
                             ? NOW
-                            : wanted.filter(_ -> !wanted.equals(actual))
-                                    .map(seconds -> "@" + seconds)
-                                    .orElse(""));
+                            : wanted.filter(_ -> !wanted.equals(actual)).orElse(""));
         }
         if (after.stream().allMatch(String::isEmpty)) {
             return;
@@ -91,5 +91,13 @@ public record FileTimes(
                                 query.path(), state.at().permissions().orElseThrow())))
                         .withDetails(Map.of("atime", requested.get(0), "mtime", requested.get(1)))),
                 new Undo.Steps(List.of(PathChangeSteps.run(SET, path, before.get(0), before.get(1)))));
+    }
+
+    /** Converts seconds since 1970 to ISO 8601, because the {@code touch} of uutils rejects {@code @1.5}. */
+    private static String date(String seconds) {
+        BigDecimal[] parts = new BigDecimal(seconds).divideAndRemainder(BigDecimal.ONE);
+        return Instant.ofEpochSecond(
+                        parts[0].longValue(), parts[1].movePointRight(9).longValue())
+                .toString();
     }
 }

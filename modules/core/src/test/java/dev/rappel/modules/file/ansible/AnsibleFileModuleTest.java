@@ -62,7 +62,7 @@ class AnsibleFileModuleTest extends FileModulesFixture {
         apply(file, "path: @/t, state: touch, mode: g+w");
         apply(file, "path: @/t, state: touch");
         apply(file, "path: @/t, modification_time: '202001020304.05'");
-        assertThat(sh("date -r t '+%F %T'; stat -c %a t")).isEqualTo("2020-01-02 03:04:05\n664");
+        assertThat(sh("stat -c %y t | cut -c 1-19; stat -c %a t")).isEqualTo("2020-01-02 03:04:05\n664");
     }
 
     @Test

@@ -22,7 +22,7 @@ ExecStart=/bin/rm -f $boot_link $boot_unit
 ExecStart=-/bin/rmdir $parking
 X
   if command -v restorecon > /dev/null; then restorecon -- "$boot_unit"; fi
-  sync -- "$boot_unit" "${boot_unit%/*}" "${boot_link%/*}" 2>/dev/null || sync
+  sync -d -- "$boot_unit" "${boot_unit%/*}" "${boot_link%/*}" 2>/dev/null || sync
 }
 await_exit() {
   start=$(now) signalled=
@@ -49,7 +49,7 @@ find_manifest
 [ "${manifest##*/}" = "$name" ] || fail "$name no longer exists"
 if [ "$action" = disable ]; then
   rm -f -- "$boot_link" "$boot_unit" || exit
-  [ ! -d "${boot_link%/*}" ] || sync -- "${boot_link%/*}" 2>/dev/null || sync
+  [ ! -d "${boot_link%/*}" ] || sync -d -- "${boot_link%/*}" 2>/dev/null || sync
 elif [ -z "$parked" ]; then
   install_boot_unit
 fi
@@ -58,7 +58,7 @@ pod=$uid end=$(($(now) + timeout))
 : > "$stopping" || exit
 if [ -z "$parked" ]; then
   mkdir -p -- "$parking" && mv -f -T -- "$manifest" "$parking/$name" || exit
-  sync -- "$folder" "$parking" 2>/dev/null || sync
+  sync -d -- "$folder" "$parking" 2>/dev/null || sync
 fi
 await_exit
 if [ -z "$pod" ] || ! await_sandbox "$pod"; then
