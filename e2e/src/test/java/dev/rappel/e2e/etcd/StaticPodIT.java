@@ -177,4 +177,33 @@ final class StaticPodIT {
         assertSucceeds(result);
         roll.assertAllOn("3.6.14");
     }
+
+    /** A process with the API server's name makes the restart use the bridge. */
+    @Test
+    @Order(3)
+    @Tag("slow")
+    void a_restart_says_when_the_bridge_does_not_work() throws Exception {
+        String proxy = "/lib/systemd/systemd-socket-proxyd";
+        for (String host : List.of("etcd1", "etcd2")) {
+            roll.host(host)
+                    .exec(
+                            "cp /bin/sleep /opt/kube-apiserver; systemd-run --collect --unit=apiserver /opt/kube-apiserver 600");
+        }
+        roll.host("etcd2").exec("mount --bind /bin/false " + proxy);
+        try {
+            var restarted = playbook("run", "etcd-rolling-restart.yml", "-y", "-e", "etcd_restart_all=true");
+            assertSucceeds(restarted);
+            assertThat(restarted.out().lines().filter(line -> line.contains("the API server was without etcd")))
+                    .singleElement()
+                    .asString()
+                    .contains("etcd2", "systemd-socket-proxyd could not reach");
+            assertThat(roll.host("etcd1")
+                            .exec("journalctl -u rappel-etcd-bridge")
+                            .out())
+                    .contains("rappel-etcd-bridge.sh");
+        } finally {
+            roll.host("etcd2").exec("systemctl stop apiserver; umount " + proxy);
+            roll.host("etcd1").exec("systemctl stop apiserver");
+        }
+    }
 }

@@ -85,6 +85,7 @@ public final class MemberRestartModule implements Module<MemberRestartArguments,
                                     + " or not needed."),
                     new DeclaredOutput("pid", ValueType.Simple.WHOLE, "The member's process ID."));
 
+    private static final String NOTE = "note ";
     private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
     private static final Duration READ_TIMEOUT = Duration.ofSeconds(5);
 
@@ -278,12 +279,14 @@ public final class MemberRestartModule implements Module<MemberRestartArguments,
         Predicate<MemberAlarm> known = toleratedAlarms(host, call);
         host.reportProgress("waiting up to %s until %s has caught up and is serving"
                 .formatted(DurationText.print(PlannedMemberStart.of(act).time()), act.subject()));
+        StringBuilder notes = new StringBuilder();
         for (Step step : act.steps()) {
-            run(host, act, step);
+            run(host, act, step).forEach(note -> notes.append("; ").append(note));
         }
         Step watch = PlannedMemberStart.of(act).supervisor().watch(act.subject());
         String version = awaitServing(host, act, call.args(), () -> run(host, act, watch));
-        host.reportOutcome(act.subject() + (act.startsService() ? " started" : " restarted") + ", serving " + version);
+        host.reportOutcome(
+                act.subject() + (act.startsService() ? " started" : " restarted") + ", serving " + version + notes);
         requireNoNewAlarm(host, call, known);
         if (act.startsService()) { // the service guard verifies a restart
             PeerConnections.afterStart(host, connections(call), ClusterSurvey.of(host, connections(call)))
@@ -395,16 +398,22 @@ public final class MemberRestartModule implements Module<MemberRestartArguments,
         }
     }
 
-    private static void run(HostAccess host, Act act, Step step) throws Failure, InterruptedException {
+    /** Runs a step, and returns the lines that its script has marked as notes for the operator. */
+    private static List<String> run(HostAccess host, Act act, Step step) throws Failure, InterruptedException {
         if (step instanceof Step.Run(var script)) {
             ScriptResult reply = host.run(script);
             if (!reply.ok()) {
                 String log = PlannedMemberStart.of(act).supervisor().log(act.subject());
                 throw JournalExplainer.failure(host.name(), act.subject(), log, reply);
             }
-        } else {
-            var _ = MemberScripts.one(host, act.subject() + " was not started", step);
+            return reply.out()
+                    .lines()
+                    .filter(line -> line.startsWith(NOTE))
+                    .map(line -> line.substring(NOTE.length()))
+                    .toList();
         }
+        var _ = MemberScripts.one(host, act.subject() + " was not started", step);
+        return List.of();
     }
 
     @Override

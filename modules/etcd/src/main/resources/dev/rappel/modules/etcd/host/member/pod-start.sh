@@ -2,7 +2,7 @@
 # Has the kubelet start the member with its draft manifest, or restart it if there is none, and waits until it serves.
 # The manifest is replaced by one rename, so the host is never without one.
 # $1 the manifest's name, $2 the seconds to wait, $3 the text of bridge.sh
-bridge_unit=rappel-etcd-bridge
+bridge_unit=rappel-etcd-bridge note=
 
 # Prints a flag of the running member. $1 its name
 flag() { tr '\0' '\n' 2>/dev/null < "/proc/$pid/cmdline" | sed -n "s/^--*$1=//p" | tail -n 1; }
@@ -25,7 +25,21 @@ serves() {
     member_etcdctl endpoint status -w fields | grep '^"IsLearner" : true'
 } > /dev/null
 
-# Starts bridge.sh if an API server uses the running member's loopback port. Without it the restart is only slower.
+# Succeeds if a read through the proxy reaches the member at the URL $1. SELinux can forbid the proxy to connect.
+can_forward() {
+  for port in 23790 23791 23792 23793; do grep -qs ":$(printf %04X "$port") " /proc/net/tcp /proc/net/tcp6 || break; done
+  systemd-run -q --collect --unit=$bridge_unit -p RuntimeMaxSec=20 -p KillSignal=SIGKILL \
+    /bin/sh -c 'exec "$0" "$@"' systemd-socket-activate -l "${loopback%:*}:$port" "$proxy" "${1#*://}" || return
+  sleep 0.1
+  through=${1%%://*}://${loopback%:*}:$port
+  etcdctl_at "$through" get health || etcdctl_at "$through" get health
+  forwarded=$?
+  systemctl stop $bridge_unit 2>/dev/null
+  return "$forwarded"
+} > /dev/null
+
+# Starts bridge.sh if an API server uses the running member's loopback port. Without it the restart is only slower,
+# and note says why.
 # $1 its text, $2 its timeout
 start_bridge() {
   [ -n "$pid" ] && grep -qsx kube-apiserver /proc/[0-9]*/comm || return 0
@@ -34,12 +48,21 @@ start_bridge() {
   pods=$(sed -n "s,^[^ ]* [^ ]* [^ ]* \(/[^ ]*\)/$uid/etc-hosts .*,\1,p" "/proc/$pid/mountinfo")
   [ -d "$pods/$uid" ] || pods=/var/lib/kubelet/pods
   for proxy in /usr/lib/systemd/systemd-socket-proxyd /lib/systemd/systemd-socket-proxyd ''; do [ ! -x "$proxy" ] || break; done
-  [ -n "$proxy" ] && [ -d "$pods/$uid" ] || return 0
+  [ -d "$pods/$uid" ] || return 0
+  if [ -z "$proxy" ]; then
+    note="the API server was without etcd meanwhile, because systemd-socket-proxyd is not installed"
+    return 0
+  fi
   for other in $(member_etcdctl member list | awk -F ', ' -v own="$(flag advertise-client-urls)" \
     '$6 != "true" { sub(/,.*/, "", $5); if ($5 != "" && index(own ",", $5 ",") == 0) print $5 }'); do
     etcdctl_at "$other" get health > /dev/null || continue
     stop_bridge
     printf '%s\n' "$1" > /run/$bridge_unit.sh
+    if ! can_forward "$other"; then
+      note="the API server was without etcd meanwhile, because systemd-socket-proxyd could not reach $other"
+      [ ! -e /sys/fs/selinux/enforce ] || note="$note (SELinux may forbid it)"
+      return 0
+    fi
     systemd-run -q --collect --unit=$bridge_unit -p RuntimeMaxSec="$2" -p KillSignal=SIGKILL \
       /bin/sh /run/$bridge_unit.sh "$loopback" "${other#*://}" "$pods" "$proxy"
     return 0
@@ -89,7 +112,7 @@ elif [ -n "$old_pid" ]; then
 fi
 if [ -n "$parked" ]; then
   mv -T -- "$manifest" "$folder/$1" || exit
-  sync -- "$folder" 2>/dev/null || sync
+  sync -d -- "$folder" 2>/dev/null || sync
 fi
 rm -f -- "$stopping" "$boot_link" "$boot_unit" "$parking/$1"
 rmdir -- "$parking" 2>/dev/null
@@ -104,6 +127,7 @@ while [ -z "$why" ]; do
   find_pod
   if [ -n "$pid" ] && [ "$pid" != "$old_pid" ] && serves; then
     rm -f -- "$replaced"
+    [ -z "$note" ] || echo "note $note"
     exit 0
   fi
   # One failed start is tolerated: the bridge may have released the port too late.
