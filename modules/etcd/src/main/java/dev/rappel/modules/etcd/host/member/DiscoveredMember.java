@@ -261,6 +261,11 @@ public record DiscoveredMember(
                 .orElse(isPod() ? Supervisor.POD : Supervisor.UNIT);
     }
 
+    /** Returns what a plan calls the member: its unit or manifest, or its container if it has neither. */
+    public String displayName() {
+        return supervisor() instanceof StandaloneContainer standalone ? "container " + standalone.container() : unit;
+    }
+
     /** Whether the member is a static pod. */
     public boolean isPod() {
         return texts.stream().anyMatch(text -> text.role() == Role.MANIFEST);

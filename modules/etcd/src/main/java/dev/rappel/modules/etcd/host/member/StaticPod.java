@@ -44,6 +44,11 @@ public final class StaticPod implements Supervisor {
                         "move the extra manifests out of the manifest directory"));
     }
 
+    @Override
+    public Optional<HostProblem> versionRefusal(DiscoveredMember member) {
+        return refusal(member);
+    }
+
     /**
      * Whether the host's Kubernetes API server is running; empty if the host has none. A kubeadm API server uses only
      * the local etcd member, and fails while that member is down.

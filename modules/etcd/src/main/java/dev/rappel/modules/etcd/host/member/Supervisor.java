@@ -22,9 +22,7 @@ public sealed interface Supervisor permits SystemdUnit, StaticPod, StandaloneCon
     Optional<HostProblem> refusal(DiscoveredMember member);
 
     /** Returns why the member's version cannot be changed, which includes every {@link #refusal}. */
-    default Optional<HostProblem> versionRefusal(DiscoveredMember member) {
-        return refusal(member);
-    }
+    Optional<HostProblem> versionRefusal(DiscoveredMember member);
 
     /** Returns the unit or container that stopping the member disrupts. */
     Disruption.Target target(DiscoveredMember member);

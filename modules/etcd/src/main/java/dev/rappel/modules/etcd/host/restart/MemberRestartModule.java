@@ -232,7 +232,7 @@ public final class MemberRestartModule implements Module<MemberRestartArguments,
         Disruption.Target target = member.supervisor().target(member);
         Act act = new Act(
                         runs ? Act.Kind.INTERRUPT : Act.Kind.CHANGE,
-                        member.unit(),
+                        member.displayName(),
                         runs ? "restart: " + reason(state) + dependents(member) : "start: not running",
                         Optional.empty(),
                         runs,
