@@ -28,6 +28,7 @@ serves() {
 # Succeeds if a read through the proxy reaches the member at the URL $1. SELinux can forbid the proxy to connect.
 can_forward() {
   for port in 23790 23791 23792 23793; do grep -qs ":$(printf %04X "$port") " /proc/net/tcp /proc/net/tcp6 || break; done
+  # shellcheck disable=SC2016 # started by a shell like the bridge, so that it runs in the same SELinux domain
   systemd-run -q --collect --unit=$bridge_unit -p RuntimeMaxSec=20 -p KillSignal=SIGKILL \
     /bin/sh -c 'exec "$0" "$@"' systemd-socket-activate -l "${loopback%:*}:$port" "$proxy" "${1#*://}" || return
   sleep 0.1
