@@ -39,6 +39,7 @@ public final class ContainerDefinition {
     private final List<Volume> volumes = new ArrayList<>();
     private final List<Assigned> fileVariables = new ArrayList<>();
     private final List<Assigned> variables = new ArrayList<>();
+    private final List<String> otherOptions = new ArrayList<>();
     private UnitEnvironment inherited;
     private String image = "";
     private List<ConfigSetting> flags = List.of();
@@ -86,6 +87,11 @@ public final class ContainerDefinition {
 
     public List<Volume> volumes() {
         return List.copyOf(volumes);
+    }
+
+    /** Returns the engine's options that are neither mounts nor variables, such as the container's name. */
+    List<String> otherOptions() {
+        return List.copyOf(otherOptions);
     }
 
     List<ConfigSetting> flags() {
@@ -223,7 +229,7 @@ public final class ContainerDefinition {
                                     new Assigned(value, own.value(), new SettingLocation.Running(unitPath))));
                 }
             }
-            default -> {}
+            default -> otherOptions.add(name + "=" + value);
         }
     }
 

@@ -6,7 +6,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -21,11 +20,22 @@ public final class ImageEdit {
 
     /** A part of the image's name, and what replaces it. */
     private record Replacement(String before, String after) {
-        /** Replaces it outside comments, wherever it is not part of a longer name. */
-        String in(String text) {
-            return Pattern.compile("(?m)^[ \\t]*[#;].*|(?<![0-9./])(" + Pattern.quote(before) + ")(?![\\w.@-])")
+        /**
+         * Returns the text with each occurrence replaced in turn, except in comments and longer names. A whole name
+         * means the same wherever it is, as in {@code docker pull}, so all its occurrences are tried together first.
+         */
+        Stream<String> in(String text) {
+            List<TextEdit> edits = Pattern.compile(
+                            "(?m)^[ \\t]*[#;].*|(?<![0-9./])(" + Pattern.quote(before) + ")(?![\\w.@-])")
                     .matcher(text)
-                    .replaceAll(found -> Matcher.quoteReplacement(found.group(1) == null ? found.group() : after));
+                    .results()
+                    .filter(found -> found.group(1) != null)
+                    .map(found -> new TextEdit("", found.start(), found.end(), after))
+                    .toList();
+            Stream<List<TextEdit>> together = before.matches(".*[:/].*") ? Stream.of(edits) : Stream.empty();
+            return Stream.concat(together, edits.stream().map(List::of))
+                    .map(chosen -> TextEdit.apply(text, chosen))
+                    .filter(edited -> !edited.equals(text));
         }
     }
 
@@ -54,34 +64,33 @@ public final class ImageEdit {
     }
 
     private static Stream<FileChange> candidates(ConfigSources source, Replacement replacement) {
-        Stream<FileChange> inPlace = new TreeMap<>(source.containerFiles())
-                .entrySet().stream()
-                        .filter(file -> !ConfigSources.isPackaged(file.getKey())
-                                && !file.getKey().matches("/(run|usr/share)/.*"))
-                        .map(file -> new FileChange(file.getKey(), file.getValue(), replacement.in(file.getValue())));
+        Map<String, String> files = new TreeMap<>(source.containerFiles());
+        Stream<FileChange> inPlace = files.entrySet().stream()
+                .filter(file -> !ConfigSources.isPackaged(file.getKey())
+                        && !file.getKey().matches("/(run|usr/share)/.*"))
+                .flatMap(file -> replacement
+                        .in(file.getValue())
+                        .map(text -> new FileChange(file.getKey(), file.getValue(), text)));
         String dropIn = "/etc/systemd/system/" + source.unit() + ".d/" + DROP_IN;
-        String existing = source.containerFiles().getOrDefault(dropIn, "");
-        Stream<FileChange> overrides = new UnitCommands(source)
-                .environment().all().stream()
-                        .filter(variable -> !replacement.in(variable.value()).equals(variable.value()))
-                        .map(variable -> new FileChange(
-                                dropIn,
-                                existing,
-                                (existing.isEmpty() ? ConfigFileRewriter.HEADING + "[Service]\n" : existing)
-                                        + "Environment="
-                                        + UnitWordSplitter.literal(
-                                                variable.name() + "=" + replacement.in(variable.value()))
-                                        + "\n"));
-        return Stream.concat(inPlace, overrides)
-                .filter(change -> !change.after().equals(change.before()));
+        String existing = files.getOrDefault(dropIn, "");
+        String start = existing.isEmpty() ? ConfigFileRewriter.HEADING + "[Service]\n" : existing;
+        List<UnitEnvironment.Assigned> variables =
+                new UnitCommands(source).environment().all();
+        Stream<FileChange> overrides = variables.stream()
+                .flatMap(variable -> replacement.in(variable.value()).map(value -> variable.name() + "=" + value))
+                .map(assignment -> new FileChange(
+                        dropIn, existing, start + "Environment=" + UnitWordSplitter.literal(assignment) + "\n"));
+        return Stream.concat(inPlace, overrides);
     }
 
-    /** Returns what must stay the same: the mounts, and the options that etcd gets. */
+    /** Returns what must stay the same: the mounts, and the options of the engine and of etcd. */
     private static List<Object> rest(ContainerDefinition definition) {
         Map<String, String> variables = new UnitEnvironment(definition.variables()).values();
+        // The variables that make up the image may be passed on too.
         variables.keySet().removeIf(name -> name.matches(".*(IMAGE|TAG|_VER).*"));
         return List.of(
                 definition.volumes(),
+                definition.otherOptions(),
                 definition.flags().stream().map(ConfigSetting::written).toList(),
                 variables);
     }

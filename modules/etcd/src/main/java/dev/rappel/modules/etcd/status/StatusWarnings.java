@@ -2,6 +2,7 @@ package dev.rappel.modules.etcd.status;
 
 import dev.rappel.engine.value.VersionNumber;
 import dev.rappel.modules.etcd.cluster.PendingDowngradeProbe;
+import dev.rappel.modules.etcd.host.member.ContainerDataCheck;
 import dev.rappel.modules.etcd.host.member.DiscoveredMember;
 import dev.rappel.modules.etcd.host.member.HostProblem;
 import dev.rappel.modules.etcd.host.restart.RestartNeed;
@@ -116,8 +117,10 @@ final class StatusWarnings {
             return Optional.empty(); // its distribution restarts it
         }
         List<String> hosts = List.of(host);
-        Optional<HostProblem> blocker =
-                member.supervisor().refusal(member).or(() -> need.blocker().filter(_ -> !need.isFresh()));
+        Optional<HostProblem> blocker = member.supervisor()
+                .refusal(member)
+                .or(() -> ContainerDataCheck.loss(member))
+                .or(() -> need.blocker().filter(_ -> !need.isFresh()));
         if (blocker.isPresent()) {
             return Optional.of(new StatusWarning(
                     Kind.RESTART_UNSAFE,

@@ -1,8 +1,12 @@
 package dev.rappel.modules.etcd.guard;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.rappel.engine.module.Disruption;
+import dev.rappel.engine.module.Script;
+import dev.rappel.engine.module.ScriptResult;
+import dev.rappel.testkit.LocalHost;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -49,6 +53,40 @@ final class ContainerMemberTest {
         assertThat(affectedBy(new Disruption.Container("kv"))).containsExactly("etcd.service");
         assertThat(affectedBy(new Disruption.Container("etcd-backup"))).isEmpty();
         assertThat(affectedBy(new Disruption.Container("missing"))).isEmpty();
+    }
+
+    @Test
+    void a_container_in_the_cgroup_of_its_unit_is_found_by_its_name_too() throws Exception {
+        host.runningService("kv", "/usr/bin/podman run --cgroups=split");
+        host.process(70, "etcd", "/system.slice/kv.service/libpod-payload-0a1b");
+        host.define("timeout() { [ \"$2/$7\" = podman/systemd-kv ] && echo 0a1b; }");
+
+        assertThat(affectedBy(new Disruption.Container("systemd-kv"))).containsExactly("kv.service");
+        assertThat(affectedBy(new Disruption.Container("web"))).isEmpty();
+        assertThat(affectedBy("etcd")).as("the name that the modules use").containsExactly("kv.service");
+    }
+
+    @Test
+    void a_restart_that_would_discard_the_data_with_the_container_is_refused() {
+        LocalHost discovered = new LocalHost() {
+            @Override
+            public ScriptResult run(Script script) {
+                return new ScriptResult(0, """
+                    pid 70
+                    open_data /data
+                    open_wal /data/member/wal
+                    container engine docker
+                    container name /etcd
+                    """, "");
+            }
+        };
+        ScriptResult detected = new ScriptResult(
+                0, "member unit etcd.service active 70\naffected etcd.service\ncontained etcd.service\n", "");
+
+        assertThatThrownBy(() -> new EtcdGuard()
+                        .affectedMembers(
+                                discovered, List.of(new Disruption.Unit("etcd")), new DefaultGuardSettings(), detected))
+                .hasMessageContaining("etcd would lose its data");
     }
 
     @Test

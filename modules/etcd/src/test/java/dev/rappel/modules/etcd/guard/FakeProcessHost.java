@@ -9,16 +9,16 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
 /** A host whose {@code /proc} is a directory of the test, and whose {@code systemctl} knows only the test's units. */
-class FakeProcessHost extends LocalHost {
+public class FakeProcessHost extends LocalHost {
     private final Path root;
     private String functions = "";
 
-    FakeProcessHost(Path root) throws IOException {
+    public FakeProcessHost(Path root) throws IOException {
         this.root = root;
         Files.createDirectories(root.resolve("units"));
     }
 
-    void process(int pid, String name, String cgroup) throws IOException {
+    public void process(int pid, String name, String cgroup) throws IOException {
         Path directory = root.resolve("proc/" + pid);
         Files.createDirectories(directory.resolve("fd"));
         Files.createDirectories(directory.resolve("net"));
@@ -39,7 +39,7 @@ class FakeProcessHost extends LocalHost {
                 StandardOpenOption.APPEND);
     }
 
-    void runningService(String name, String command) throws IOException {
+    public void runningService(String name, String command) throws IOException {
         Files.writeString(
                 root.resolve("units/" + name + ".service"),
                 "ExecStart={ argv[]=%s }\nId=%s.service\nLoadState=loaded\nActiveState=active\nSubState=running\n"
@@ -47,7 +47,7 @@ class FakeProcessHost extends LocalHost {
     }
 
     /** Replaces commands with these shell functions. */
-    void define(String definitions) {
+    public void define(String definitions) {
         functions = definitions + "\n";
     }
 

@@ -92,12 +92,13 @@ public final class ContainerDataCheck {
     private Optional<HostProblem> risk(boolean changed) {
         boolean recreated =
                 member.process().isPresent() && container.lifecycle() == MemberContainer.Lifecycle.RECREATED;
-        boolean proven = open.isPresent() && (next.isPresent() || !changed);
+        // A process that root sees without an open database is still starting, or crashing.
+        boolean proven = next.isPresent() ? member.isRoot() : open.isPresent() && !changed;
         return loss().or(() -> recreated && !proven ? Optional.of(unproven()) : Optional.empty());
     }
 
     private HostProblem unproven() {
-        return open.isEmpty()
+        return open.isEmpty() || !member.isRoot()
                 ? new HostProblem(
                         "cannot determine where the container of " + member.unit() + " keeps its data and its WAL",
                         "run with `become: true`, once the member has started")

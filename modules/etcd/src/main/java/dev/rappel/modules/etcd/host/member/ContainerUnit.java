@@ -25,7 +25,7 @@ public final class ContainerUnit extends SystemdUnit {
     @Override
     public Optional<HostProblem> versionRefusal(DiscoveredMember member) {
         return refusal(member)
-                .or(() -> ContainerOwnership.refusal(member, member.container().orElseThrow()));
+                .or(() -> VersionOwner.ofContainer(member, member.container().orElseThrow()));
     }
 
     @Override

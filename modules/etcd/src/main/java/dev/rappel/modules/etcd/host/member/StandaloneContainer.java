@@ -28,7 +28,7 @@ public record StandaloneContainer(String engine, String container) implements Su
 
     @Override
     public Optional<HostProblem> versionRefusal(DiscoveredMember member) {
-        return ContainerOwnership.refusal(member, member.container().orElseThrow());
+        return VersionOwner.ofContainer(member, member.container().orElseThrow());
     }
 
     @Override

@@ -11,7 +11,6 @@ import dev.rappel.engine.value.Value;
 import dev.rappel.engine.value.VersionNumber;
 import dev.rappel.modules.ScriptFactory;
 import dev.rappel.modules.etcd.cluster.JournalExplainer;
-import dev.rappel.modules.etcd.cluster.OtherEtcdInstances;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -33,14 +32,14 @@ public sealed class SystemdUnit implements Supervisor permits ContainerUnit {
         return Optional.empty();
     }
 
-    /** k0s unpacks its own etcd binary again at each start. */
     @Override
     public Optional<HostProblem> versionRefusal(DiscoveredMember member) {
-        OtherEtcdInstances k0s = OtherEtcdInstances.parse("managed k0s");
-        return member.unit().startsWith("k0s")
-                ? Optional.of(
-                        new HostProblem("etcd's version belongs to k0s, so Rappel does not change it", k0s.help()))
-                : refusal(member);
+        // The unit of k0s has an etcd binary, but unpacks it again at each start.
+        return member.otherInstances()
+                .managed()
+                .or(() -> Optional.of("k0s").filter(member.unit()::startsWith))
+                .map(owner -> VersionOwner.refusal(owner, "upgrade " + owner + " itself: it manages its own etcd"))
+                .or(() -> refusal(member));
     }
 
     @Override

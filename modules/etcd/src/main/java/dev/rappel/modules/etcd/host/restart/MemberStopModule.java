@@ -97,14 +97,15 @@ public final class MemberStopModule implements Module<MemberStopArguments, Membe
             return new Change.None<>();
         }
         Optional<HostProblem> refusal = member.supervisor().refusal(member);
-        if (member.isPod() && refusal.isPresent()) {
+        if ((member.isPod() || member.container().isPresent()) && refusal.isPresent()) {
             return refusal.get().blocked();
         }
         if (member.process().isEmpty() && member.property("ActiveState").equals("active")) {
             OtherEtcdInstances other = member.otherInstances();
             return new Change.Blocked<>(other.why(member.unit(), true), other.help());
         }
-        Act act = Act.quiet(Act.Kind.INTERRUPT, member.unit(), "stop" + MemberRestartModule.dependents(member), stop)
+        Act act = Act.quiet(
+                        Act.Kind.INTERRUPT, member.displayName(), "stop" + MemberRestartModule.dependents(member), stop)
                 // The script's parameters describe the process, which may not run yet in
                 // the plan.
                 .withDetails(Map.of("action", "stop"))

@@ -4,11 +4,12 @@ import dev.rappel.modules.etcd.cluster.EtcdContainer;
 import dev.rappel.modules.etcd.config.ImageEdit;
 import java.util.Optional;
 
-/** Decides whether Rappel can change the image of a member's container, and otherwise names who does. */
-final class ContainerOwnership {
-    private ContainerOwnership() {}
+/** Names who changes a member's version where Rappel does not. */
+final class VersionOwner {
+    private VersionOwner() {}
 
-    static Optional<HostProblem> refusal(DiscoveredMember member, MemberContainer container) {
+    /** Returns why the image of a container cannot be changed. */
+    static Optional<HostProblem> ofContainer(DiscoveredMember member, MemberContainer container) {
         EtcdContainer current = container.current();
         if (container.next().isPresent()) {
             return ContainerDataCheck.ofEdit(member)
@@ -21,12 +22,12 @@ final class ContainerOwnership {
             return Optional.of(
                     switch (owner.get()) {
                         case COMPOSE ->
-                            ownedBy(
+                            refusal(
                                     "Compose",
                                     "change `image:` in the Compose file and run `" + current.engine()
                                             + " compose up -d`, one host at a time");
-                        case KOLLA -> ownedBy("kolla-ansible", "set etcd_tag and run `kolla-ansible upgrade`");
-                        case RKE -> ownedBy("RKE", "change the version in cluster.yml and run `rke up`");
+                        case KOLLA -> refusal("kolla-ansible", "set etcd_tag and run `kolla-ansible upgrade`");
+                        case RKE -> refusal("RKE", "change the version in cluster.yml and run `rke up`");
                     });
         }
         return Optional.of(
@@ -37,13 +38,13 @@ final class ContainerOwnership {
                                 "start etcd with one `" + current.engine()
                                         + " run` in ExecStart or its script, whose image and"
                                         + " flags depend on no condition or command output; or change the image yourself")
-                        : ownedBy(
+                        : refusal(
                                 "whoever created the container " + current.name(),
                                 "only the container has its configuration: create it again with the tool that deployed it, or let"
                                         + " a unit create it with `" + current.engine() + " run`"));
     }
 
-    private static HostProblem ownedBy(String owner, String help) {
+    static HostProblem refusal(String owner, String help) {
         return new HostProblem("etcd's version belongs to " + owner + ", so Rappel does not change it", help);
     }
 
