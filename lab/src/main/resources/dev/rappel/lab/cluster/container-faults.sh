@@ -13,7 +13,7 @@ case $4 in
 break)
   [ -z "$(originals)" ] || exit 0
   image=$(grep -o -m 1 "$repository:[^ ]*" "$definition")
-  root=$(mktemp -d)
+  root=$(mktemp -d -p /var/tmp)
   trap 'rm -rf "$root"' EXIT
   # Fails like a binary whose dynamic loader is not in the image.
   echo '#!/lib/ld-missing.so' | install -D /dev/stdin "$root/usr/local/bin/etcd"

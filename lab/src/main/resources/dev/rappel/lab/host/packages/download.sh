@@ -7,8 +7,9 @@ shift 2
 mkdir -p "${archive%/*}"
 part=$(mktemp "$archive.XXXXXX")
 trap 'rm -f "$part"' EXIT
-docker exec "$container" sh -ec '
-  debs=$(mktemp -d -p /var/tmp) && chmod 755 "$debs" && mkdir "$debs/partial" && cd "$debs"
+# /tmp is full on a hardened host.
+docker exec --env TMPDIR=/var/tmp "$container" sh -ec '
+  debs=$(mktemp -d) && chmod 755 "$debs" && mkdir "$debs/partial" && cd "$debs"
   apt-get -qq update >&2
   apt-get -qq --download-only --no-install-recommends -o Dir::Cache::archives="$debs" install "$@" >&2
   tar -c ./*.deb

@@ -1,7 +1,9 @@
 # shellcheck shell=sh
 # Installs the archive of packages on standard input.
 set -e
-debs=$(mktemp -d -p /var/tmp)
+# /tmp is full on a hardened host.
+export TMPDIR=/var/tmp
+debs=$(mktemp -d)
 trap 'rm -rf "$debs"' EXIT
 tar -x -C "$debs"
 # Unlike dpkg, apt-get orders the packages by their pre-dependencies.
