@@ -65,6 +65,10 @@ public final class TestRoll {
         return cluster;
     }
 
+    TestSite site() {
+        return site;
+    }
+
     /** When the cluster became ready; the hosts' journals go further back. */
     Instant made() {
         return made;

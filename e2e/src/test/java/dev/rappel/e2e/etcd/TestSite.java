@@ -2,6 +2,9 @@ package dev.rappel.e2e.etcd;
 
 import dev.rappel.engine.module.Parallel;
 import dev.rappel.engine.text.Failure;
+import dev.rappel.lab.LabLifecycle;
+import dev.rappel.lab.LabSpec;
+import dev.rappel.lab.RunningLab;
 import dev.rappel.lab.cluster.ClusterSpec;
 import dev.rappel.lab.cluster.LabCluster;
 import dev.rappel.lab.host.DockerCli;
@@ -27,29 +30,46 @@ public final class TestSite {
     public static final EtcdVersion OLD = new EtcdVersion(3, 7, 1);
     public static final EtcdVersion NEW = new EtcdVersion(3, 6, 14);
 
-    private final CacheDirectory cache = CacheDirectory.ofThisUser();
+    private static final CacheDirectory CACHE = CacheDirectory.ofThisUser();
+
     private final ReleaseStore store = ReleaseStore.ofThisUser();
     private final String name;
     private final DockerCli docker;
     private final LabHosts hosts;
     private int clusters;
 
-    private TestSite(String name, int count, HostOptions options) throws Failure, InterruptedException {
+    private TestSite(String name, DockerCli docker, LabHosts hosts) {
         this.name = name;
-        this.docker = DockerCli.ready(cache, ProgressListener.NO_OP);
-        LabHosts.down(docker, cache, name, ProgressListener.NO_OP); // leftovers of a killed run
-        List<HostSpec> specs = IntStream.rangeClosed(1, count)
-                .mapToObj(i -> new HostSpec("etcd" + i, options))
-                .toList();
-        this.hosts = LabHosts.up(docker, cache, name, specs, ProgressListener.NO_OP);
+        this.docker = docker;
+        this.hosts = hosts;
     }
 
     public static TestSite up(String name, int count, HostOptions options) throws Failure, InterruptedException {
-        return new TestSite(name, count, options);
+        DockerCli docker = removeLeftovers(name);
+        List<HostSpec> specs = IntStream.rangeClosed(1, count)
+                .mapToObj(i -> new HostSpec("etcd" + i, options))
+                .toList();
+        return new TestSite(name, docker, LabHosts.up(docker, CACHE, name, specs, ProgressListener.NO_OP));
+    }
+
+    /** Starts a lab as {@code rappel lab up} does, and returns its cluster with the lab's own inventory. */
+    static TestRoll up(LabSpec spec) throws Failure, InterruptedException, IOException {
+        DockerCli docker = removeLeftovers(spec.name());
+        RunningLab lab = LabLifecycle.ofThisUser().up(spec, ProgressListener.NO_OP);
+        Path directory = Files.createDirectories(lab.hosts().directory().path().resolve("cluster"));
+        return new TestRoll(
+                lab.requireCluster(), new TestSite(spec.name(), docker, lab.hosts()), directory, lab.inventory());
+    }
+
+    /** Removes the lab that a killed run has left under this name. */
+    private static DockerCli removeLeftovers(String name) throws Failure, InterruptedException {
+        DockerCli docker = DockerCli.ready(CACHE, ProgressListener.NO_OP);
+        LabHosts.down(docker, CACHE, name, ProgressListener.NO_OP);
+        return docker;
     }
 
     public void down() throws Failure, InterruptedException {
-        LabHosts.down(docker, cache, name, ProgressListener.NO_OP);
+        LabHosts.down(docker, CACHE, name, ProgressListener.NO_OP);
     }
 
     /** Returns the hosts to their state after boot. */
