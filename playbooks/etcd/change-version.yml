@@ -165,11 +165,11 @@
           ClusterConfiguration
       when: binary.runs_as == 'static_pod'
 
-    - name: Reminder to pin the image where the unit comes from
+    - name: Reminder to pin the container image
       debug:
         msg: >-
-          a tool that writes the unit or its script will restore the previous image: set the new one there too
-          (Kubespray: etcd_image_tag)
+          a tool that writes the unit or its script, such as Kubespray, will restore the previous image: set the new one
+          there too
       when: binary.runs_as == 'container'
 
     - name: Verify the cluster

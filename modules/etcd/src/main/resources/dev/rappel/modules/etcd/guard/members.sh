@@ -100,6 +100,8 @@ outside_units() {
   container_units=
   if [ "$own_state" != stopped ] && [ -z "$(pids_in "$own")" ]; then
     container=$own own_pids=$1
+    # Another unit may run one of several containers, such as Kubespray's etcd-events.
+    case $1 in *,*) container_units=$(wrappers | tr '\n' ' ') ;; esac
   else
     case $nl$servers in *"${nl}docker$nl"* | *"${nl}podman$nl"*) container_units=$(wrappers | tr '\n' ' ') ;; esac
     case ${container_units% } in

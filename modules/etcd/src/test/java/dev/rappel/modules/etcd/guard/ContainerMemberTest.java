@@ -112,6 +112,14 @@ final class ContainerMemberTest {
     }
 
     @Test
+    void the_wrapper_of_a_second_container_is_guarded_too() throws Exception {
+        host.process(71, "etcd", "/system.slice/docker-2c3d.scope");
+        host.runningService("etcd", "/usr/bin/docker run etcd");
+        host.runningService("etcd-events", "/usr/bin/docker run etcd");
+        assertThat(affectedBy("etcd-events")).hasSize(1);
+    }
+
+    @Test
     void other_units_are_not_guarded() throws Exception {
         host.runningService("apiserver", "/usr/bin/docker run kube-apiserver --etcd-servers=http://a:2379");
         for (String unit : List.of("web", "etcd-exporter", "apiserver")) {
