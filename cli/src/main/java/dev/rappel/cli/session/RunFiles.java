@@ -39,11 +39,13 @@ public record RunFiles(String name, Optional<Path> directory, Journal journal) i
         if (resumed.isPresent()) {
             RunHistory.of(state).requireLatest(resumed.get());
         }
+        Optional<Path> created = Optional.empty();
         try {
             if (scope == WriteScope.NOTHING) {
                 RunRetention.prune(state.runs());
             }
             Path directory = state.newRun(Instant.now(), made.plan().id(), scope);
+            created = Optional.of(directory);
             if (resumed.isPresent()) {
                 resumed.get().markResumedBy(directory);
             }
@@ -52,6 +54,7 @@ public record RunFiles(String name, Optional<Path> directory, Journal journal) i
             if (scope == WriteScope.HOSTS) {
                 throw unwritable;
             }
+            created.ifPresent(RunRetention::remove);
             return none(made.plan());
         }
     }

@@ -38,7 +38,7 @@ final class RunRetention {
     }
 
     /** Removes the marker last, so that a later run finishes a removal that was interrupted. */
-    private static void remove(Path run) {
+    static void remove(Path run) {
         Path marker = run.resolve(RunMarker.READ_ONLY);
         try (Stream<Path> files = Files.list(run)) {
             for (Path file : files.filter(file -> !file.equals(marker)).toList()) {

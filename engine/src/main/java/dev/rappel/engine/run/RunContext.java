@@ -12,9 +12,11 @@ import dev.rappel.engine.module.Parallel;
 import dev.rappel.engine.plan.CallResolver;
 import dev.rappel.engine.plan.LearnedValues;
 import dev.rappel.engine.plan.StrategyHostSorter;
+import dev.rappel.engine.plan.WriteScope;
 import dev.rappel.engine.text.Failure;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentMap;
 
 /** The state and services shared across one run. */
@@ -78,9 +80,13 @@ record RunContext(
         log.emit(event);
     }
 
-    /** Emits an event and returns once it is on disk. */
+    /** Emits an event and returns once it is on disk. A run that changes no host goes on if that fails. */
     void emitDurably(Event event) throws Failure {
-        log.emitDurably(event);
+        if (approval.scope() == WriteScope.HOSTS) {
+            log.emitDurably(event);
+        } else {
+            Optional<Failure> _ = log.tryEmitDurably(event);
+        }
     }
 
     /** Reports that a change stays in place although the other changes on its host are rolled back. */
