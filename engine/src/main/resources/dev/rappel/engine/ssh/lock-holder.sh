@@ -14,6 +14,7 @@ describe_holder() {
         # A holder inside a container is visible here, but it has locked a different directory. Only its own user
         # can see that; anyone can see that it has a process ID in one more namespace.
         [ "$(grep ^NSpid "/proc/$pid/status" | wc -w)" = "$(grep ^NSpid /proc/$$/status | wc -w)" ] || continue
+        # shellcheck disable=SC3013 # dash, bash and BusyBox have -ef
         [ ! -e "/proc/$pid/fd/9" ] || [ "/proc/$pid/fd/9" -ef "$p" ] || continue
         echo "$1 who $pid $(stat -c %U "/proc/$pid")"
         tr '\0\n' '\n ' <"$f" | tail -n 5 | while read -r line; do echo "$1 who $line"; done
