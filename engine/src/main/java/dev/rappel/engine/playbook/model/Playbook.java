@@ -18,7 +18,7 @@ public record Playbook(String name, List<Play> plays) {
         return plays.stream().mapToInt(p -> p.tasks().size()).sum();
     }
 
-    /** Returns the name without directory and YAML extension, such as {@code etcd-backup}. */
+    /** Returns the name without directory and YAML extension, such as {@code site} for {@code plays/site.yml}. */
     public String shortName() {
         return name.substring(name.lastIndexOf('/') + 1).replaceFirst("\\.ya?ml$", "");
     }
