@@ -180,7 +180,8 @@ final class MemberReturnIT {
         String refusePeers = "echo ETCD_PEER_CRL_FILE=/etc/etcd/pki/ca.pem >> /etc/etcd.env";
         on(roll, refusePeers + " && systemctl restart etcd");
 
-        assertThat(run(roll, 8, restart, "-e", "etcd_quorum_timeout=2s")).contains("cannot establish new connections");
+        // The cause precedes the run, so the member is still isolated after its rollback.
+        assertThat(run(roll, 9, restart, "-e", "etcd_quorum_timeout=2s")).contains("cannot establish new connections");
         // The plan must not see the option, or it would block the start.
         on(roll, """
             systemctl stop etcd && sed -i /CRL/d /etc/etcd.env && mkdir -p /etc/systemd/system/etcd.service.d
