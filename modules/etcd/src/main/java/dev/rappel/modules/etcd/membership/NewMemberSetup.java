@@ -144,7 +144,8 @@ final class NewMemberSetup {
                 case LINK -> links.put(found.path(), found.text());
                 case SCRIPT, TRUSTED ->
                     addCopy(found.path(), found.path(), false); // discovery does not read their content
-                case MANIFEST -> throw new IllegalArgumentException("a static pod is no template for a new member");
+                case MANIFEST, CONTAINER_INPUT ->
+                    throw new IllegalArgumentException("a member in a container is no template for a new one");
                 case UNIT, ENVIRONMENT, CONFIG ->
                     addText(found.path(), changed == null ? found.text() : changed, changed != null);
             }
