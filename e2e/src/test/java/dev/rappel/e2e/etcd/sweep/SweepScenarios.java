@@ -31,10 +31,10 @@ import dev.rappel.lab.load.LoadSpec;
 import dev.rappel.lab.process.LocalCommand;
 import dev.rappel.lab.release.EtcdVersion;
 import dev.rappel.lab.release.ReleaseStore;
-import dev.rappel.modules.etcd.snapshot.SnapshotFile;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.MessageDigest;
 import java.time.Clock;
 import java.util.List;
 import java.util.Map;
@@ -321,10 +321,19 @@ final class SweepScenarios {
                 () -> {
                     List<Path> files = BackupIT.files(roll, "");
                     assertThat(files).hasSize(4).doesNotContain(oldest);
-                    assertThat(BackupIT.files(roll, ".db")).hasSize(2).allSatisfy(SnapshotFile::verified);
+                    assertThat(BackupIT.files(roll, ".db"))
+                            .hasSize(2)
+                            .allSatisfy(SweepScenarios::assertEndsWithItsHash);
                 },
                 keepTwo,
                 "etcd_backup_test_restore=true");
+    }
+
+    private static void assertEndsWithItsHash(Path snapshot) throws Exception {
+        byte[] bytes = Files.readAllBytes(snapshot);
+        MessageDigest digest = MessageDigest.getInstance("SHA-256");
+        digest.update(bytes, 0, bytes.length - digest.getDigestLength());
+        assertThat(bytes).endsWith(digest.digest());
     }
 
     private static Stage health(TestSite site) throws Exception {
