@@ -43,7 +43,7 @@ final class PackageBoundariesTest {
     static final ArchRule etcd_host = boundary(
             "modules.etcd.host",
             "ArchiveArchitectureReader ArchiveVersionReader BinaryVersionCache ConfigFileInstaller"
-                    + " ConfigValidator CrashLoopWatch"
+                    + " ConfigValidator ContainerDataCheck CrashLoopWatch ImageName MemberContainer"
                     + " DataMountCheck DiscoveredMember FileRevert HostProblem LocalReleaseCache MemberDiscovery MemberModules"
                     + " MemberRebootArguments MemberRestartArguments MemberRestartModule MemberScripts MemberTimeouts"
                     + " OutageRestart PackagedBinary PeerConnections PeerHandshake PeerMemberList RestartBlockers"
