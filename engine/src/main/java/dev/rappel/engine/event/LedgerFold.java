@@ -19,6 +19,7 @@ import dev.rappel.engine.module.RunAs;
 import dev.rappel.engine.plan.PlayPlan;
 import dev.rappel.engine.plan.RegisteredResultBuilder;
 import dev.rappel.engine.plan.ResultJudge;
+import dev.rappel.engine.plan.TaskPlan;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
 import java.util.ArrayList;
@@ -163,6 +164,22 @@ public final class LedgerFold {
                     started.on(),
                     entry -> entry.interrupts() && place.isBefore(entry.place()) ? entry.with(Mark.OUTDATED) : entry);
         }
+        if (firstOwnId > 0 && started.acts().stream().anyMatch(Entry::requiresRestart)) {
+            // Nor has a handler, or another task that runs because this one changes.
+            Place place = started.place().inLedger();
+            entries.updateHost(
+                    place.host(), entry -> follows(entry.place(), place) ? entry.with(Mark.OUTDATED) : entry);
+        }
+    }
+
+    private boolean follows(Place later, Place earlier) {
+        if (later.play() < 0 || later.play() >= plays.size()) {
+            return false;
+        }
+        List<TaskPlan> tasks = plays.get(later.play()).tasks();
+        return later.task() >= 0
+                && later.task() < tasks.size()
+                && tasks.get(later.task()).follows().contains(new TaskPlan.Followed(earlier.play(), earlier.task()));
     }
 
     private void start(Event.ActStarted started) {

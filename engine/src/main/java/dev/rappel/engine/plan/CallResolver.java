@@ -233,7 +233,10 @@ public final class CallResolver {
                 .filter(entry -> entry.isIrreversible() && !entry.onlyRead())
                 .map(last -> Resumption.whyUnfinished(last)
                         .map(why -> "runs again: " + why)
-                        .orElse("runs again only if its arguments have changed"))
+                        .orElseGet(() -> "runs again only if its arguments have changed"
+                                + (resumed.follows(task).isEmpty()
+                                        ? ""
+                                        : ", or if a task that triggers it changes the host")))
                 .map(note -> new PlannedOutcome.Later(outcome.because() + "; " + note))
                 .orElse(outcome);
     }

@@ -437,7 +437,7 @@ public final class Planner {
                 case CallResolution.Ready<?, ?> ready
                 when localWrites.affects(ready) -> PlannedCallResult.later(PlannedCallResult.EARLIER);
                 case CallResolution.Ready<?, ?> ready ->
-                    ready(ready, evaluation, partitions, prefetched, afterChanges, acts);
+                    ready(ready, evaluation, number, partitions, prefetched, afterChanges, acts);
                 case CallResolution.Later(var names) -> later(evaluation, String.join(", ", names));
                 case CallResolution.Invalid(var diagnostic) ->
                     // No change on a host can create a missing local file.
@@ -473,7 +473,7 @@ public final class Planner {
                 if (call.outcome() instanceof PlannedOutcome.Later
                         && (fails || makesLaterTasksUnknown(task, resolved))) {
                     acts.computeIfAbsent(name, _ -> new ArrayList<>())
-                            .add(new PrecedingAct(name, plays.size() - 1, UNKNOWN_CHANGE));
+                            .add(new PrecedingAct(name, plays.size() - 1, number, UNKNOWN_CHANGE));
                 }
                 recordLocalWrites(evaluation, resolved, call.outcome());
                 if (call.outcome().mayChange() && mayChangeHost(task, resolved)) {
@@ -557,6 +557,7 @@ public final class Planner {
     private PlannedCallResult ready(
             CallResolution.Ready<?, ?> ready,
             TaskEvaluation evaluation,
+            int number,
             HostPartitions partitions,
             PrefetchedHost prefetched,
             boolean afterChanges,
@@ -583,7 +584,7 @@ public final class Planner {
                 before,
                 task.runOnce() || !ready.on().equals(host.name()));
         if (call.outcome() instanceof PlannedOutcome.Acts(var acts, var _, var _)) {
-            acts.forEach(act -> here.add(new PrecedingAct(host.name(), plays.size() - 1, act)));
+            acts.forEach(act -> here.add(new PrecedingAct(host.name(), plays.size() - 1, number, act)));
         }
         if (task.results().delegateFacts()) {
             recordFacts(task, ready.on(), call.facts());

@@ -33,6 +33,7 @@ final class ResumedTasks {
 
     private final IdentityHashMap<Task, Position> positions = new IdentityHashMap<>();
     private final ReversedChanges reversed = new ReversedChanges();
+    private final List<Play> plays;
     private final Ledger ledger;
     private final Map<String, List<Entry>> entriesByHost;
     private final Map<Position, List<Entry>> entriesByTask;
@@ -44,6 +45,7 @@ final class ResumedTasks {
 
     /** @param ledger aligned with the plays */
     ResumedTasks(List<Play> plays, Ledger ledger) {
+        this.plays = List.copyOf(plays);
         this.ledger = ledger;
         List<Entry> inEffect =
                 ledger.entries().stream().filter(Entry::isInEffect).toList();
@@ -93,6 +95,14 @@ final class ResumedTasks {
         return position == null ? List.of() : entries(position, host);
     }
 
+    /** Returns the tasks whose changes make a task run. */
+    List<TaskPlan.Followed> follows(Task task) {
+        Position position = positions.get(task);
+        return position == null
+                ? List.of()
+                : FollowUps.followedBy(plays.subList(0, position.play() + 1), position.task());
+    }
+
     Resumption of(Task task, String host, CallResolution.Ready<?, ?> call) {
         Position position = positions.get(task);
         if (position == null) {
@@ -136,6 +146,7 @@ final class ResumedTasks {
                 new Resumption.History(
                         other -> finished.filter(entry -> hadStarted(other, entry))
                                 .isPresent(),
+                        finished.isEmpty() ? List.of() : follows(task),
                         open.stream().noneMatch(entry -> entry.place().play() == place.play()),
                         resultLost,
                         resultNeeded,

@@ -41,6 +41,7 @@ public record Resumption(
 
     /**
      * @param startedEarlier whether another host had started the play by the time of the finished change
+     * @param follows the tasks whose changes make the finished call run, as a handler or through its condition
      * @param playFinished whether the host has finished the call's play
      * @param resultLost whether the recorded result contained a secret, which journals do not hold
      * @param resultNeeded whether a remaining task may read that result
@@ -48,11 +49,12 @@ public record Resumption(
      */
     record History(
             Predicate<String> startedEarlier,
+            List<TaskPlan.Followed> follows,
             boolean playFinished,
             boolean resultLost,
             boolean resultNeeded,
             Consumer<Entry> superseded) {
-        static final History NONE = new History(_ -> false, false, false, false, _ -> {});
+        static final History NONE = new History(_ -> false, List.of(), false, false, false, _ -> {});
     }
 
     /** Observes the state that a call manages. */
@@ -154,21 +156,24 @@ public record Resumption(
 
     /**
      * Whether the call must be repeated because this run modifies the host first. For example, an earlier restart cannot
-     * have picked up those modifications. A command, such as a migration, may not be safe to repeat. Acts delegated by
-     * hosts that had not started the play do not count: they would have followed the call in an uninterrupted run too.
+     * have picked up those modifications. A command, such as a migration, may not be safe to repeat, so only the tasks that
+     * it follows outdate it. Acts delegated by hosts that had not started the play do not count: they would have
+     * followed the call in an uninterrupted run too.
      */
     private boolean isOutdatedBy(List<PrecedingAct> preceding, CallResolution.Ready<?, ?> ready) {
         Place place =
                 finished.map(Entry::place).orElseGet(() -> outcome.orElseThrow().place());
         boolean ranCommand = finished.filter(entry -> ready.changesAnything(entry.acts()) && !entry.interrupts())
                 .isPresent();
-        return !ranCommand
-                && preceding.stream()
-                        .filter(act -> act.host().equals(place.host())
-                                || act.play() < place.play()
-                                || history.startedEarlier().test(act.host()))
-                        .map(PrecedingAct::act)
-                        .anyMatch(Entry::requiresRestart);
+        return preceding.stream()
+                .filter(act -> !ranCommand
+                        || (act.host().equals(place.host())
+                                && history.follows().contains(new TaskPlan.Followed(act.play(), act.task()))))
+                .filter(act -> act.host().equals(place.host())
+                        || act.play() < place.play()
+                        || history.startedEarlier().test(act.host()))
+                .map(PrecedingAct::act)
+                .anyMatch(Entry::requiresRestart);
     }
 
     private static <A extends Record, S> List<Act> neededActs(CallResolution.Ready<A, S> ready, Observer<A, S> observer)

@@ -145,7 +145,10 @@ final class ModuleCallRun<A extends Record, S> {
         List<PrecedingAct> preceding = context.ownChangesOn(ready.on()).stream()
                 .flatMap(entry -> entry.acts().stream()
                         .map(act -> new PrecedingAct(
-                                entry.place().host(), entry.place().play(), act)))
+                                entry.place().host(),
+                                entry.place().play(),
+                                entry.place().task(),
+                                act)))
                 .toList();
         Optional<Resumption.Recalled<A, S>> recalled = ready.recall(
                 preceding,

@@ -369,6 +369,33 @@ final class ResumeTest {
         assertThat(times("h1 put restarted=done")).isEqualTo(3);
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void a_command_runs_again_if_the_task_that_it_follows_changes_again(boolean killedInBetween) throws Exception {
+        String playbook = roll(
+                "action: {key: conf, value: one, kind: edit}, register: conf",
+                COMMAND,
+                "name: Load, action: {key: loaded}, when: conf.changed");
+        trial.putEverywhere("conf", "old");
+        assertThat(trial.run(playbook).failure()).isEmpty();
+        resume(playbook);
+        assertThat(times("h1 put loaded=done")).isEqualTo(1);
+
+        String edited = playbook.replace("value: one", "value: two");
+        resume(edited);
+        assertThat(trial.plans.getLast().outcomes())
+                .anyMatch(outcome -> outcome instanceof PlannedOutcome.Later later
+                        && later.because().contains("a task that triggers it"));
+        if (killedInBetween) {
+            killedAfter("act_ended");
+            resume(edited);
+        }
+
+        assertThat(times("h1 put conf=two")).isEqualTo(1);
+        assertThat(times("h1 put loaded=done")).isEqualTo(killedInBetween ? 3 : 2);
+        assertThat(times("h1 put ran=done")).isEqualTo(1);
+    }
+
     @Test
     void without_receipts_an_inserted_unnamed_command_is_refused() throws Exception {
         assertThat(trial.run(roll("action: {key: ran}")).failure()).isEmpty();
