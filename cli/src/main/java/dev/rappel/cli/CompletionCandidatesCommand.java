@@ -7,7 +7,7 @@ import dev.rappel.engine.inventory.Host;
 import dev.rappel.engine.inventory.HostGroup;
 import dev.rappel.engine.inventory.Inventory;
 import dev.rappel.engine.inventory.InventoryReader;
-import dev.rappel.engine.module.Modules;
+import dev.rappel.engine.registry.Modules;
 import dev.rappel.engine.text.DiagnosticCollector;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.lab.LabFault;

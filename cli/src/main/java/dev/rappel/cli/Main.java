@@ -23,7 +23,7 @@ import dev.rappel.cli.terminal.OutputCapabilities;
 import dev.rappel.cli.terminal.SignalHandling;
 import dev.rappel.cli.terminal.StandardOutput;
 import dev.rappel.cli.terminal.TimedWrite;
-import dev.rappel.engine.module.HomeDirectory;
+import dev.rappel.engine.platform.HomeDirectory;
 import dev.rappel.engine.report.FailureText;
 import dev.rappel.engine.ssh.HostConnections;
 import dev.rappel.engine.text.Failure;

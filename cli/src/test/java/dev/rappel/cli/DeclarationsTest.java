@@ -3,7 +3,7 @@ package dev.rappel.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
-import dev.rappel.engine.module.Modules;
+import dev.rappel.engine.registry.Modules;
 import org.junit.jupiter.api.Test;
 
 /** Reads the declaration of every module, which a command does only for those that it uses. */

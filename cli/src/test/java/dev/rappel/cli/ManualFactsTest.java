@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rappel.cli.terminal.ExitCode;
 import dev.rappel.engine.module.DeclaredArgument;
-import dev.rappel.engine.module.Modules;
+import dev.rappel.engine.registry.Modules;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;

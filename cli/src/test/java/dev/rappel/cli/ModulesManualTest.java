@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.rappel.engine.module.DeclaredArgument;
 import dev.rappel.engine.module.DeclaredOutput;
 import dev.rappel.engine.module.ModuleSpec;
-import dev.rappel.engine.module.Modules;
+import dev.rappel.engine.registry.Modules;
 import dev.rappel.engine.value.TypeNames;
 import java.io.IOException;
 import java.nio.file.Files;

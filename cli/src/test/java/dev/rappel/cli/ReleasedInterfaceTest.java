@@ -8,7 +8,7 @@ import dev.rappel.cli.terminal.ExitCode;
 import dev.rappel.engine.module.DeclaredArgument;
 import dev.rappel.engine.module.DeclaredOutput;
 import dev.rappel.engine.module.ModuleSpec;
-import dev.rappel.engine.module.Modules;
+import dev.rappel.engine.registry.Modules;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.ValueType;
 import java.io.IOException;

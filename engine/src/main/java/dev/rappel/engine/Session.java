@@ -2,8 +2,8 @@ package dev.rappel.engine;
 
 import dev.rappel.engine.event.EventListener;
 import dev.rappel.engine.event.Journal;
+import dev.rappel.engine.host.Hosts;
 import dev.rappel.engine.inventory.Inventory;
-import dev.rappel.engine.module.Hosts;
 import dev.rappel.engine.plan.CallResolver;
 import dev.rappel.engine.plan.HostSorter;
 import dev.rappel.engine.plan.LearnedValues;

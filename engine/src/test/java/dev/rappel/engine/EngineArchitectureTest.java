@@ -35,6 +35,16 @@ final class EngineArchitectureTest {
             .definedBy("dev.rappel.engine.playbook..")
             .layer("module")
             .definedBy("dev.rappel.engine.module..")
+            .layer("platform")
+            .definedBy("dev.rappel.engine.platform..")
+            .layer("settings")
+            .definedBy("dev.rappel.engine.settings..")
+            .layer("host")
+            .definedBy("dev.rappel.engine.host..")
+            .layer("command")
+            .definedBy("dev.rappel.engine.command..")
+            .layer("registry")
+            .definedBy("dev.rappel.engine.registry..")
             .layer("ledger")
             .definedBy("dev.rappel.engine.ledger..")
             .layer("plan")
@@ -60,22 +70,71 @@ final class EngineArchitectureTest {
             .whereLayer("inventory")
             .mayOnlyAccessLayers("value", "text")
             .whereLayer("module")
-            .mayOnlyAccessLayers("value", "text")
+            .mayOnlyAccessLayers("platform", "value", "text")
+            .whereLayer("platform")
+            .mayOnlyAccessLayers("text")
+            .whereLayer("settings")
+            .mayOnlyAccessLayers("module", "value")
+            .whereLayer("host")
+            .mayOnlyAccessLayers("module", "platform", "settings", "value", "text")
+            .whereLayer("command")
+            .mayOnlyAccessLayers("module")
+            .whereLayer("registry")
+            .mayOnlyAccessLayers("module", "settings", "value", "text")
             .whereLayer("playbook")
-            .mayOnlyAccessLayers("expr", "template", "inventory", "module", "value", "text")
+            .mayOnlyAccessLayers("command", "registry", "expr", "template", "inventory", "module", "value", "text")
             .whereLayer("ledger")
-            .mayOnlyAccessLayers("module", "value", "text")
+            .mayOnlyAccessLayers("host", "module", "value", "text")
             .whereLayer("plan")
-            .mayOnlyAccessLayers("ledger", "playbook", "module", "inventory", "expr", "template", "value", "text")
+            .mayOnlyAccessLayers(
+                    "command",
+                    "host",
+                    "platform",
+                    "registry",
+                    "settings",
+                    "ledger",
+                    "playbook",
+                    "module",
+                    "inventory",
+                    "expr",
+                    "template",
+                    "value",
+                    "text")
             .whereLayer("event")
-            .mayOnlyAccessLayers("ledger", "plan", "module", "value", "text")
+            .mayOnlyAccessLayers("host", "platform", "ledger", "plan", "module", "value", "text")
             .whereLayer("run")
             .mayOnlyAccessLayers(
-                    "ledger", "plan", "event", "playbook", "module", "inventory", "expr", "template", "value", "text")
+                    "command",
+                    "host",
+                    "platform",
+                    "registry",
+                    "settings",
+                    "ledger",
+                    "plan",
+                    "event",
+                    "playbook",
+                    "module",
+                    "inventory",
+                    "expr",
+                    "template",
+                    "value",
+                    "text")
             .whereLayer("fleet")
-            .mayOnlyAccessLayers("ledger", "run", "event", "plan", "playbook", "module", "inventory", "value", "text")
+            .mayOnlyAccessLayers(
+                    "command",
+                    "host",
+                    "platform",
+                    "ledger",
+                    "run",
+                    "event",
+                    "plan",
+                    "playbook",
+                    "module",
+                    "inventory",
+                    "value",
+                    "text")
             .whereLayer("ssh")
-            .mayOnlyAccessLayers("module", "value", "text")
+            .mayOnlyAccessLayers("host", "platform", "module", "value", "text")
             .whereLayer("report")
             .mayOnlyAccessLayers("ledger", "fleet", "event", "plan", "module", "inventory", "value", "text");
 

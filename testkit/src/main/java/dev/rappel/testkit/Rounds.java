@@ -1,8 +1,8 @@
 package dev.rappel.testkit;
 
+import dev.rappel.engine.host.ChangeId;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Change;
-import dev.rappel.engine.module.ChangeId;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.Module;
 import dev.rappel.engine.module.ModuleCall;

@@ -5,7 +5,7 @@ import dev.rappel.ansible.jinja.LocalFiles;
 import dev.rappel.ansible.vars.Evaluable;
 import dev.rappel.ansible.vars.HostScope;
 import dev.rappel.engine.inventory.VaultDetector;
-import dev.rappel.engine.module.ModuleUseErrorCode;
+import dev.rappel.engine.registry.ModuleUseErrorCode;
 import dev.rappel.engine.text.Diagnostic;
 import dev.rappel.engine.text.DiagnosticCollector;
 import dev.rappel.engine.text.SourceSpan;

@@ -3,7 +3,7 @@ package dev.rappel.cli.command;
 import dev.rappel.cli.terminal.ExitCode;
 import dev.rappel.engine.module.AnsibleModule;
 import dev.rappel.engine.module.ModuleSpec;
-import dev.rappel.engine.module.Modules;
+import dev.rappel.engine.registry.Modules;
 import dev.rappel.engine.text.DidYouMean;
 import dev.rappel.engine.text.Failure;
 import java.io.PrintWriter;

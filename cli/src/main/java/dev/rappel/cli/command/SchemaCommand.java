@@ -1,8 +1,8 @@
 package dev.rappel.cli.command;
 
 import dev.rappel.cli.terminal.ExitCode;
-import dev.rappel.engine.module.Modules;
 import dev.rappel.engine.playbook.read.PlaybookSchema;
+import dev.rappel.engine.registry.Modules;
 import java.io.PrintWriter;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;

@@ -1,6 +1,6 @@
 package dev.rappel.cli.progress;
 
-import dev.rappel.engine.module.Threads;
+import dev.rappel.engine.platform.Threads;
 import dev.rappel.lab.process.ProgressListener;
 import java.io.Console;
 import java.io.IOException;

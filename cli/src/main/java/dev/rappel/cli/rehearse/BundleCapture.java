@@ -1,10 +1,10 @@
 package dev.rappel.cli.rehearse;
 
 import dev.rappel.cli.session.PlaybookSession;
+import dev.rappel.engine.host.RunAs;
 import dev.rappel.engine.inventory.Host;
 import dev.rappel.engine.inventory.Inventory;
 import dev.rappel.engine.module.HostAccess;
-import dev.rappel.engine.module.RunAs;
 import dev.rappel.engine.plan.HostAccessWithPeers;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.text.QuantityText;

@@ -1,9 +1,9 @@
 package dev.rappel.cli.session;
 
 import dev.rappel.engine.Session;
+import dev.rappel.engine.host.RunAs;
 import dev.rappel.engine.inventory.Inventory;
 import dev.rappel.engine.module.Parallel;
-import dev.rappel.engine.module.RunAs;
 import dev.rappel.engine.plan.CallResolver;
 import dev.rappel.engine.plan.IdentityProbe;
 import dev.rappel.engine.plan.LearnedValues;

@@ -1,7 +1,7 @@
 package dev.rappel.cli.session;
 
-import dev.rappel.engine.module.HomeDirectory;
 import dev.rappel.engine.plan.WriteScope;
+import dev.rappel.engine.platform.HomeDirectory;
 import dev.rappel.engine.text.DigestKey;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.text.KnownSecrets;

@@ -1,6 +1,6 @@
 package dev.rappel.cli.terminal;
 
-import dev.rappel.engine.module.Threads;
+import dev.rappel.engine.platform.Threads;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;

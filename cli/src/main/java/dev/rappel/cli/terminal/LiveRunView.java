@@ -3,7 +3,7 @@ package dev.rappel.cli.terminal;
 import dev.rappel.cli.progress.LiveLines;
 import dev.rappel.engine.event.Event;
 import dev.rappel.engine.event.EventListener;
-import dev.rappel.engine.module.Threads;
+import dev.rappel.engine.platform.Threads;
 import dev.rappel.engine.report.OutputSanitizer;
 import dev.rappel.engine.report.RunText;
 import java.io.IOError;

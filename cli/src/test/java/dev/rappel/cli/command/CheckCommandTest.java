@@ -263,7 +263,7 @@ final class CheckCommandTest {
     void every_code_of_playbooks_and_modules_is_explained() {
         Stream.of(
                         Arrays.stream(dev.rappel.engine.playbook.model.PlaybookErrorCode.values()),
-                        Arrays.stream(dev.rappel.engine.module.ModuleUseErrorCode.values()))
+                        Arrays.stream(dev.rappel.engine.registry.ModuleUseErrorCode.values()))
                 .flatMap(s -> s)
                 .forEach(code -> {
                     Answer answer = rappel("explain", code.id());

@@ -3,9 +3,9 @@ package dev.rappel.cli.command;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rappel.engine.module.ModuleSpec;
-import dev.rappel.engine.module.Modules;
 import dev.rappel.engine.playbook.read.PlaybookContext;
 import dev.rappel.engine.playbook.read.PlaybookReader;
+import dev.rappel.engine.registry.Modules;
 import dev.rappel.engine.text.DiagnosticCollector;
 import dev.rappel.engine.text.SourceText;
 import java.io.PrintWriter;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.rappel.cli.terminal.CommandOutput;
-import dev.rappel.engine.module.RunAs;
+import dev.rappel.engine.host.RunAs;
 import dev.rappel.engine.plan.Confinement;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.text.KnownSecrets;

@@ -1,6 +1,7 @@
 package dev.rappel.engine.event;
 
 import dev.rappel.engine.event.Event.TaskPlace;
+import dev.rappel.engine.host.RunAs;
 import dev.rappel.engine.ledger.BatchFailure;
 import dev.rappel.engine.ledger.Entry;
 import dev.rappel.engine.ledger.Entry.Mark;
@@ -15,7 +16,6 @@ import dev.rappel.engine.ledger.Settlement;
 import dev.rappel.engine.ledger.TaskOutcome;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.ModuleCall;
-import dev.rappel.engine.module.RunAs;
 import dev.rappel.engine.plan.PlayPlan;
 import dev.rappel.engine.plan.RegisteredResultBuilder;
 import dev.rappel.engine.plan.ResultJudge;

@@ -1,6 +1,7 @@
 package dev.rappel.engine.event;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.rappel.engine.host.RunAs;
 import dev.rappel.engine.ledger.BatchFailure;
 import dev.rappel.engine.ledger.Entry;
 import dev.rappel.engine.ledger.Interruption;
@@ -8,7 +9,6 @@ import dev.rappel.engine.ledger.Invocation;
 import dev.rappel.engine.ledger.Ledger;
 import dev.rappel.engine.ledger.Outline;
 import dev.rappel.engine.ledger.TaskOutcome;
-import dev.rappel.engine.module.RunAs;
 import dev.rappel.engine.plan.ActJson;
 import dev.rappel.engine.plan.ValueJson;
 import dev.rappel.engine.text.KnownSecrets;

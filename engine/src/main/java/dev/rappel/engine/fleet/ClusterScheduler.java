@@ -1,7 +1,7 @@
 package dev.rappel.engine.fleet;
 
 import dev.rappel.engine.module.Parallel;
-import dev.rappel.engine.module.Threads;
+import dev.rappel.engine.platform.Threads;
 import dev.rappel.engine.text.Failure;
 import java.util.Collections;
 import java.util.HashSet;

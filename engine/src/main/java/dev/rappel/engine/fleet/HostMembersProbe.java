@@ -1,10 +1,10 @@
 package dev.rappel.engine.fleet;
 
 import dev.rappel.engine.Session;
+import dev.rappel.engine.host.RunAs;
 import dev.rappel.engine.inventory.Host;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.Parallel;
-import dev.rappel.engine.module.RunAs;
 import dev.rappel.engine.module.ServiceMember;
 import dev.rappel.engine.plan.AffectedMember;
 import dev.rappel.engine.plan.HostAccessWithPeers;

@@ -1,9 +1,9 @@
 package dev.rappel.engine.fleet;
 
+import dev.rappel.engine.command.InferredEffects;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Disruption;
 import dev.rappel.engine.module.Effect;
-import dev.rappel.engine.module.InferredEffects;
 import dev.rappel.engine.module.ServiceStart;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,6 +1,6 @@
 package dev.rappel.engine.ledger;
 
-import dev.rappel.engine.module.RunAs;
+import dev.rappel.engine.host.RunAs;
 import java.util.Optional;
 
 /**

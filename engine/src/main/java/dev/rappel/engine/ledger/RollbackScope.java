@@ -1,7 +1,7 @@
 package dev.rappel.engine.ledger;
 
+import dev.rappel.engine.host.RunAs;
 import dev.rappel.engine.module.Act;
-import dev.rappel.engine.module.RunAs;
 import dev.rappel.engine.module.Undo;
 import java.util.Comparator;
 import java.util.HashSet;

@@ -1,5 +1,6 @@
 package dev.rappel.engine.module;
 
+import dev.rappel.engine.platform.Threads;
 import dev.rappel.engine.text.Failure;
 import java.util.ArrayList;
 import java.util.Collection;

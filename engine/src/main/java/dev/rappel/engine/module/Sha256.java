@@ -1,5 +1,6 @@
 package dev.rappel.engine.module;
 
+import dev.rappel.engine.platform.NativeCrypto;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;

@@ -12,8 +12,8 @@ public sealed interface Undo {
      *     old binary. They run after the {@code steps} of all the host's tasks, also in reverse order. As a result, a
      *     service that was stopped and then started is stopped before it is started again, and a replaced service
      *     starts only after its replacement has released the port.
-     * @param tidy idempotent steps that delete backups and other rollback data, or add them to the {@link
-     *     BackupIndex}. They run at the end of the run, unless the change may still be rolled back.
+     * @param tidy idempotent steps that delete backups and other rollback data, or add them to the host's
+     *     index of backups. They run at the end of the run, unless the change may still be rolled back.
      */
     record Steps(List<Step> steps, List<Step> then, List<Step> tidy) implements Undo {
         public Steps {

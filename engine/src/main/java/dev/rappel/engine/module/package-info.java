@@ -1,15 +1,11 @@
 /**
- * The API for task modules: their declaration, and the four operations with which the engine plans
- * and runs them.
+ * The API for modules and service guards. Plug-ins compile against this package, so its public members are never
+ * removed or renamed.
  *
- * <p>A {@link dev.rappel.engine.module.ModuleSpec} declares a module's name, arguments, results and
- * facts, which is enough to validate playbooks. A {@link dev.rappel.engine.module.Module}
- * implements it: observe, diff, act and undo. The operations exchange only data, so that a plan can
- * be saved, a change can be journalled before it starts, and a module can be written in a language
- * other than Java.
- *
- * <p>Files are identified by content, so this package also computes and caches the SHA-256 of local
- * and remote files.
+ * <p>A {@link dev.rappel.engine.module.ModuleSource} provides {@link dev.rappel.engine.module.Module}s, each declared
+ * by a {@link dev.rappel.engine.module.ModuleSpec}. Their operations exchange only data, so that a plan can be saved
+ * and a change can be journalled before it starts. A {@link dev.rappel.engine.module.ServiceGuard} decides whether a
+ * cluster can spare a member. Both reach a host through {@link dev.rappel.engine.module.HostAccess}.
  *
  * <p>Must not depend on playbooks, inventories, expressions, templates, SSH or specific modules.
  */

@@ -1,7 +1,7 @@
 package dev.rappel.engine.plan;
 
+import dev.rappel.engine.ledger.HiddenContent;
 import dev.rappel.engine.module.Act;
-import dev.rappel.engine.module.HiddenContent;
 import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.Step;
 import dev.rappel.engine.module.Upload;

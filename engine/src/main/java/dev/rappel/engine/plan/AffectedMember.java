@@ -1,8 +1,8 @@
 package dev.rappel.engine.plan;
 
+import dev.rappel.engine.host.HostClaim;
+import dev.rappel.engine.host.RunAs;
 import dev.rappel.engine.ledger.Interruption;
-import dev.rappel.engine.module.HostClaim;
-import dev.rappel.engine.module.RunAs;
 import dev.rappel.engine.module.ServiceMember;
 import java.util.List;
 import java.util.Optional;

@@ -1,6 +1,7 @@
 package dev.rappel.engine.plan;
 
 import dev.rappel.engine.expr.Expression;
+import dev.rappel.engine.host.RunAs;
 import dev.rappel.engine.inventory.VaultDetector;
 import dev.rappel.engine.module.ArgumentTextKind;
 import dev.rappel.engine.module.DeclaredArgument;
@@ -8,11 +9,10 @@ import dev.rappel.engine.module.FileContent;
 import dev.rappel.engine.module.Module;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.ModuleSpec;
-import dev.rappel.engine.module.ModuleUseErrorCode;
-import dev.rappel.engine.module.RunAs;
 import dev.rappel.engine.module.Sha256;
 import dev.rappel.engine.playbook.model.TemplatedValue;
 import dev.rappel.engine.playbook.model.TemplatedValueEvaluator;
+import dev.rappel.engine.registry.ModuleUseErrorCode;
 import dev.rappel.engine.text.Diagnostic;
 import dev.rappel.engine.text.DiagnosticCollector;
 import dev.rappel.engine.text.KnownSecrets;

@@ -1,15 +1,15 @@
 package dev.rappel.engine.plan;
 
+import dev.rappel.engine.host.RunAs;
+import dev.rappel.engine.ledger.HiddenContent;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Change;
 import dev.rappel.engine.module.GuardVerdict;
-import dev.rappel.engine.module.HiddenContent;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.Module;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.ObservationMethod;
 import dev.rappel.engine.module.Remover;
-import dev.rappel.engine.module.RunAs;
 import dev.rappel.engine.module.ScriptResult;
 import dev.rappel.engine.text.Diagnostic;
 import dev.rappel.engine.text.Failure;

@@ -1,5 +1,6 @@
 package dev.rappel.engine.plan;
 
+import dev.rappel.engine.host.RunAs;
 import dev.rappel.engine.inventory.ConnectionSettings;
 import dev.rappel.engine.inventory.Host;
 import dev.rappel.engine.ledger.Alignment;
@@ -9,8 +10,6 @@ import dev.rappel.engine.ledger.Ledger;
 import dev.rappel.engine.ledger.Place;
 import dev.rappel.engine.module.Module;
 import dev.rappel.engine.module.ModuleSpec;
-import dev.rappel.engine.module.Modules;
-import dev.rappel.engine.module.RunAs;
 import dev.rappel.engine.module.ServiceClient;
 import dev.rappel.engine.playbook.model.BecomeSettings;
 import dev.rappel.engine.playbook.model.BuiltInNames;
@@ -19,6 +18,7 @@ import dev.rappel.engine.playbook.model.Playbook;
 import dev.rappel.engine.playbook.model.Task;
 import dev.rappel.engine.playbook.model.TemplatedValue;
 import dev.rappel.engine.playbook.model.TemplatedValueEvaluator;
+import dev.rappel.engine.registry.Modules;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.text.KnownSecrets;
 import dev.rappel.engine.text.SourceSpan;

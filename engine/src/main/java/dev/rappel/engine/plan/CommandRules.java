@@ -1,15 +1,15 @@
 package dev.rappel.engine.plan;
 
+import dev.rappel.engine.command.InferredEffects;
+import dev.rappel.engine.host.RunAs;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.GuardSettings;
 import dev.rappel.engine.module.GuardVerdict;
 import dev.rappel.engine.module.HostAccess;
-import dev.rappel.engine.module.InferredEffects;
-import dev.rappel.engine.module.RunAs;
 import dev.rappel.engine.module.ServiceMember;
-import dev.rappel.engine.module.TurnSettings;
 import dev.rappel.engine.module.UndeclaredDisruption;
 import dev.rappel.engine.playbook.model.Task;
+import dev.rappel.engine.settings.TurnSettings;
 import dev.rappel.engine.text.Failure;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,5 +1,6 @@
 package dev.rappel.engine.plan;
 
+import dev.rappel.engine.host.RunAs;
 import dev.rappel.engine.ledger.Interruption;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Disruption;
@@ -7,7 +8,6 @@ import dev.rappel.engine.module.GuardVerdict;
 import dev.rappel.engine.module.Handover;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.Parallel;
-import dev.rappel.engine.module.RunAs;
 import dev.rappel.engine.module.ServiceMember;
 import dev.rappel.engine.module.ServiceStart;
 import dev.rappel.engine.playbook.model.Play;

@@ -1,6 +1,6 @@
 package dev.rappel.engine.plan;
 
-import dev.rappel.engine.module.DisruptingCommand;
+import dev.rappel.engine.command.DisruptingCommand;
 import dev.rappel.engine.module.Disruption;
 import java.util.List;
 import java.util.Optional;

@@ -1,17 +1,17 @@
 package dev.rappel.engine.plan;
 
+import dev.rappel.engine.command.DisruptingCommand;
+import dev.rappel.engine.command.UserCommand;
+import dev.rappel.engine.host.RunAs;
 import dev.rappel.engine.ledger.Entry;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Change;
-import dev.rappel.engine.module.DisruptingCommand;
 import dev.rappel.engine.module.Disruption;
 import dev.rappel.engine.module.Effect;
 import dev.rappel.engine.module.GuardSettings;
 import dev.rappel.engine.module.Module;
-import dev.rappel.engine.module.RunAs;
 import dev.rappel.engine.module.ServiceStart;
 import dev.rappel.engine.module.UnitController;
-import dev.rappel.engine.module.UserCommand;
 import dev.rappel.engine.playbook.model.Task;
 import dev.rappel.engine.text.Failure;
 import java.util.ArrayList;

@@ -1,10 +1,10 @@
 package dev.rappel.engine.plan;
 
+import dev.rappel.engine.command.InferredEffects;
+import dev.rappel.engine.host.RunAs;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.GuardVerdict;
 import dev.rappel.engine.module.HostAccess;
-import dev.rappel.engine.module.InferredEffects;
-import dev.rappel.engine.module.RunAs;
 import dev.rappel.engine.module.ServiceStart;
 import dev.rappel.engine.playbook.model.Task;
 import dev.rappel.engine.text.Failure;

@@ -1,10 +1,10 @@
 package dev.rappel.engine.plan;
 
+import dev.rappel.engine.host.RunAs;
 import dev.rappel.engine.module.Disruption;
 import dev.rappel.engine.module.GuardSettings;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.MembersOnHost;
-import dev.rappel.engine.module.RunAs;
 import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.ServiceGuard;
 import dev.rappel.engine.text.Failure;

@@ -1,7 +1,7 @@
 package dev.rappel.engine.plan;
 
+import dev.rappel.engine.host.Hosts;
 import dev.rappel.engine.inventory.Inventory;
-import dev.rappel.engine.module.Hosts;
 import dev.rappel.engine.module.Parallel;
 import dev.rappel.engine.text.Failure;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package dev.rappel.engine.plan;
 
+import dev.rappel.engine.host.LocalFileDigest;
 import dev.rappel.engine.module.FileContent;
-import dev.rappel.engine.module.LocalFileDigest;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

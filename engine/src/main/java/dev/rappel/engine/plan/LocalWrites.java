@@ -1,10 +1,10 @@
 package dev.rappel.engine.plan;
 
+import dev.rappel.engine.host.Hosts;
+import dev.rappel.engine.host.RunAs;
 import dev.rappel.engine.module.Act;
-import dev.rappel.engine.module.Hosts;
 import dev.rappel.engine.module.LocalFileReader;
 import dev.rappel.engine.module.LocalFileWriter;
-import dev.rappel.engine.module.RunAs;
 import dev.rappel.engine.text.Failure;
 import java.io.IOException;
 import java.nio.file.InvalidPathException;

@@ -1,6 +1,6 @@
 package dev.rappel.engine.plan;
 
-import dev.rappel.engine.module.Hosts;
+import dev.rappel.engine.host.Hosts;
 import dev.rappel.engine.module.Parallel;
 import dev.rappel.engine.text.Failure;
 import java.util.List;

@@ -1,10 +1,10 @@
 package dev.rappel.engine.plan;
 
+import dev.rappel.engine.host.Hosts;
 import dev.rappel.engine.inventory.Host;
 import dev.rappel.engine.inventory.HostGroup;
 import dev.rappel.engine.inventory.Inventory;
 import dev.rappel.engine.module.HostAccess;
-import dev.rappel.engine.module.Hosts;
 import dev.rappel.engine.module.Parallel;
 import dev.rappel.engine.module.ServiceCluster;
 import dev.rappel.engine.playbook.model.Play;

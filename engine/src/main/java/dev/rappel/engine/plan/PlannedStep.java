@@ -1,11 +1,11 @@
 package dev.rappel.engine.plan;
 
+import dev.rappel.engine.command.DataChanges;
+import dev.rappel.engine.command.DisruptingCommand;
+import dev.rappel.engine.command.UserCommand;
 import dev.rappel.engine.module.Act;
-import dev.rappel.engine.module.DataChanges;
-import dev.rappel.engine.module.DisruptingCommand;
 import dev.rappel.engine.module.FileContent;
 import dev.rappel.engine.module.Step;
-import dev.rappel.engine.module.UserCommand;
 import dev.rappel.engine.playbook.model.ResultRules;
 import dev.rappel.engine.playbook.model.TemplatedValueEvaluator;
 import dev.rappel.engine.value.EvaluationResult;

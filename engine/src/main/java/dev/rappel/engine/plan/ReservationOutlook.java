@@ -1,10 +1,10 @@
 package dev.rappel.engine.plan;
 
+import dev.rappel.engine.host.HostClaim;
+import dev.rappel.engine.host.Hosts;
 import dev.rappel.engine.module.ClusterLease;
 import dev.rappel.engine.module.GuardVerdict;
 import dev.rappel.engine.module.HostAccess;
-import dev.rappel.engine.module.HostClaim;
-import dev.rappel.engine.module.Hosts;
 import dev.rappel.engine.module.ServiceCluster;
 import dev.rappel.engine.text.Failure;
 import java.time.Duration;

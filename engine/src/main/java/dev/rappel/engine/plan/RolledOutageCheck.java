@@ -1,6 +1,7 @@
 package dev.rappel.engine.plan;
 
-import dev.rappel.engine.module.DataChanges;
+import dev.rappel.engine.command.DataChanges;
+import dev.rappel.engine.command.ResetFinder;
 import dev.rappel.engine.module.MemberData;
 import dev.rappel.engine.module.ServiceGuard;
 import dev.rappel.engine.text.Failure;
@@ -96,7 +97,7 @@ final class RolledOutageCheck {
             PlannedStep step = work.get(i);
             boolean whileDown = i >= work.size() - own.size()
                     && step.task() >= downtime.begin().task();
-            Optional<MemberData.Reset> reset = data.get().findReset(changes.get(i), whileDown, configured);
+            Optional<MemberData.Reset> reset = new ResetFinder(data.get()).find(changes.get(i), whileDown, configured);
             if (reset.isPresent()) {
                 blocks.add(new Block(downtime.begin(), blocked(downtime, step, reset.get())));
                 return;

@@ -1,13 +1,13 @@
 package dev.rappel.engine.plan;
 
 import dev.rappel.engine.inventory.Host;
-import dev.rappel.engine.module.Modules;
 import dev.rappel.engine.playbook.model.BlockSection;
 import dev.rappel.engine.playbook.model.BuiltInNames;
 import dev.rappel.engine.playbook.model.Play;
 import dev.rappel.engine.playbook.model.ResultFormat;
 import dev.rappel.engine.playbook.model.Task;
 import dev.rappel.engine.playbook.model.TemplatedValueEvaluator;
+import dev.rappel.engine.registry.Modules;
 import dev.rappel.engine.value.EvaluationResult;
 import dev.rappel.engine.value.NameBindings;
 import dev.rappel.engine.value.Value;

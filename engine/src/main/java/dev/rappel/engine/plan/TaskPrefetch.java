@@ -1,9 +1,9 @@
 package dev.rappel.engine.plan;
 
+import dev.rappel.engine.host.Hosts;
 import dev.rappel.engine.inventory.Host;
-import dev.rappel.engine.module.Hosts;
 import dev.rappel.engine.module.Parallel;
-import dev.rappel.engine.module.Threads;
+import dev.rappel.engine.platform.Threads;
 import dev.rappel.engine.playbook.model.Play;
 import dev.rappel.engine.playbook.model.Task;
 import java.util.LinkedHashMap;

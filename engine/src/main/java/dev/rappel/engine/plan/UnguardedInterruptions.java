@@ -1,7 +1,7 @@
 package dev.rappel.engine.plan;
 
 import dev.rappel.engine.module.Disruption;
-import dev.rappel.engine.module.Modules;
+import dev.rappel.engine.registry.Modules;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;

@@ -2,9 +2,9 @@ package dev.rappel.engine.plan;
 
 import dev.rappel.engine.ledger.Entry;
 import dev.rappel.engine.module.Module;
-import dev.rappel.engine.module.Modules;
 import dev.rappel.engine.playbook.model.Play;
 import dev.rappel.engine.playbook.model.Task;
+import dev.rappel.engine.registry.Modules;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

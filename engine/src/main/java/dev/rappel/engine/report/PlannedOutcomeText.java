@@ -1,7 +1,7 @@
 package dev.rappel.engine.report;
 
+import dev.rappel.engine.ledger.HiddenContent;
 import dev.rappel.engine.module.Act;
-import dev.rappel.engine.module.HiddenContent;
 import dev.rappel.engine.plan.PlannedOutcome;
 import dev.rappel.engine.plan.TaskPlan;
 import dev.rappel.engine.text.TerminalCapabilities.TextStyle;

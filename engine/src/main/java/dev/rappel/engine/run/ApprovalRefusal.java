@@ -1,7 +1,7 @@
 package dev.rappel.engine.run;
 
+import dev.rappel.engine.ledger.HiddenContent;
 import dev.rappel.engine.module.Act;
-import dev.rappel.engine.module.HiddenContent;
 import dev.rappel.engine.plan.Allowance;
 import dev.rappel.engine.plan.PermitScope;
 import dev.rappel.engine.text.Failure;

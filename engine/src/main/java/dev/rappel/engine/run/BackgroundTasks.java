@@ -3,7 +3,7 @@ package dev.rappel.engine.run;
 import dev.rappel.engine.event.Event;
 import dev.rappel.engine.module.BackgroundTask;
 import dev.rappel.engine.module.ModuleCall;
-import dev.rappel.engine.module.Threads;
+import dev.rappel.engine.platform.Threads;
 import dev.rappel.engine.value.Value;
 import java.time.Duration;
 import java.util.LinkedHashMap;

@@ -1,9 +1,8 @@
 package dev.rappel.engine.run;
 
 import dev.rappel.engine.event.Event;
-import dev.rappel.engine.module.BackupIndex;
-import dev.rappel.engine.module.RetentionPolicy;
-import dev.rappel.engine.module.RunAs;
+import dev.rappel.engine.host.BackupIndex;
+import dev.rappel.engine.host.RunAs;
 import dev.rappel.engine.module.ScriptResult;
 import dev.rappel.engine.module.Step;
 import dev.rappel.engine.module.StepRunner;
@@ -11,6 +10,7 @@ import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.plan.MemberFinder;
 import dev.rappel.engine.plan.Plan;
 import dev.rappel.engine.playbook.model.Play;
+import dev.rappel.engine.settings.RetentionPolicy;
 import dev.rappel.engine.text.Failure;
 import java.util.ArrayList;
 import java.util.Collection;

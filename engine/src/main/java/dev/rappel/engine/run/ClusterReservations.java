@@ -1,14 +1,14 @@
 package dev.rappel.engine.run;
 
 import dev.rappel.engine.event.Event;
+import dev.rappel.engine.host.HostClaim;
+import dev.rappel.engine.host.Hosts;
 import dev.rappel.engine.inventory.Inventory;
-import dev.rappel.engine.module.HostClaim;
-import dev.rappel.engine.module.Hosts;
-import dev.rappel.engine.module.ReservationSettings;
 import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.ServiceCluster;
 import dev.rappel.engine.plan.AffectedMember;
 import dev.rappel.engine.plan.MemberHosts;
+import dev.rappel.engine.settings.ReservationSettings;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.DurationText;
 import java.time.Duration;

@@ -13,7 +13,7 @@ import dev.rappel.engine.text.Failure;
  */
 record ConnectionLoss(String title, String on, Failure failure) {
     /**
-     * Returns the failure for a host that has reconnected, after {@link dev.rappel.engine.module.Hosts} has killed
+     * Returns the failure for a host that has reconnected, after {@link dev.rappel.engine.host.Hosts} has killed
      * the interrupted command. The operator is asked to check the host only if the change is irreversible, because
      * other changes are rolled back and verified.
      */

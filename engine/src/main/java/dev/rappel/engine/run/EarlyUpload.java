@@ -1,16 +1,16 @@
 package dev.rappel.engine.run;
 
 import dev.rappel.engine.event.Event;
+import dev.rappel.engine.host.HostFileDigest;
+import dev.rappel.engine.host.RunAs;
 import dev.rappel.engine.module.FileContent;
 import dev.rappel.engine.module.HostAccess;
-import dev.rappel.engine.module.HostFileDigest;
-import dev.rappel.engine.module.RunAs;
 import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.Step;
-import dev.rappel.engine.module.Threads;
 import dev.rappel.engine.module.Upload;
 import dev.rappel.engine.plan.PlannedOutcome;
 import dev.rappel.engine.plan.PlayPlan;
+import dev.rappel.engine.platform.Threads;
 import dev.rappel.engine.playbook.model.Play;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;

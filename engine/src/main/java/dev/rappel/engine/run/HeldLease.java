@@ -1,8 +1,8 @@
 package dev.rappel.engine.run;
 
+import dev.rappel.engine.host.HostClaim;
 import dev.rappel.engine.module.ClusterLease;
-import dev.rappel.engine.module.HostClaim;
-import dev.rappel.engine.module.Threads;
+import dev.rappel.engine.platform.Threads;
 import dev.rappel.engine.text.Failure;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,6 +1,6 @@
 package dev.rappel.engine.run;
 
-import dev.rappel.engine.module.Hosts;
+import dev.rappel.engine.host.Hosts;
 import dev.rappel.engine.plan.CallResolution;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;

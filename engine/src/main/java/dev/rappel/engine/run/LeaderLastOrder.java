@@ -1,6 +1,6 @@
 package dev.rappel.engine.run;
 
-import dev.rappel.engine.module.RunAs;
+import dev.rappel.engine.host.RunAs;
 import dev.rappel.engine.plan.AffectedMember;
 import dev.rappel.engine.plan.Leaders;
 import dev.rappel.engine.plan.StrategyHostSorter;

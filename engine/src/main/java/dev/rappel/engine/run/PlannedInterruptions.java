@@ -1,13 +1,13 @@
 package dev.rappel.engine.run;
 
 import dev.rappel.engine.module.Handover;
-import dev.rappel.engine.module.Modules;
 import dev.rappel.engine.plan.GuardedCluster;
 import dev.rappel.engine.plan.PlannedOutcome;
 import dev.rappel.engine.plan.PlayPlan;
 import dev.rappel.engine.plan.TaskPlan;
 import dev.rappel.engine.playbook.model.Play;
 import dev.rappel.engine.playbook.model.Task;
+import dev.rappel.engine.registry.Modules;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;

@@ -1,10 +1,10 @@
 package dev.rappel.engine.run;
 
 import dev.rappel.engine.event.Event;
+import dev.rappel.engine.host.RunAs;
 import dev.rappel.engine.module.GuardVerdict;
 import dev.rappel.engine.module.Handover;
 import dev.rappel.engine.module.Parallel;
-import dev.rappel.engine.module.RunAs;
 import dev.rappel.engine.module.ServiceMember;
 import dev.rappel.engine.plan.AffectedMember;
 import dev.rappel.engine.plan.HostPartitions;

@@ -1,8 +1,8 @@
 package dev.rappel.engine.run;
 
 import dev.rappel.engine.event.Event;
+import dev.rappel.engine.host.RunAs;
 import dev.rappel.engine.module.HostAccess;
-import dev.rappel.engine.module.RunAs;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.DurationText;
 import java.time.Duration;

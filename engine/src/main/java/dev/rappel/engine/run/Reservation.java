@@ -1,7 +1,7 @@
 package dev.rappel.engine.run;
 
-import dev.rappel.engine.module.HostClaim;
-import dev.rappel.engine.module.Hosts;
+import dev.rappel.engine.host.HostClaim;
+import dev.rappel.engine.host.Hosts;
 import dev.rappel.engine.module.Parallel;
 import dev.rappel.engine.module.ServiceCluster;
 import dev.rappel.engine.plan.MemberHosts;

@@ -1,18 +1,18 @@
 package dev.rappel.engine.run;
 
+import dev.rappel.engine.command.InferredEffects;
 import dev.rappel.engine.ledger.Entry;
+import dev.rappel.engine.ledger.HadProcesses;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Disruption;
-import dev.rappel.engine.module.HadProcesses;
 import dev.rappel.engine.module.HostAccess;
-import dev.rappel.engine.module.InferredEffects;
 import dev.rappel.engine.module.ModuleCall;
-import dev.rappel.engine.module.RestartWatch;
 import dev.rappel.engine.module.ServiceStart;
 import dev.rappel.engine.module.UnitController;
 import dev.rappel.engine.plan.CallResolution;
 import dev.rappel.engine.plan.CommandRules;
 import dev.rappel.engine.plan.ResultJudge;
+import dev.rappel.engine.settings.RestartWatch;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.DurationText;
 import java.time.Duration;

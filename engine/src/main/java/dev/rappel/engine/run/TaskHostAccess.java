@@ -1,11 +1,11 @@
 package dev.rappel.engine.run;
 
 import dev.rappel.engine.event.Event;
+import dev.rappel.engine.host.ChangeId;
+import dev.rappel.engine.host.RunAs;
 import dev.rappel.engine.ledger.Entry;
 import dev.rappel.engine.module.BackgroundTask;
-import dev.rappel.engine.module.ChangeId;
 import dev.rappel.engine.module.HostAccess;
-import dev.rappel.engine.module.RunAs;
 import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.ScriptResult;
 import dev.rappel.engine.plan.AffectedMember;

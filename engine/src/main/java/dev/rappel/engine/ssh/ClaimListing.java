@@ -1,6 +1,6 @@
 package dev.rappel.engine.ssh;
 
-import dev.rappel.engine.module.HostClaim;
+import dev.rappel.engine.host.HostClaim;
 import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.ShellResource;
 import java.net.URLDecoder;

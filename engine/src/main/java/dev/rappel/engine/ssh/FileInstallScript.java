@@ -1,6 +1,6 @@
 package dev.rappel.engine.ssh;
 
-import dev.rappel.engine.module.HostFileDigest;
+import dev.rappel.engine.host.HostFileDigest;
 import dev.rappel.engine.ssh.shell.ShellProcessId;
 
 /**

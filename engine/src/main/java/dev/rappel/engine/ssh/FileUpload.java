@@ -1,8 +1,8 @@
 package dev.rappel.engine.ssh;
 
+import dev.rappel.engine.host.LocalFileDigest;
+import dev.rappel.engine.host.RunAs;
 import dev.rappel.engine.module.FileContent;
-import dev.rappel.engine.module.LocalFileDigest;
-import dev.rappel.engine.module.RunAs;
 import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.Upload;
 import dev.rappel.engine.ssh.shell.ProcessTree;

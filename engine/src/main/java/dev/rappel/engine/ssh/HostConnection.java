@@ -1,9 +1,9 @@
 package dev.rappel.engine.ssh;
 
+import dev.rappel.engine.host.HostClaim;
+import dev.rappel.engine.host.RunAs;
 import dev.rappel.engine.module.ConnectionCache;
-import dev.rappel.engine.module.HostClaim;
 import dev.rappel.engine.module.OutputListener;
-import dev.rappel.engine.module.RunAs;
 import dev.rappel.engine.module.Script;
 import dev.rappel.engine.ssh.config.SshTarget;
 import dev.rappel.engine.ssh.shell.ProcessTree;

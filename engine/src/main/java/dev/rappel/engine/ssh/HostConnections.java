@@ -1,10 +1,10 @@
 package dev.rappel.engine.ssh;
 
+import dev.rappel.engine.host.HostClaim;
+import dev.rappel.engine.host.Hosts;
+import dev.rappel.engine.host.RunAs;
 import dev.rappel.engine.module.HostAccess;
-import dev.rappel.engine.module.HostClaim;
-import dev.rappel.engine.module.Hosts;
-import dev.rappel.engine.module.RunAs;
-import dev.rappel.engine.module.Threads;
+import dev.rappel.engine.platform.Threads;
 import dev.rappel.engine.ssh.config.SshTarget;
 import dev.rappel.engine.ssh.keys.KeyPassphraseSource;
 import dev.rappel.engine.ssh.keys.SshAlgorithms;

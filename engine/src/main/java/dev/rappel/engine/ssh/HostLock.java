@@ -1,7 +1,7 @@
 package dev.rappel.engine.ssh;
 
+import dev.rappel.engine.host.RunAs;
 import dev.rappel.engine.module.HostAccess;
-import dev.rappel.engine.module.RunAs;
 import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.ShellResource;
 import dev.rappel.engine.ssh.shell.OrphanedScript;

@@ -1,6 +1,6 @@
 package dev.rappel.engine.ssh;
 
-import dev.rappel.engine.module.Threads;
+import dev.rappel.engine.platform.Threads;
 import dev.rappel.engine.ssh.shell.RemoteCommand;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,6 +1,6 @@
 package dev.rappel.engine.ssh;
 
-import dev.rappel.engine.module.RunAs;
+import dev.rappel.engine.host.RunAs;
 import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.ScriptResult;
 import dev.rappel.engine.text.Failure;

@@ -1,10 +1,10 @@
 package dev.rappel.engine.ssh;
 
-import dev.rappel.engine.module.HostClaim;
-import dev.rappel.engine.module.RunAs;
+import dev.rappel.engine.host.HostClaim;
+import dev.rappel.engine.host.RunAs;
 import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.ShellResource;
-import dev.rappel.engine.module.Threads;
+import dev.rappel.engine.platform.Threads;
 import dev.rappel.engine.ssh.shell.ProcessTree;
 import dev.rappel.engine.ssh.shell.RemoteCommand;
 import dev.rappel.engine.ssh.shell.SudoShell;

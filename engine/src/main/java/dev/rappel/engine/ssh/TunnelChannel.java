@@ -1,7 +1,7 @@
 package dev.rappel.engine.ssh;
 
 import dev.rappel.engine.module.PortReason;
-import dev.rappel.engine.module.Threads;
+import dev.rappel.engine.platform.Threads;
 import dev.rappel.engine.ssh.transport.SshConnection;
 import dev.rappel.engine.text.Failure;
 import java.io.IOException;

@@ -2,7 +2,7 @@ package dev.rappel.engine.ledger;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rappel.engine.module.RunAs;
+import dev.rappel.engine.host.RunAs;
 import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.text.Failure;
 import java.util.List;

@@ -3,6 +3,7 @@ package dev.rappel.engine.module;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.rappel.engine.registry.Modules;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Doc;
 import dev.rappel.engine.value.ExampleValue;
@@ -220,7 +221,7 @@ final class ModuleContractTest {
         ModuleCall<WordArguments> call = ModuleCall.of(new WordArguments("/w", "new"));
         Act restart = new Act(Act.Kind.INTERRUPT, "/w", "restart", Optional.empty(), true, List.of());
         assertThatThrownBy(() -> module.guard(host, call, restart))
-                .hasMessage("word has no guard and declares no disruption for: /w  restart");
+                .hasMessageEndingWith("WordModule has no guard and declares no disruption for: /w  restart");
     }
 
     @Test

@@ -1,5 +1,6 @@
 package dev.rappel.engine.module;
 
+import dev.rappel.engine.registry.Modules;
 import java.util.List;
 
 /** An installation with one module in it. */

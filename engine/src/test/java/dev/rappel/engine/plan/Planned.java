@@ -3,15 +3,15 @@ package dev.rappel.engine.plan;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rappel.engine.Session;
+import dev.rappel.engine.host.Hosts;
 import dev.rappel.engine.inventory.ConnectionSettings;
 import dev.rappel.engine.inventory.Host;
 import dev.rappel.engine.inventory.Inventory;
 import dev.rappel.engine.inventory.InventoryReader;
-import dev.rappel.engine.module.Hosts;
-import dev.rappel.engine.module.Modules;
 import dev.rappel.engine.playbook.model.Playbook;
 import dev.rappel.engine.playbook.read.PlaybookContext;
 import dev.rappel.engine.playbook.read.PlaybookReader;
+import dev.rappel.engine.registry.Modules;
 import dev.rappel.engine.text.DiagnosticCollector;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.text.KnownSecrets;

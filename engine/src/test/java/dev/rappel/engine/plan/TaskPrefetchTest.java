@@ -2,23 +2,23 @@ package dev.rappel.engine.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rappel.engine.host.Hosts;
+import dev.rappel.engine.host.RunAs;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Change;
 import dev.rappel.engine.module.ConnectionCache;
 import dev.rappel.engine.module.DeclaredOutput;
 import dev.rappel.engine.module.HostAccess;
-import dev.rappel.engine.module.Hosts;
 import dev.rappel.engine.module.Module;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.ModuleSpec;
-import dev.rappel.engine.module.Modules;
 import dev.rappel.engine.module.ObservationMethod;
 import dev.rappel.engine.module.OnlyModule;
-import dev.rappel.engine.module.RunAs;
 import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.ScriptResult;
 import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.module.Upload;
+import dev.rappel.engine.registry.Modules;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.text.KnownSecrets;
 import dev.rappel.engine.value.Value;

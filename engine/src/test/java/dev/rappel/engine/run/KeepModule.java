@@ -1,5 +1,6 @@
 package dev.rappel.engine.run;
 
+import dev.rappel.engine.command.InferredEffects;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Change;
 import dev.rappel.engine.module.DeclaredOutput;
@@ -7,11 +8,9 @@ import dev.rappel.engine.module.Disruption;
 import dev.rappel.engine.module.FileContent;
 import dev.rappel.engine.module.GuardVerdict;
 import dev.rappel.engine.module.HostAccess;
-import dev.rappel.engine.module.InferredEffects;
 import dev.rappel.engine.module.Module;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.ModuleSpec;
-import dev.rappel.engine.module.Modules;
 import dev.rappel.engine.module.ObservationMethod;
 import dev.rappel.engine.module.OnlyModule;
 import dev.rappel.engine.module.Script;
@@ -20,6 +19,7 @@ import dev.rappel.engine.module.Step;
 import dev.rappel.engine.module.UndeclaredDisruption;
 import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.module.Upload;
+import dev.rappel.engine.registry.Modules;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.DefaultValue;
 import dev.rappel.engine.value.Value;

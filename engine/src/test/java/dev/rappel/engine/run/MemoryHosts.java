@@ -1,11 +1,11 @@
 package dev.rappel.engine.run;
 
-import dev.rappel.engine.module.BackupIndex;
+import dev.rappel.engine.host.BackupIndex;
+import dev.rappel.engine.host.HostClaim;
+import dev.rappel.engine.host.Hosts;
+import dev.rappel.engine.host.RunAs;
 import dev.rappel.engine.module.ConnectionCache;
 import dev.rappel.engine.module.HostAccess;
-import dev.rappel.engine.module.HostClaim;
-import dev.rappel.engine.module.Hosts;
-import dev.rappel.engine.module.RunAs;
 import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.ScriptResult;
 import dev.rappel.engine.module.Upload;

@@ -2,10 +2,10 @@ package dev.rappel.engine.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rappel.engine.module.Modules;
 import dev.rappel.engine.plan.Planned;
 import dev.rappel.engine.plan.PlayPlan;
 import dev.rappel.engine.plan.TaskPlan;
+import dev.rappel.engine.registry.Modules;
 import dev.rappel.engine.text.KnownSecrets;
 import java.util.List;
 import java.util.stream.Collectors;

@@ -8,16 +8,16 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.rappel.engine.event.Event;
 import dev.rappel.engine.event.RecordedRun;
+import dev.rappel.engine.host.RunAs;
 import dev.rappel.engine.ledger.Entry;
 import dev.rappel.engine.ledger.Invocation;
 import dev.rappel.engine.ledger.Place;
 import dev.rappel.engine.ledger.RollbackScope;
 import dev.rappel.engine.module.Act;
-import dev.rappel.engine.module.Modules;
 import dev.rappel.engine.module.OnlyModule;
-import dev.rappel.engine.module.RunAs;
 import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.plan.PlannedOutcome;
+import dev.rappel.engine.registry.Modules;
 import dev.rappel.engine.text.Failure;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import dev.rappel.engine.event.Event;
 import dev.rappel.engine.event.JournalReader;
+import dev.rappel.engine.host.HostClaim;
 import dev.rappel.engine.module.Handover;
-import dev.rappel.engine.module.HostClaim;
 import dev.rappel.engine.module.ServiceCluster;
 import dev.rappel.engine.plan.GuardedCluster;
 import dev.rappel.engine.plan.PlannedOutcome;

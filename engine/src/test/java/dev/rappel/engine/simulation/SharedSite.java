@@ -1,10 +1,10 @@
 package dev.rappel.engine.simulation;
 
+import dev.rappel.engine.host.HostClaim;
+import dev.rappel.engine.host.Hosts;
+import dev.rappel.engine.host.RunAs;
 import dev.rappel.engine.module.ClusterLease;
 import dev.rappel.engine.module.HostAccess;
-import dev.rappel.engine.module.HostClaim;
-import dev.rappel.engine.module.Hosts;
-import dev.rappel.engine.module.RunAs;
 import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.ScriptResult;
 import dev.rappel.engine.module.ServiceCluster;

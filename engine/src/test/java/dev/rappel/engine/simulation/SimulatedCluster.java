@@ -1,10 +1,10 @@
 package dev.rappel.engine.simulation;
 
-import dev.rappel.engine.module.ChangeId;
+import dev.rappel.engine.host.ChangeId;
+import dev.rappel.engine.host.Hosts;
+import dev.rappel.engine.host.RunAs;
 import dev.rappel.engine.module.ConnectionCache;
 import dev.rappel.engine.module.HostAccess;
-import dev.rappel.engine.module.Hosts;
-import dev.rappel.engine.module.RunAs;
 import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.ScriptResult;
 import dev.rappel.engine.module.Step;

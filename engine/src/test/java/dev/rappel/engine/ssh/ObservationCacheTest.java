@@ -2,7 +2,7 @@ package dev.rappel.engine.ssh;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rappel.engine.module.RunAs;
+import dev.rappel.engine.host.RunAs;
 import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.ScriptResult;
 import java.time.Duration;

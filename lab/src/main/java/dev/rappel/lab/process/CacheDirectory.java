@@ -1,6 +1,6 @@
 package dev.rappel.lab.process;
 
-import dev.rappel.engine.module.UserCacheDirectory;
+import dev.rappel.engine.platform.UserCacheDirectory;
 import java.nio.file.Path;
 
 /**

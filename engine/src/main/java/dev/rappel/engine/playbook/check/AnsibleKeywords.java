@@ -1,7 +1,7 @@
 package dev.rappel.engine.playbook.check;
 
-import dev.rappel.engine.module.Modules;
 import dev.rappel.engine.playbook.model.PlaybookErrorCode;
+import dev.rappel.engine.registry.Modules;
 import dev.rappel.engine.text.Diagnostic;
 import dev.rappel.engine.value.UntypedDecoder;
 import dev.rappel.engine.value.Value;

@@ -1,7 +1,7 @@
 package dev.rappel.engine.playbook.check;
 
 import dev.rappel.engine.module.ModuleSpec;
-import dev.rappel.engine.module.ModuleUseErrorCode;
+import dev.rappel.engine.registry.ModuleUseErrorCode;
 import dev.rappel.engine.text.Diagnostic;
 import dev.rappel.engine.value.EmbeddedPosition;
 import dev.rappel.engine.value.YamlNode;

@@ -1,6 +1,6 @@
 package dev.rappel.engine.playbook.check;
 
-import dev.rappel.engine.module.DisruptingCommand;
+import dev.rappel.engine.command.DisruptingCommand;
 import dev.rappel.engine.playbook.model.PlaybookErrorCode;
 import dev.rappel.engine.playbook.model.Task;
 import dev.rappel.engine.playbook.model.TemplatedValue;

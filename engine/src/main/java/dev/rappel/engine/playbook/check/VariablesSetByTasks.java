@@ -1,12 +1,12 @@
 package dev.rappel.engine.playbook.check;
 
 import dev.rappel.engine.module.ModuleSpec;
-import dev.rappel.engine.module.Modules;
 import dev.rappel.engine.playbook.model.BlockSection;
 import dev.rappel.engine.playbook.model.BuiltInNames;
 import dev.rappel.engine.playbook.model.PlaybookErrorCode;
 import dev.rappel.engine.playbook.model.TaskKeywords;
 import dev.rappel.engine.playbook.model.TypeInference;
+import dev.rappel.engine.registry.Modules;
 import dev.rappel.engine.text.Diagnostic;
 import dev.rappel.engine.text.DiagnosticCollector;
 import dev.rappel.engine.text.SourceSpan;

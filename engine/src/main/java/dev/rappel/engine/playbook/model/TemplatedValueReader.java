@@ -2,7 +2,7 @@ package dev.rappel.engine.playbook.model;
 
 import dev.rappel.engine.expr.CelExpression;
 import dev.rappel.engine.expr.Expression;
-import dev.rappel.engine.module.ModuleUseErrorCode;
+import dev.rappel.engine.registry.ModuleUseErrorCode;
 import dev.rappel.engine.template.Template;
 import dev.rappel.engine.text.Diagnostic;
 import dev.rappel.engine.text.DiagnosticCollector;

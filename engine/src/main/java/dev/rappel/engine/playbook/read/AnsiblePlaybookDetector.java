@@ -1,11 +1,11 @@
 package dev.rappel.engine.playbook.read;
 
 import dev.rappel.engine.expr.ExpressionErrorCode;
-import dev.rappel.engine.module.ModuleUseErrorCode;
-import dev.rappel.engine.module.Modules;
 import dev.rappel.engine.playbook.check.AnsibleKeywords;
 import dev.rappel.engine.playbook.model.PlaybookErrorCode;
 import dev.rappel.engine.playbook.read.PlaybookDraft.PlayDraft;
+import dev.rappel.engine.registry.ModuleUseErrorCode;
+import dev.rappel.engine.registry.Modules;
 import dev.rappel.engine.template.TemplateErrorCode;
 import dev.rappel.engine.text.Diagnostic;
 import dev.rappel.engine.text.SourceSpan;

@@ -239,7 +239,7 @@ final class IncludeResolver {
     }
 
     static String plain(String word) {
-        return dev.rappel.engine.module.Modules.plainName(word);
+        return dev.rappel.engine.registry.Modules.plainName(word);
     }
 
     /** Rejects keywords that are not allowed on an include or import. */

@@ -5,8 +5,8 @@ import dev.rappel.engine.inventory.Inventory;
 import dev.rappel.engine.inventory.InventoryVariable;
 import dev.rappel.engine.inventory.VariableLayers;
 import dev.rappel.engine.inventory.VariableOrigin;
-import dev.rappel.engine.module.Modules;
 import dev.rappel.engine.playbook.model.TagSelection;
+import dev.rappel.engine.registry.Modules;
 import java.util.List;
 import java.util.Optional;
 

@@ -1,8 +1,8 @@
 package dev.rappel.engine.playbook.read;
 
-import dev.rappel.engine.module.Modules;
 import dev.rappel.engine.playbook.model.BlockSection;
 import dev.rappel.engine.playbook.model.DiagnosticPhrases;
+import dev.rappel.engine.registry.Modules;
 import dev.rappel.engine.value.YamlNode;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
 package dev.rappel.engine.ssh.config;
 
-import dev.rappel.engine.module.Threads;
+import dev.rappel.engine.platform.Threads;
 import dev.rappel.engine.ssh.keys.KnownHosts;
 import dev.rappel.engine.ssh.keys.PublicKeyBlob;
 import dev.rappel.engine.text.Failure;

@@ -1,6 +1,6 @@
 package dev.rappel.engine.ssh.config;
 
-import dev.rappel.engine.module.HomeDirectory;
+import dev.rappel.engine.platform.HomeDirectory;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.UnknownHostException;

@@ -1,6 +1,6 @@
 package dev.rappel.engine.ssh.config;
 
-import dev.rappel.engine.module.Threads;
+import dev.rappel.engine.platform.Threads;
 import dev.rappel.engine.text.Failure;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -1,6 +1,6 @@
 package dev.rappel.engine.ssh.keys;
 
-import dev.rappel.engine.module.Threads;
+import dev.rappel.engine.platform.Threads;
 import java.io.EOFException;
 import java.io.IOException;
 import java.net.StandardProtocolFamily;

@@ -1,6 +1,6 @@
 package dev.rappel.engine.ssh.keys;
 
-import dev.rappel.engine.module.NativeCrypto;
+import dev.rappel.engine.platform.NativeCrypto;
 import java.security.Provider;
 import java.security.Security;
 import java.util.Arrays;

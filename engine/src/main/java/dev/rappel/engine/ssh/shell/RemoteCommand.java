@@ -1,6 +1,6 @@
 package dev.rappel.engine.ssh.shell;
 
-import dev.rappel.engine.module.Threads;
+import dev.rappel.engine.platform.Threads;
 import dev.rappel.engine.ssh.transport.CommandChannel;
 import dev.rappel.engine.ssh.transport.Connection;
 import java.io.IOException;

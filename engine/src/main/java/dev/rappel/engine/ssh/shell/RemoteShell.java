@@ -1,8 +1,8 @@
 package dev.rappel.engine.ssh.shell;
 
-import dev.rappel.engine.module.FileStatusBatch;
+import dev.rappel.engine.host.FileStatusBatch;
+import dev.rappel.engine.host.RunAs;
 import dev.rappel.engine.module.OutputListener;
-import dev.rappel.engine.module.RunAs;
 import dev.rappel.engine.module.Script;
 import dev.rappel.engine.ssh.transport.Connection;
 import dev.rappel.engine.ssh.transport.ShellQuoting;

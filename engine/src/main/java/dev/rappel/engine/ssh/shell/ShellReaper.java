@@ -1,6 +1,6 @@
 package dev.rappel.engine.ssh.shell;
 
-import dev.rappel.engine.module.RunAs;
+import dev.rappel.engine.host.RunAs;
 import dev.rappel.engine.ssh.transport.ShellQuoting;
 import dev.rappel.engine.text.Failure;
 import java.io.IOException;

@@ -1,6 +1,6 @@
 package dev.rappel.engine.ssh.transport;
 
-import dev.rappel.engine.module.Threads;
+import dev.rappel.engine.platform.Threads;
 import dev.rappel.engine.ssh.config.LocalUserAndHost;
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,8 +1,9 @@
 package dev.rappel.modules.command;
 
+import dev.rappel.engine.command.DisruptingCommand;
+import dev.rappel.engine.command.UserCommand;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Change;
-import dev.rappel.engine.module.DisruptingCommand;
 import dev.rappel.engine.module.Effect;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.ModuleCall;
@@ -14,7 +15,6 @@ import dev.rappel.engine.module.ScriptResult;
 import dev.rappel.engine.module.Step;
 import dev.rappel.engine.module.UndeclaredDisruption;
 import dev.rappel.engine.module.Undo;
-import dev.rappel.engine.module.UserCommand;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
 import dev.rappel.modules.ScriptFactory;

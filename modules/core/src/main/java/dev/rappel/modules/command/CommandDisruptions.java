@@ -1,9 +1,9 @@
 package dev.rappel.modules.command;
 
-import dev.rappel.engine.module.DisruptingCommand;
+import dev.rappel.engine.command.DisruptingCommand;
+import dev.rappel.engine.command.InferredEffects;
 import dev.rappel.engine.module.Disruption;
 import dev.rappel.engine.module.Effect;
-import dev.rappel.engine.module.InferredEffects;
 import dev.rappel.engine.module.ServiceStart;
 import dev.rappel.engine.module.UndeclaredDisruption;
 import dev.rappel.modules.systemd.PlannedUnitState;

@@ -1,8 +1,8 @@
 package dev.rappel.modules.command;
 
+import dev.rappel.engine.command.DisruptingCommand;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Change;
-import dev.rappel.engine.module.DisruptingCommand;
 import dev.rappel.engine.module.Effect;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.ModuleCall;

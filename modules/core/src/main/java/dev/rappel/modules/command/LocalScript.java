@@ -1,6 +1,6 @@
 package dev.rappel.modules.command;
 
-import dev.rappel.engine.module.DisruptingCommand;
+import dev.rappel.engine.command.DisruptingCommand;
 import dev.rappel.engine.text.Failure;
 import java.io.IOException;
 import java.nio.charset.CharacterCodingException;

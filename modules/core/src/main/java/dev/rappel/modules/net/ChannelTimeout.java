@@ -1,6 +1,6 @@
 package dev.rappel.modules.net;
 
-import dev.rappel.engine.module.Threads;
+import dev.rappel.engine.platform.Threads;
 import java.io.IOException;
 import java.net.SocketTimeoutException;
 import java.nio.channels.ByteChannel;

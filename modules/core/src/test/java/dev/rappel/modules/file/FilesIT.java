@@ -3,14 +3,14 @@ package dev.rappel.modules.file;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.rappel.engine.module.BackupIndex;
+import dev.rappel.engine.host.BackupIndex;
 import dev.rappel.engine.module.Change;
 import dev.rappel.engine.module.FileContent;
 import dev.rappel.engine.module.ModuleCall;
-import dev.rappel.engine.module.RetentionPolicy;
 import dev.rappel.engine.module.Sha256;
 import dev.rappel.engine.module.Step;
 import dev.rappel.engine.module.Undo;
+import dev.rappel.engine.settings.RetentionPolicy;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.DataSize;
 import dev.rappel.engine.value.FileMode;

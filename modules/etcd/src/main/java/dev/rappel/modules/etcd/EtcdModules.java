@@ -2,7 +2,7 @@ package dev.rappel.modules.etcd;
 
 import dev.rappel.engine.module.ModuleRegistration;
 import dev.rappel.engine.module.ModuleSource;
-import dev.rappel.engine.module.UserCacheDirectory;
+import dev.rappel.engine.platform.UserCacheDirectory;
 import dev.rappel.modules.etcd.availability.AvailabilityModule;
 import dev.rappel.modules.etcd.certificates.CertificateFilesModule;
 import dev.rappel.modules.etcd.certificates.ExpiredCaRestartModule;

@@ -1,9 +1,9 @@
 package dev.rappel.modules.etcd;
 
+import dev.rappel.engine.host.RunAs;
 import dev.rappel.engine.module.BackgroundTask;
 import dev.rappel.engine.module.ConnectionCache;
 import dev.rappel.engine.module.HostAccess;
-import dev.rappel.engine.module.RunAs;
 import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.ScriptResult;
 import dev.rappel.engine.module.Upload;

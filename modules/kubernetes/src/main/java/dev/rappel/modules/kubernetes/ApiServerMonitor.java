@@ -2,7 +2,7 @@ package dev.rappel.modules.kubernetes;
 
 import dev.rappel.engine.module.BackgroundTask;
 import dev.rappel.engine.module.HostAccess;
-import dev.rappel.engine.module.Threads;
+import dev.rappel.engine.platform.Threads;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
 import dev.rappel.modules.Countdown;

@@ -1,7 +1,7 @@
 package dev.rappel.modules.file.ansible;
 
+import dev.rappel.engine.host.LocalFileDigest;
 import dev.rappel.engine.module.FileContent;
-import dev.rappel.engine.module.LocalFileDigest;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.file.path.PathEntry;
 import dev.rappel.modules.file.path.PathQuery;

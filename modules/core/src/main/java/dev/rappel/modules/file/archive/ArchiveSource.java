@@ -1,8 +1,8 @@
 package dev.rappel.modules.file.archive;
 
+import dev.rappel.engine.host.LocalFileDigest;
 import dev.rappel.engine.module.FileContent;
 import dev.rappel.engine.module.HostAccess;
-import dev.rappel.engine.module.LocalFileDigest;
 import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.ScriptResult;
 import dev.rappel.engine.module.Step;

@@ -1,7 +1,7 @@
 package dev.rappel.modules.file.path;
 
-import dev.rappel.engine.module.BackupIndex;
-import dev.rappel.engine.module.ChangeId;
+import dev.rappel.engine.host.BackupIndex;
+import dev.rappel.engine.host.ChangeId;
 import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.ShellResource;
 import dev.rappel.engine.module.Step;

@@ -1,6 +1,6 @@
 package dev.rappel.modules.file.path;
 
-import dev.rappel.engine.module.HostFileDigest;
+import dev.rappel.engine.host.HostFileDigest;
 import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.ScriptResult;
 import dev.rappel.engine.text.Failure;

@@ -2,10 +2,10 @@ package dev.rappel.modules.file.ansible;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rappel.engine.module.BackupIndex;
-import dev.rappel.engine.module.RetentionPolicy;
+import dev.rappel.engine.host.BackupIndex;
 import dev.rappel.engine.module.Step;
 import dev.rappel.engine.module.Undo;
+import dev.rappel.engine.settings.RetentionPolicy;
 import dev.rappel.engine.value.DataSize;
 import dev.rappel.testkit.Rounds;
 import java.util.ArrayList;

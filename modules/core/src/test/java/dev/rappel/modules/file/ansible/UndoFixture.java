@@ -2,9 +2,9 @@ package dev.rappel.modules.file.ansible;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rappel.engine.host.ChangeId;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Change;
-import dev.rappel.engine.module.ChangeId;
 import dev.rappel.engine.module.Module;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.Step;

@@ -2,7 +2,7 @@ package dev.rappel.modules.file.path;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rappel.engine.module.FileStatusBatch;
+import dev.rappel.engine.host.FileStatusBatch;
 import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.Sha256;
 import dev.rappel.testkit.LocalHost;

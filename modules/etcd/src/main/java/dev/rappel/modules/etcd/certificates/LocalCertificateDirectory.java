@@ -1,7 +1,7 @@
 package dev.rappel.modules.etcd.certificates;
 
+import dev.rappel.engine.host.LocalFileDigest;
 import dev.rappel.engine.module.FileContent;
-import dev.rappel.engine.module.LocalFileDigest;
 import dev.rappel.engine.text.Failure;
 import java.io.IOException;
 import java.io.UncheckedIOException;

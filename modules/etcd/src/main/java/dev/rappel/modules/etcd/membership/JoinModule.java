@@ -1,10 +1,10 @@
 package dev.rappel.modules.etcd.membership;
 
+import dev.rappel.engine.host.LocalFileDigest;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Change;
 import dev.rappel.engine.module.FileContent;
 import dev.rappel.engine.module.HostAccess;
-import dev.rappel.engine.module.LocalFileDigest;
 import dev.rappel.engine.module.Module;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.ModuleSpec;

@@ -2,7 +2,7 @@ package dev.rappel.modules.etcd.snapshot;
 
 import dev.rappel.engine.module.FileContent;
 import dev.rappel.engine.module.Sha256;
-import dev.rappel.engine.module.UserCacheDirectory;
+import dev.rappel.engine.platform.UserCacheDirectory;
 import dev.rappel.engine.text.Failure;
 import java.io.IOException;
 import java.io.InputStream;

@@ -2,9 +2,10 @@ package dev.rappel.modules.etcd.guard;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rappel.engine.module.DataChanges;
+import dev.rappel.engine.command.DataChanges;
+import dev.rappel.engine.command.ResetFinder;
+import dev.rappel.engine.command.UserCommand;
 import dev.rappel.engine.module.MemberData;
-import dev.rappel.engine.module.UserCommand;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -16,8 +17,11 @@ final class EtcdDataTest {
     private static final MemberData DATA = EtcdData.of(List.of("/var/lib/etcd"), Optional.of("/wal"));
 
     private static Optional<MemberData.Reset> reset(String script) {
-        return DATA.findReset(
-                DataChanges.of(List.of(UserCommand.ofScript(script, "", Map.of())), DATA.variables()), true, List.of());
+        return new ResetFinder(DATA)
+                .find(
+                        DataChanges.of(List.of(UserCommand.ofScript(script, "", Map.of())), DATA.variables()),
+                        true,
+                        List.of());
     }
 
     @ParameterizedTest

@@ -2,10 +2,10 @@ package dev.rappel.modules.etcd.host;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rappel.engine.host.LocalFileDigest;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Change;
 import dev.rappel.engine.module.FileContent;
-import dev.rappel.engine.module.LocalFileDigest;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.ScriptResult;

@@ -1,8 +1,8 @@
 package dev.rappel.modules.etcd.host.binary;
 
+import dev.rappel.engine.host.LocalFileDigest;
 import dev.rappel.engine.module.FileContent;
-import dev.rappel.engine.module.LocalFileDigest;
-import dev.rappel.engine.module.UserCacheDirectory;
+import dev.rappel.engine.platform.UserCacheDirectory;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.etcd.host.member.BinaryVersionCache;
 import java.io.IOException;

@@ -1,6 +1,6 @@
 package dev.rappel.modules.etcd.host.binary;
 
-import dev.rappel.engine.module.UserCacheDirectory;
+import dev.rappel.engine.platform.UserCacheDirectory;
 import dev.rappel.engine.text.Failure;
 import java.io.BufferedInputStream;
 import java.io.IOException;

@@ -1,0 +1,34 @@
+package dev.rappel.engine.command;
+
+import dev.rappel.engine.module.ModuleCall;
+import dev.rappel.engine.module.UnitController;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * A command that a task runs.
+ *
+ * @param arguments the program and its arguments
+ * @param input its standard input
+ * @param directory its working directory; an empty string if it is unknown
+ */
+public record UserCommand(List<String> arguments, String input, String directory, Map<String, String> environment) {
+    public UserCommand {
+        arguments = List.copyOf(arguments);
+        environment = Map.copyOf(environment);
+    }
+
+    /** A module that runs the user's commands. */
+    public interface Source<A extends Record, S> extends UnitController<A, S> {
+        /** Returns the commands that a call runs. Does not contact a host. */
+        List<UserCommand> userCommands(ModuleCall<A> call);
+    }
+
+    public static UserCommand ofScript(String script, String directory, Map<String, String> environment) {
+        return new UserCommand(List.of("sh", "-c", script), "", directory, environment);
+    }
+
+    public List<DisruptingCommand> disruptingCommands() {
+        return DisruptingCommand.inArguments(arguments, input);
+    }
+}

@@ -1,0 +1,54 @@
+package dev.rappel.engine.platform;
+
+import java.security.Provider;
+import java.security.Security;
+import java.util.Optional;
+import java.util.Set;
+import org.conscrypt.Conscrypt;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Routes SHA-256 and AES-GCM, used for hashing large files and for snapshots over TLS, to
+ * Conscrypt's native code throughout the JVM. Native code needs no warm-up, whereas the JDK's
+ * implementations are fast only after C2 compilation, which Rappel's commands disable.
+ */
+public final class NativeCrypto extends Provider {
+    private static final long serialVersionUID = 1L;
+
+    private static final Set<String> BULK = Set.of("Cipher AES/GCM/NoPadding", "MessageDigest SHA-256");
+
+    /** Holds the provider, which is initialized lazily because loading it takes tens of milliseconds. */
+    private static final class Loaded {
+        static final Optional<Provider> PROVIDER = load();
+
+        private static Optional<Provider> load() {
+            try {
+                Provider conscrypt = Conscrypt.newProvider();
+                int _ = Security.insertProviderAt(new NativeCrypto(conscrypt), 1);
+                return Optional.of(conscrypt);
+            } catch (LinkageError e) {
+                return Optional.empty();
+            }
+        }
+    }
+
+    private final transient Provider conscrypt;
+
+    private NativeCrypto(Provider conscrypt) {
+        super("RappelNative", "1", "native bulk hashing and encryption");
+        this.conscrypt = conscrypt;
+    }
+
+    /**
+     * Returns the Conscrypt provider, or empty if it is unavailable on this platform, such as
+     * without glibc. The first call installs it for the whole JVM.
+     */
+    public static Optional<Provider> get() {
+        return Loaded.PROVIDER;
+    }
+
+    @Override
+    public @Nullable Service getService(String type, String algorithm) {
+        return BULK.contains(type + " " + algorithm) ? conscrypt.getService(type, algorithm) : null;
+    }
+}

@@ -1,0 +1,9 @@
+/**
+ * The control machine's JVM and account: threads, native cryptography, and the user's directories.
+ *
+ * <p>Must not depend on modules, hosts or playbooks.
+ */
+@NullMarked
+package dev.rappel.engine.platform;
+
+import org.jspecify.annotations.NullMarked;
