@@ -129,6 +129,7 @@
         version: "{{etcd_step_version}}"
         archive: "{{etcd_archive}}"
         image_archive: "{{etcd_image_archive}}"
+      register: replacement
 
     - name: Check whether a restart is needed
       etcd.start:
@@ -163,14 +164,14 @@
         msg: >-
           the next kubeadm upgrade will overwrite the image in the manifest: set etcd.local.imageTag in its
           ClusterConfiguration
-      when: binary.runs_as == 'static_pod'
+      when: binary.runs_as == 'static_pod' && replacement.changed
 
     - name: Reminder to pin the container image
       debug:
         msg: >-
           a tool that writes the unit or its script, such as Kubespray, will restore the previous image: set the new one
           there too
-      when: binary.runs_as == 'container'
+      when: binary.runs_as == 'container' && replacement.changed
 
     - name: Verify the cluster
       etcd.verify:

@@ -149,7 +149,8 @@ final class ContainerEnginesIT {
         assertThat(onEachHost("cat " + imageFile))
                 .allSatisfy((host, text) ->
                         assertThat(text).isEqualTo(before.get(host).replace(":v3.7.1", ":v3.6.14")));
-        assertThat(run(roll, 0, TestRoll.DOWN)).contains("No changes");
+        assertThat(resumed.out()).contains("Kubespray");
+        assertThat(run(roll, 0, TestRoll.DOWN)).contains("No changes").doesNotContain("Kubespray");
 
         run(roll, 0, TestRoll.CANCEL);
         roll.assertAllOn(OLD.toString());
