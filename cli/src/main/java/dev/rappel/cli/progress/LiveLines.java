@@ -10,11 +10,14 @@ import org.jline.utils.Display;
 public final class LiveLines {
     private LiveLines() {}
 
+    /** Returns the cells available for a line. The last column stays empty, because writing to it may wrap. */
+    public static int width(Terminal terminal) {
+        return Math.max(20, terminal.getSize().getColumns()) - 1;
+    }
+
     /** Replaces the current lines, truncating each to the terminal width. */
     public static void show(Terminal terminal, Display display, List<String> lines) {
-        Size size = Size.of(
-                Math.max(20, terminal.getSize().getColumns()),
-                Math.max(2, terminal.getSize().getRows()));
+        Size size = Size.of(width(terminal) + 1, Math.max(2, terminal.getSize().getRows()));
         display.resize(size);
         display.update(
                 lines.stream()

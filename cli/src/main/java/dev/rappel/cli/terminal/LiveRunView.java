@@ -164,11 +164,11 @@ public final class LiveRunView implements EventListener, AutoCloseable {
         int maxLines = Math.max(1, Math.min(MAX_LINES, terminal.getSize().getRows() - 3));
         running.forEach((place, task) -> {
             if (lines.size() < maxLines) {
-                lines.add(style.text(" ▸ ")
-                        + style.line(
-                                place.host() + "  " + place.title() + (task.detail.isEmpty() ? "" : ": " + task.detail))
-                        + "  "
-                        + OutputSanitizer.time(Duration.ofNanos(now - task.since)));
+                String what = place.host() + "  " + place.title() + (task.detail.isEmpty() ? "" : ": " + task.detail);
+                String elapsed = "  " + OutputSanitizer.time(Duration.ofNanos(now - task.since));
+                lines.add(style.truncate(
+                                style.text(" ▸ ") + style.line(what), LiveLines.width(terminal) - elapsed.length())
+                        + elapsed);
             }
         });
         if (running.size() > maxLines) {

@@ -12,11 +12,9 @@ import dev.rappel.engine.text.TerminalCapabilities.TextStyle;
 import dev.rappel.engine.value.DurationText;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -36,7 +34,7 @@ public final class EventText implements RunText {
     private final FailureText failures;
 
     /** The operations performed by each running task, which are printed when the task finishes. */
-    private final Map<TaskPlace, Set<String>> acts = new HashMap<>();
+    private final Map<TaskPlace, PerformedActs> acts = new HashMap<>();
 
     /** Maps each long description to the host for which it was first printed. */
     private final Map<String, String> longDescriptions = new HashMap<>();
@@ -209,19 +207,20 @@ public final class EventText implements RunText {
         if (act.kind().changes()) {
             // A plan marks removals with a symbol, but the log must be readable on its own.
             String prefix = act.kind() == Act.Kind.REMOVE ? "removed: " : "";
-            // Repeated attempts are shown once.
-            acts.computeIfAbsent(ended.place(), _ -> new LinkedHashSet<>())
-                    .add(ended.outcome()
-                            .map(this::plain)
-                            .orElseGet(
-                                    () -> (plain(act.subject()) + "  " + prefix + plain(act.description())).strip()));
+            PerformedActs performed = acts.computeIfAbsent(ended.place(), _ -> new PerformedActs());
+            ended.outcome()
+                    .ifPresentOrElse(
+                            outcome -> performed.add("", plain(outcome)),
+                            () -> performed.add(plain(act.subject()), prefix + plain(act.description())));
         }
         return List.of();
     }
 
     private List<String> ended(Event.TaskEnded ended) {
         TaskPlace place = ended.place();
-        Set<String> done = Optional.ofNullable(acts.remove(place)).orElse(Set.of());
+        List<String> done = Optional.ofNullable(acts.remove(place))
+                .map(PerformedActs::phrases)
+                .orElse(List.of());
         String note = plain(ended.note());
         String took = "  " + OutputSanitizer.time(ended.took());
         if (ended.end() == Event.TaskEnd.CHANGED) {

@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Stream;
 
 /**
  * Prepares text for output by masking secrets and replacing control codes and characters that
@@ -58,7 +59,8 @@ public record OutputSanitizer(TerminalCapabilities terminal, KnownSecrets secret
     }
 
     /**
-     * Returns sanitized text after a prefix. On a terminal it is wrapped at spaces, with a hanging indent.
+     * Returns sanitized text after a prefix. On a terminal it is wrapped at spaces, with a hanging indent. Fields,
+     * which are separated by several spaces, are only split if they are longer than a line.
      *
      * @param margin the number of cells that the caller puts before each line
      */
@@ -66,7 +68,7 @@ public record OutputSanitizer(TerminalCapabilities terminal, KnownSecrets secret
         int available = terminal.width() - margin - width(prefix);
         List<String> lines = new ArrayList<>();
         StringBuilder line = new StringBuilder();
-        for (String word : terminal.wraps() ? text.split("(?<= )(?! )", -1) : new String[] {text}) {
+        for (String word : terminal.wraps() ? unbreakableParts(text, available) : List.of(text)) {
             if (!line.isEmpty() && width(line + word.stripTrailing()) > available) {
                 lines.add(line.toString());
                 line.setLength(0);
@@ -75,6 +77,14 @@ public record OutputSanitizer(TerminalCapabilities terminal, KnownSecrets secret
         }
         lines.add(line.toString());
         return withPrefix(prefix, lines);
+    }
+
+    private static List<String> unbreakableParts(String text, int available) {
+        return Stream.of(text.split("(?<=  )(?! )"))
+                .flatMap(field -> width(field.stripTrailing()) <= available
+                        ? Stream.of(field)
+                        : Stream.of(field.split("(?<= )(?! )")))
+                .toList();
     }
 
     /** Whether a line of this many cells needs no wrapping. */
@@ -100,7 +110,7 @@ public record OutputSanitizer(TerminalCapabilities terminal, KnownSecrets secret
     }
 
     /** Truncates text to a width, ending it with an ellipsis. */
-    String truncate(String text, int width) {
+    public String truncate(String text, int width) {
         if (TerminalCapabilities.cells(text) <= width) {
             return text;
         }

@@ -136,7 +136,8 @@ final class ClusterReservations {
             }
             if (watch.elapsed().toSeconds() > reported) {
                 reported = watch.elapsed().toSeconds();
-                host.reportProgress("waiting (%d/%ds): %s".formatted(reported, timeout.toSeconds(), why));
+                host.reportProgress(
+                        "waiting for the reservation (%d/%ds): %s".formatted(reported, timeout.toSeconds(), why));
             }
             time.pause(backoff(attempting.elapsed()));
         }

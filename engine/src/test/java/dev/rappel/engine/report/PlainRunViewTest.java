@@ -12,6 +12,7 @@ import dev.rappel.engine.plan.PlanRequest;
 import dev.rappel.engine.plan.PlayPlan;
 import dev.rappel.engine.plan.TaskPlan;
 import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.text.KnownSecrets;
 import dev.rappel.engine.text.TerminalCapabilities;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -63,6 +64,36 @@ final class PlainRunViewTest {
         end(1, "h2");
         view.on(new Event.BatchEnded(Instant.EPOCH, 0, 0, BATCH, Duration.ZERO, true));
         assertThat(written()).last().isEqualTo("✓ h2 task 1 0.0s");
+    }
+
+    @Test
+    void consecutive_acts_with_the_same_description_share_it() {
+        assertThat(performed("/bin/etcd=1 → 2", "/bin/etcdctl=1 → 2", "/bin/etcdutl=1 → 2"))
+                .isEqualTo("/bin/{etcd,etcdctl,etcdutl} 1 → 2");
+        assertThat(performed("/bin/etcd=1 → 2", "/bin/etcdctl=0 → 2")).isEqualTo("/bin/etcd 1 → 2; /bin/etcdctl 0 → 2");
+        assertThat(performed("/bin/etcd=0755", "/opt/etcd=0755")).isEqualTo("/bin/etcd, /opt/etcd 0755");
+        assertThat(performed("/srv/a=0755", "/srv/b,c=0755")).isEqualTo("/srv/a, /srv/b,c 0755");
+        assertThat(performed("/srv/a=0755", "/srv/a=0755")).isEqualTo("/srv/a 0755");
+    }
+
+    /** Returns what a task prints for its acts, each given as {@code SUBJECT=DESCRIPTION}. */
+    private String performed(String... acts) {
+        for (String text : acts) {
+            String[] parts = text.split("=", 2);
+            Act act = Act.quiet(Act.Kind.CHANGE, parts[0], parts[1]);
+            view.on(new Event.ActEnded(Instant.EPOCH, place(0, "h1"), 0, act, false, Duration.ZERO));
+        }
+        end(0, "h1");
+        return written().getLast().replace("✓ h1 task 0: ", "").replace(" 0.0s", "");
+    }
+
+    @Test
+    void a_terminal_wraps_between_fields_before_it_splits_one() {
+        OutputSanitizer narrow = new OutputSanitizer(
+                new TerminalCapabilities(false, StandardCharsets.UTF_8, 40, true), new KnownSecrets());
+
+        assertThat(narrow.wrap(0, "> ", "/usr/local/bin/{etcd,etcdctl}  3.7.1 → 3.6.14  0.1s"))
+                .containsExactly("> /usr/local/bin/{etcd,etcdctl}", "  3.7.1 → 3.6.14  0.1s");
     }
 
     @Test

@@ -85,7 +85,7 @@ public final class PauseModule implements ReadOnlyModule<PauseArguments, PauseMo
     private static void sleep(HostAccess host, Duration time) throws InterruptedException {
         Duration left = time;
         while (left.isPositive()) {
-            host.reportProgress("waiting (" + time.minus(left).toSeconds() + "/" + time.toSeconds() + "s)");
+            host.reportProgress("pausing (" + time.minus(left).toSeconds() + "/" + time.toSeconds() + "s)");
             Duration interval = left.compareTo(SECOND) < 0 ? left : SECOND;
             host.pause(interval);
             left = left.minus(interval);

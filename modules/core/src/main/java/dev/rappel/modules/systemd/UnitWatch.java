@@ -54,8 +54,8 @@ final class UnitWatch {
                         .help("increase `deadline`, or check the unit's journal")
                         .evidence(journal(host, unit, elapsed));
             }
-            host.reportProgress("%s is %s (%s/%ss)"
-                    .formatted(unit, describeState(properties), elapsed.toSeconds(), deadline.toSeconds()));
+            host.reportProgress("waiting for %s (%s/%ss): it is %s"
+                    .formatted(unit, elapsed.toSeconds(), deadline.toSeconds(), describeState(properties)));
         }
     }
 

@@ -77,7 +77,7 @@ record GuardedApiServer(String hostName, ApiServerHost server, Readiness before,
                     || time.isOver()) {
                 return verdict;
             }
-            host.reportProgress("waiting " + time + ": " + denied.why());
+            host.reportProgress("waiting for the other API servers " + time + ": " + denied.why());
             host.pause(POLL_INTERVAL);
         }
     }

@@ -61,7 +61,7 @@ record ReadinessProbe(String name, HostAccess via, ApiServerHost local, String a
                         .why(now.detail())
                         .help("check its log; if it is just slow to start, raise kubernetes_ready_timeout");
             }
-            via.reportProgress("waiting " + time + " for the API server: " + now.detail());
+            via.reportProgress("waiting for the API server " + time + ": " + now.detail());
             via.pause(POLL_INTERVAL);
         }
     }

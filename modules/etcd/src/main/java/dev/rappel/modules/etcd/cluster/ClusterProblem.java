@@ -34,6 +34,11 @@ public record ClusterProblem(String who, String seen, String help) {
         return Failure.of(kind, what).why(seen(findings)).help(help(findings));
     }
 
+    /** Joins the distinct hosts or members that the problems affect. */
+    public static String affected(List<ClusterProblem> findings) {
+        return findings.stream().map(ClusterProblem::who).distinct().collect(Collectors.joining(", "));
+    }
+
     /** Joins the problems into one line, grouping the hosts that share an observation. */
     public static String seen(List<ClusterProblem> findings) {
         return seen(findings, "; ");

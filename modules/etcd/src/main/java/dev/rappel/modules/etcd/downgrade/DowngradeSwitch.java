@@ -88,6 +88,7 @@ final class DowngradeSwitch {
             while (true) {
                 List<ClusterProblem> missing =
                         new ArrayList<>(DowngradeProgress.untilEnabled(ClusterQuery.at(host, connections), target));
+                String awaited = missing.isEmpty() ? "a raft snapshot" : "cluster and storage version " + target;
                 if (missing.isEmpty() && !alreadyEnabled) {
                     missing.addAll(withoutNewSnapshot(all, before));
                 }
@@ -104,7 +105,8 @@ final class DowngradeSwitch {
                     nudged = true;
                     nudge(rpc);
                 }
-                host.reportProgress("downgrading: " + ClusterProblem.seen(missing));
+                host.reportProgress(
+                        "waiting for %s on %s %s".formatted(awaited, ClusterProblem.affected(missing), countdown));
                 poller.awaitMatch();
             }
         }
@@ -181,6 +183,7 @@ final class DowngradeSwitch {
                     host,
                     timeout,
                     poller::awaitMatch,
+                    "the downgrade to finish",
                     "the downgrade to " + target + " is not finished",
                     () -> DowngradeProgress.untilFinished(DowngradeStateQuery.at(host, connections), target));
         } catch (Failure timedOut) {
@@ -222,7 +225,8 @@ final class DowngradeSwitch {
                         .why(ClusterProblem.seen(missing))
                         .help(state.leader().map(state::seeJournal).orElse("check whether the cluster has a leader"));
             }
-            host.reportProgress("waiting: " + ClusterProblem.seen(missing));
+            host.reportProgress(
+                    "waiting for the cancellation on " + ClusterProblem.affected(missing) + " " + countdown);
             host.pause(POLL_INTERVAL);
         }
     }

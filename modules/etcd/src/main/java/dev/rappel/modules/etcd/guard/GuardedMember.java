@@ -117,7 +117,7 @@ record GuardedMember(
             if (time.isOver()) {
                 return Optional.empty(); // longer than any election
             }
-            host.reportProgress("waiting " + time + ": " + host.name() + " has no leader");
+            host.reportProgress("waiting for " + host.name() + " to find a leader " + time);
             host.pause(RETRY_INTERVAL);
         }
     }
@@ -247,7 +247,7 @@ record GuardedMember(
                     || time.isOver()) {
                 return verdict;
             }
-            host.reportProgress("waiting " + time + ": " + denied.why());
+            host.reportProgress("waiting for the other members " + time + ": " + denied.why());
             host.pause(RETRY_INTERVAL);
         }
     }
@@ -429,7 +429,7 @@ record GuardedMember(
             }
             if (time.elapsed().toSeconds() > reported) {
                 reported = time.elapsed().toSeconds();
-                host.reportProgress("waiting " + time + " for the member: " + problem.get());
+                host.reportProgress("waiting for the member to be back " + time + ": " + problem.get());
             }
             host.pause(POLL_INTERVAL);
         }

@@ -174,6 +174,7 @@ public final class HealthModule implements ReadOnlyModule<HealthArguments, Healt
                 host,
                 call.args().timeout(),
                 POLL_INTERVAL,
+                "a healthy cluster",
                 "the cluster is unhealthy",
                 () -> problems(host, call, query(host, call)));
         return ModuleCall.nothing();

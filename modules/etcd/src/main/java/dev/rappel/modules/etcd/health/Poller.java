@@ -27,20 +27,24 @@ public final class Poller {
      * Polls at a fixed interval until no problems remain.
      *
      * @param pause the interval between polls
+     * @param awaited what is waited for, such as {@code a healthy cluster}
      * @param timeoutMessage the failure message if problems remain at the timeout
      */
-    public static void until(HostAccess host, Duration timeout, Duration pause, String timeoutMessage, Probe probe)
+    public static void until(
+            HostAccess host, Duration timeout, Duration pause, String awaited, String timeoutMessage, Probe probe)
             throws Failure, InterruptedException {
-        until(host, timeout, () -> host.pause(pause), timeoutMessage, probe);
+        until(host, timeout, () -> host.pause(pause), awaited, timeoutMessage, probe);
     }
 
     /**
      * Polls until no problems remain, using a custom wait between polls.
      *
      * @param rest waits between polls
+     * @param awaited what is waited for, such as {@code a healthy cluster}
      * @param timeoutMessage the failure message if problems remain at the timeout
      */
-    public static void until(HostAccess host, Duration timeout, Sleeper rest, String timeoutMessage, Probe probe)
+    public static void until(
+            HostAccess host, Duration timeout, Sleeper rest, String awaited, String timeoutMessage, Probe probe)
             throws Failure, InterruptedException {
         Countdown countdown = new Countdown(timeout);
         while (true) {
@@ -51,7 +55,7 @@ public final class Poller {
             if (countdown.isOver()) {
                 throw ClusterProblem.failure(Failure.Kind.FAILED, timeoutMessage, findings);
             }
-            host.reportProgress("waiting " + countdown + ": " + ClusterProblem.seen(findings));
+            host.reportProgress("waiting for " + awaited + " " + countdown + ": " + ClusterProblem.seen(findings));
             rest.sleep();
         }
     }

@@ -128,11 +128,17 @@ public final class VerifyModule implements ReadOnlyModule<VerifyArguments, Verif
             throws Failure, InterruptedException {
         VerifyArguments args = call.args();
         AtomicLong keys = new AtomicLong();
-        Poller.until(host, args.timeout(), POLL_INTERVAL, "the cluster is not at " + args.version(), () -> {
-            State now = inspect(host, call);
-            keys.set(now.keys());
-            return now.findings();
-        });
+        Poller.until(
+                host,
+                args.timeout(),
+                POLL_INTERVAL,
+                "a healthy cluster on " + args.version(),
+                "the cluster is not at " + args.version(),
+                () -> {
+                    State now = inspect(host, call);
+                    keys.set(now.keys());
+                    return now.findings();
+                });
         return new ResultBuilder().put(KEYS, keys.get()).fields();
     }
 

@@ -147,6 +147,7 @@ public final class DivergedMemberModule implements Module<RemovalArguments, Dive
                 host,
                 EXIT_TIMEOUT,
                 POLL_INTERVAL,
+                "the removed member to exit",
                 "the removed member has not exited",
                 () -> ClusterQuery.at(host, connections).byId(member).stream()
                         .map(running -> new ClusterProblem(

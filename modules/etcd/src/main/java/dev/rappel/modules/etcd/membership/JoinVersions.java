@@ -97,7 +97,7 @@ final class JoinVersions {
                     }
                 }
             }
-            host.reportProgress("waiting " + time + " for the downgrade to end");
+            host.reportProgress("waiting for the downgrade to finish " + time);
             host.pause(POLL_INTERVAL);
         }
     }

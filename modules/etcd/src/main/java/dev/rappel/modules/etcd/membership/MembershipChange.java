@@ -69,7 +69,8 @@ record MembershipChange(HostAccess host, MemberAccessByHost connections) {
                         || countdown.isOver()) {
                     throw refused;
                 }
-                host.reportProgress("waiting " + countdown + ": " + refused.why());
+                host.reportProgress(
+                        "waiting for etcd to accept the membership change " + countdown + ": " + refused.why());
                 host.pause(POLL_INTERVAL);
             }
         }

@@ -97,8 +97,8 @@ record PeerContact(boolean connected, double receivedBytes) {
             if (connected.isEmpty() || waited.compareTo(timeout) >= 0) {
                 return connected;
             }
-            host.reportProgress("waiting (%d/%ds): %s is still connected to its peers"
-                    .formatted(waited.toSeconds(), timeout.toSeconds(), MembersToRemove.name(connected.get())));
+            host.reportProgress("waiting for %s to disconnect from its peers (%d/%ds)"
+                    .formatted(MembersToRemove.name(connected.get()), waited.toSeconds(), timeout.toSeconds()));
         }
     }
 

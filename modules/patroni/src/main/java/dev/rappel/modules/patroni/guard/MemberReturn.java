@@ -81,7 +81,7 @@ record MemberReturn(
                         .help(
                                 "see Patroni's log on that host; if it is just slow to catch up, raise patroni_start_deadline");
             }
-            host.reportProgress("waiting " + time + " for Patroni: " + problem.get());
+            host.reportProgress("waiting for Patroni " + time + ": " + problem.get());
             host.pause(POLL_INTERVAL);
         }
     }

@@ -111,7 +111,7 @@ record PatroniMember(
                     || time.isOver()) {
                 return verdict;
             }
-            host.reportProgress("waiting " + time + ": " + denied.why());
+            host.reportProgress("waiting for the other members " + time + ": " + denied.why());
             host.pause(POLL_INTERVAL);
         }
     }

@@ -254,7 +254,7 @@ public final class PeerConnections {
         Countdown time = new Countdown(timeout);
         List<Outcome> broken = broken(probe(host, links));
         while (!broken.isEmpty()) {
-            host.reportProgress("waiting " + time + " for peer connections: " + describe(broken));
+            host.reportProgress("waiting for peer connections " + time + ": " + describe(broken));
             host.pause(RETRY_INTERVAL);
             List<Outcome> again =
                     broken(probe(host, broken.stream().map(Outcome::link).toList()));

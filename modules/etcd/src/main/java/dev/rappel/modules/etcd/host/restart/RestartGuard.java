@@ -66,7 +66,7 @@ public record RestartGuard(
             } else if (denied.reason() != GuardVerdict.Reason.PEERS_UNHEALTHY || countdown.isOver()) {
                 return verdict;
             }
-            host.reportProgress("waiting " + countdown + ": " + denied.why());
+            host.reportProgress("waiting for the other members " + countdown + ": " + denied.why());
             host.pause(RETRY_INTERVAL);
         }
     }
