@@ -83,28 +83,21 @@ public final class Inventory {
         this.playbookVars = List.copyOf(playbookVars);
     }
 
-    static Inventory of(InventoryDraft draft, List<GroupAndHostVarsReader> varsReaders) {
-        Members members = GroupHierarchyBuilder.of(draft);
-        Map<String, VariableLayers.Layer> groupVars = new LinkedHashMap<>();
-        draft.groups
-                .values()
-                .forEach(g -> put(groupVars, new VariableOrigin(VariableOrigin.Kind.GROUP, g.name), g.variables));
-        Map<String, VariableLayers.Layer> hostVars = new LinkedHashMap<>();
-        draft.hosts
-                .values()
-                .forEach(h -> put(hostVars, new VariableOrigin(VariableOrigin.Kind.HOST, h.name), h.variables));
+    /**
+     * Creates an inventory from the variables that its sources define for each group and host.
+     *
+     * @param directories where to read {@code group_vars/} and {@code host_vars/}
+     */
+    static Inventory of(
+            Members members,
+            Map<String, VariableLayers.Layer> groupVars,
+            Map<String, VariableLayers.Layer> hostVars,
+            List<Path> directories,
+            DiagnosticCollector problems) {
         List<GroupAndHostVarsReader.Found> files = new ArrayList<>();
-        varsReaders.forEach(directory -> files.add(directory.read(members, files, draft.problems)));
+        directories.forEach(
+                directory -> files.add(new GroupAndHostVarsReader(directory).read(members, files, problems)));
         return new Inventory(members, List.of(), groupVars, hostVars, files, List.of());
-    }
-
-    private static void put(
-            Map<String, VariableLayers.Layer> layers,
-            VariableOrigin origin,
-            SequencedMap<String, InventoryVariable> variables) {
-        if (!variables.isEmpty()) {
-            layers.put(origin.of(), new VariableLayers.Layer(origin, variables));
-        }
     }
 
     /**

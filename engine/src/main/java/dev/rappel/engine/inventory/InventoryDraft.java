@@ -4,10 +4,12 @@ import dev.rappel.engine.text.Diagnostic;
 import dev.rappel.engine.text.DiagnosticCollector;
 import dev.rappel.engine.text.SourceSpan;
 import dev.rappel.engine.value.Value;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SequencedMap;
@@ -258,6 +260,25 @@ final class InventoryDraft {
                             "the priority of group `" + group.name + "` is not a number",
                             variable.span())
                     .help("use an integer; the higher priority wins, and the default is 1"));
+        }
+    }
+
+    /** @param varsDirectories where to read {@code group_vars/} and {@code host_vars/} */
+    Inventory build(List<Path> varsDirectories) {
+        Inventory.Members members = GroupHierarchyBuilder.of(this);
+        Map<String, VariableLayers.Layer> groupVars = new LinkedHashMap<>();
+        groups.values().forEach(g -> put(groupVars, new VariableOrigin(VariableOrigin.Kind.GROUP, g.name), g.variables));
+        Map<String, VariableLayers.Layer> hostVars = new LinkedHashMap<>();
+        hosts.values().forEach(h -> put(hostVars, new VariableOrigin(VariableOrigin.Kind.HOST, h.name), h.variables));
+        return Inventory.of(members, groupVars, hostVars, varsDirectories, problems);
+    }
+
+    private static void put(
+            Map<String, VariableLayers.Layer> layers,
+            VariableOrigin origin,
+            SequencedMap<String, InventoryVariable> variables) {
+        if (!variables.isEmpty()) {
+            layers.put(origin.of(), new VariableLayers.Layer(origin, variables));
         }
     }
 }

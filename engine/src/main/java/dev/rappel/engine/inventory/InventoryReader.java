@@ -52,7 +52,7 @@ public final class InventoryReader {
 
     private final DiagnosticCollector problems;
     private final InventoryDraft draft;
-    private final List<GroupAndHostVarsReader> varsReaders = new ArrayList<>();
+    private final List<Path> varsDirectories = new ArrayList<>();
 
     private final Duration scriptTimeout;
 
@@ -87,7 +87,7 @@ public final class InventoryReader {
         InventoryReader reader = new InventoryReader(Duration.ZERO, problems);
         reader.text(source, DirectoryListing.extension(source.name()), true);
         reader.draft.undefined.resolve(reader.draft);
-        return Inventory.of(reader.draft, List.of());
+        return reader.draft.build(List.of());
     }
 
     private Inventory all(List<String> sources, Set<String> runnable) {
@@ -104,11 +104,11 @@ public final class InventoryReader {
             if (source.indexOf(',') >= 0 && !Files.exists(path)) {
                 inline(new SourceText("-i", source));
             } else if (Files.isDirectory(path)) {
-                varsReaders.add(new GroupAndHostVarsReader(path));
+                varsDirectories.add(path);
                 readDirectory(path, 0, runnable.contains(source));
             } else {
                 Path parent = path.getParent();
-                varsReaders.add(new GroupAndHostVarsReader(parent == null ? Path.of("") : parent));
+                varsDirectories.add(parent == null ? Path.of("") : parent);
                 file(path, true, runnable.contains(source));
             }
             if (draft.entryCount() == before && problems.size() == problemsBefore) {
@@ -121,7 +121,7 @@ public final class InventoryReader {
             noHosts(String.join(", ", sources));
         }
         warnAboutNameClashes();
-        return Inventory.of(draft, varsReaders);
+        return draft.build(varsDirectories);
     }
 
     /** Parses a path. An empty one is rejected, since it would resolve to the working directory. */
