@@ -142,6 +142,10 @@ final class EngineArchitectureTest {
     static final ArchRule packages_are_free_of_cycles =
             slices().matching("dev.rappel.engine.(*)..").should().beFreeOfCycles();
 
+    @ArchTest
+    static final ArchRule subpackages_are_free_of_cycles =
+            slices().matching("dev.rappel.engine.(**)").should().beFreeOfCycles();
+
     @Test
     void the_engine_knows_nothing_of_etcd() throws IOException {
         List<Path> sources;

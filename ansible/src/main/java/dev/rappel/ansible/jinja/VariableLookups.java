@@ -1,9 +1,9 @@
 package dev.rappel.ansible.jinja;
 
 import dev.rappel.engine.inventory.Host;
-import dev.rappel.engine.inventory.HostPattern;
 import dev.rappel.engine.inventory.Inventory;
-import dev.rappel.engine.inventory.InventoryReader;
+import dev.rappel.engine.inventory.pattern.HostPattern;
+import dev.rappel.engine.inventory.read.InventoryReader;
 import dev.rappel.engine.text.DiagnosticCollector;
 import dev.rappel.engine.text.SourceText;
 import java.util.LinkedHashMap;

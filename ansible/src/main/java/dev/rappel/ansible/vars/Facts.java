@@ -1,7 +1,7 @@
 package dev.rappel.ansible.vars;
 
 import dev.rappel.ansible.jinja.Binding;
-import dev.rappel.engine.inventory.ConnectionSettings;
+import dev.rappel.engine.inventory.connection.ConnectionSettings;
 import dev.rappel.engine.text.Diagnostic;
 import dev.rappel.engine.value.Value;
 import java.util.Collection;

@@ -14,7 +14,7 @@ import dev.rappel.engine.fleet.RunningService;
 import dev.rappel.engine.fleet.ServiceHealth;
 import dev.rappel.engine.ledger.Entry;
 import dev.rappel.engine.ledger.Ledger;
-import dev.rappel.engine.plan.LearnedValues;
+import dev.rappel.engine.plan.resolve.LearnedValues;
 import dev.rappel.engine.text.Failure;
 import java.util.List;
 import java.util.Optional;

@@ -1,7 +1,7 @@
 package dev.rappel.cli.fleet;
 
 import dev.rappel.engine.module.RestoresClusterData;
-import dev.rappel.engine.plan.LocalInputs;
+import dev.rappel.engine.plan.check.LocalInputs;
 import dev.rappel.engine.playbook.model.Play;
 import dev.rappel.engine.playbook.model.Task;
 import dev.rappel.engine.text.Failure;

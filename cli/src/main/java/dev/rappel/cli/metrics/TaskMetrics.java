@@ -4,7 +4,7 @@ import dev.rappel.engine.event.Event;
 import dev.rappel.engine.event.EventListener;
 import dev.rappel.engine.module.Gauge;
 import dev.rappel.engine.module.Module;
-import dev.rappel.engine.plan.ObservedResult;
+import dev.rappel.engine.plan.planner.ObservedResult;
 import dev.rappel.engine.playbook.model.Play;
 import dev.rappel.engine.registry.Modules;
 import dev.rappel.engine.text.KnownSecrets;

@@ -5,7 +5,7 @@ import dev.rappel.engine.host.RunAs;
 import dev.rappel.engine.inventory.Host;
 import dev.rappel.engine.inventory.Inventory;
 import dev.rappel.engine.module.HostAccess;
-import dev.rappel.engine.plan.HostAccessWithPeers;
+import dev.rappel.engine.plan.observe.HostAccessWithPeers;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.text.QuantityText;
 import dev.rappel.lab.process.ProgressListener;

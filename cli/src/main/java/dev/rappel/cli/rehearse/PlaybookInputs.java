@@ -3,7 +3,7 @@ package dev.rappel.cli.rehearse;
 import dev.rappel.cli.session.LoadedPlaybooks;
 import dev.rappel.cli.session.PlaybookOptions;
 import dev.rappel.cli.terminal.CommandOutput;
-import dev.rappel.engine.plan.MissingLocalFileCheck;
+import dev.rappel.engine.plan.check.MissingLocalFileCheck;
 import dev.rappel.engine.playbook.model.Task;
 import dev.rappel.engine.text.Failure;
 import java.nio.file.Path;

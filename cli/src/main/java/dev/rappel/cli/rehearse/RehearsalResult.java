@@ -1,6 +1,6 @@
 package dev.rappel.cli.rehearse;
 
-import dev.rappel.engine.plan.Confinement;
+import dev.rappel.engine.plan.resolve.Confinement;
 import dev.rappel.lab.load.LoadReport;
 import dev.rappel.lab.twin.Manifest;
 import java.time.Duration;

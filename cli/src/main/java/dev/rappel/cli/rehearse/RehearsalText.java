@@ -1,6 +1,6 @@
 package dev.rappel.cli.rehearse;
 
-import dev.rappel.engine.plan.Confinement;
+import dev.rappel.engine.plan.resolve.Confinement;
 import dev.rappel.engine.report.OutputSanitizer;
 import dev.rappel.engine.report.RehearsalSummary;
 import dev.rappel.engine.text.Failure;

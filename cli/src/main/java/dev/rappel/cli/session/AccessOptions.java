@@ -1,8 +1,8 @@
 package dev.rappel.cli.session;
 
-import dev.rappel.engine.inventory.AnsibleConfig;
-import dev.rappel.engine.inventory.AnsibleSetting;
 import dev.rappel.engine.inventory.InventoryVariable;
+import dev.rappel.engine.inventory.config.AnsibleConfig;
+import dev.rappel.engine.inventory.config.AnsibleSetting;
 import dev.rappel.engine.plan.AccessSettings;
 import dev.rappel.engine.text.SourceText;
 import dev.rappel.engine.value.Value;

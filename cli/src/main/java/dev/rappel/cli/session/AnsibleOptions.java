@@ -1,8 +1,8 @@
 package dev.rappel.cli.session;
 
-import dev.rappel.engine.inventory.AnsibleConfig;
-import dev.rappel.engine.inventory.AnsibleConfigReader;
-import dev.rappel.engine.inventory.AnsibleSetting;
+import dev.rappel.engine.inventory.config.AnsibleConfig;
+import dev.rappel.engine.inventory.config.AnsibleConfigReader;
+import dev.rappel.engine.inventory.config.AnsibleSetting;
 import dev.rappel.engine.plan.PlanRequest;
 import dev.rappel.engine.text.DiagnosticCollector;
 import java.nio.file.Files;

@@ -1,8 +1,8 @@
 package dev.rappel.cli.session;
 
 import dev.rappel.cli.terminal.TerminalQuestions;
-import dev.rappel.engine.inventory.AnsibleConfig;
-import dev.rappel.engine.inventory.AnsibleSetting;
+import dev.rappel.engine.inventory.config.AnsibleConfig;
+import dev.rappel.engine.inventory.config.AnsibleSetting;
 import dev.rappel.engine.ssh.HostConnections;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.DurationText;

@@ -1,8 +1,8 @@
 package dev.rappel.cli.session;
 
-import dev.rappel.engine.inventory.ConnectionSettings;
-import dev.rappel.engine.plan.CallResolver;
-import dev.rappel.engine.plan.Confinement;
+import dev.rappel.engine.inventory.connection.ConnectionSettings;
+import dev.rappel.engine.plan.resolve.CallResolver;
+import dev.rappel.engine.plan.resolve.Confinement;
 import dev.rappel.engine.playbook.model.Play;
 import dev.rappel.engine.playbook.model.Task;
 import dev.rappel.engine.value.NameBindings;

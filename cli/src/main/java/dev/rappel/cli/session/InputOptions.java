@@ -1,7 +1,7 @@
 package dev.rappel.cli.session;
 
-import dev.rappel.engine.inventory.AnsibleConfig;
-import dev.rappel.engine.inventory.AnsibleSetting;
+import dev.rappel.engine.inventory.config.AnsibleConfig;
+import dev.rappel.engine.inventory.config.AnsibleSetting;
 import dev.rappel.engine.plan.AccessSettings;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.DurationText;

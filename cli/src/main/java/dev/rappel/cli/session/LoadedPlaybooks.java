@@ -1,12 +1,12 @@
 package dev.rappel.cli.session;
 
-import dev.rappel.engine.inventory.AnsibleConfig;
 import dev.rappel.engine.inventory.Inventory;
 import dev.rappel.engine.inventory.InventoryVariable;
 import dev.rappel.engine.inventory.VariableLayers;
 import dev.rappel.engine.inventory.VariableOrigin;
-import dev.rappel.engine.plan.CallResolver;
-import dev.rappel.engine.plan.OfflineTaskCheck;
+import dev.rappel.engine.inventory.config.AnsibleConfig;
+import dev.rappel.engine.plan.check.OfflineTaskCheck;
+import dev.rappel.engine.plan.resolve.CallResolver;
 import dev.rappel.engine.playbook.model.Playbook;
 import dev.rappel.engine.playbook.model.PlaybookErrorCode;
 import dev.rappel.engine.playbook.read.DocumentKind;

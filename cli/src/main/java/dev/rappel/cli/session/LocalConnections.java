@@ -2,7 +2,7 @@ package dev.rappel.cli.session;
 
 import dev.rappel.engine.inventory.Inventory;
 import dev.rappel.engine.inventory.InventoryErrorCode;
-import dev.rappel.engine.plan.DelegatedHosts;
+import dev.rappel.engine.plan.check.DelegatedHosts;
 import dev.rappel.engine.playbook.model.Play;
 import dev.rappel.engine.playbook.model.Playbook;
 import dev.rappel.engine.ssh.config.SshTarget;

@@ -2,7 +2,7 @@ package dev.rappel.cli.session;
 
 import dev.rappel.engine.event.Journal;
 import dev.rappel.engine.plan.Plan;
-import dev.rappel.engine.plan.WriteScope;
+import dev.rappel.engine.plan.resolve.WriteScope;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.text.KnownSecrets;
 import java.nio.file.Path;

@@ -1,7 +1,7 @@
 package dev.rappel.cli.session;
 
 import dev.rappel.engine.event.RecordedRun;
-import dev.rappel.engine.plan.WriteScope;
+import dev.rappel.engine.plan.resolve.WriteScope;
 import dev.rappel.engine.text.Failure;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,6 +1,6 @@
 package dev.rappel.cli.session;
 
-import dev.rappel.engine.plan.WriteScope;
+import dev.rappel.engine.plan.resolve.WriteScope;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

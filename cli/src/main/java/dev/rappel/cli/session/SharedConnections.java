@@ -1,7 +1,7 @@
 package dev.rappel.cli.session;
 
 import dev.rappel.cli.terminal.TerminalQuestions;
-import dev.rappel.engine.inventory.AnsibleConfig;
+import dev.rappel.engine.inventory.config.AnsibleConfig;
 import dev.rappel.engine.ssh.ConnectionSource;
 import dev.rappel.engine.ssh.HostConnections;
 import dev.rappel.engine.text.Failure;

@@ -1,6 +1,6 @@
 package dev.rappel.cli.session;
 
-import dev.rappel.engine.plan.WriteScope;
+import dev.rappel.engine.plan.resolve.WriteScope;
 import dev.rappel.engine.platform.HomeDirectory;
 import dev.rappel.engine.text.DigestKey;
 import dev.rappel.engine.text.Failure;

@@ -1,7 +1,7 @@
 package dev.rappel.cli.session;
 
 import dev.rappel.cli.terminal.TerminalQuestions;
-import dev.rappel.engine.inventory.LocalProgram;
+import dev.rappel.engine.inventory.read.LocalProgram;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Vault;
 import java.io.IOException;

@@ -6,7 +6,7 @@ import dev.rappel.cli.Main;
 import dev.rappel.cli.session.LoadedPlaybooks;
 import dev.rappel.cli.session.PlaybookOptions;
 import dev.rappel.engine.inventory.Host;
-import dev.rappel.engine.inventory.InventoryReader;
+import dev.rappel.engine.inventory.read.InventoryReader;
 import dev.rappel.engine.playbook.model.Task;
 import dev.rappel.engine.playbook.model.TemplatedValueEvaluator;
 import dev.rappel.engine.text.DiagnosticCollector;

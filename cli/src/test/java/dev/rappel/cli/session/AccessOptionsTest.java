@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.rappel.engine.event.NextCommands;
-import dev.rappel.engine.inventory.ConnectionSettings;
+import dev.rappel.engine.inventory.connection.ConnectionSettings;
 import dev.rappel.engine.plan.Plan;
-import dev.rappel.engine.plan.PlanFile;
 import dev.rappel.engine.plan.PlanRequest;
+import dev.rappel.engine.plan.saved.PlanFile;
 import dev.rappel.engine.text.DiagnosticCollector;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.text.KnownSecrets;

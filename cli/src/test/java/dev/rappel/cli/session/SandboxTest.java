@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.rappel.cli.terminal.CommandOutput;
 import dev.rappel.engine.host.RunAs;
-import dev.rappel.engine.plan.Confinement;
+import dev.rappel.engine.plan.resolve.Confinement;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.text.KnownSecrets;
 import java.io.PrintWriter;

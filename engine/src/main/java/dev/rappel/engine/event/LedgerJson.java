@@ -9,8 +9,8 @@ import dev.rappel.engine.ledger.Invocation;
 import dev.rappel.engine.ledger.Ledger;
 import dev.rappel.engine.ledger.Outline;
 import dev.rappel.engine.ledger.TaskOutcome;
-import dev.rappel.engine.plan.ActJson;
 import dev.rappel.engine.plan.ValueJson;
+import dev.rappel.engine.plan.saved.ActJson;
 import dev.rappel.engine.text.KnownSecrets;
 import java.util.stream.Stream;
 

@@ -1,12 +1,12 @@
 package dev.rappel.engine.fleet;
 
 import dev.rappel.engine.module.Sha256;
-import dev.rappel.engine.plan.ActSignature;
 import dev.rappel.engine.plan.ClusterSelection;
 import dev.rappel.engine.plan.Plan;
 import dev.rappel.engine.plan.PlannedOutcome;
 import dev.rappel.engine.plan.PlayPlan;
 import dev.rappel.engine.plan.TaskPlan;
+import dev.rappel.engine.plan.allowance.ActSignature;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Comparator;

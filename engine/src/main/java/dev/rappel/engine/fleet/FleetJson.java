@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.rappel.engine.event.EventJson;
 import dev.rappel.engine.plan.Plan;
-import dev.rappel.engine.plan.PlanJson;
+import dev.rappel.engine.plan.saved.PlanJson;
 import dev.rappel.engine.text.KnownSecrets;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,7 +1,7 @@
 package dev.rappel.engine.fleet;
 
-import dev.rappel.engine.plan.LocalFileDigestCache;
 import dev.rappel.engine.plan.Plan;
+import dev.rappel.engine.plan.resolve.LocalFileDigestCache;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

@@ -8,7 +8,7 @@ import dev.rappel.engine.module.Parallel;
 import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.ServiceStart;
 import dev.rappel.engine.module.ShellResource;
-import dev.rappel.engine.plan.AffectedMember;
+import dev.rappel.engine.plan.observe.AffectedMember;
 import dev.rappel.engine.playbook.model.Play;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;

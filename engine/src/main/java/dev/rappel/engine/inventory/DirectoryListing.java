@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** Lists directories and formats their paths for messages. */
-final class DirectoryListing {
+public final class DirectoryListing {
     /** The replacement character for file name bytes that the current locale cannot decode. */
     private static final char UNREADABLE = '\ufffd';
 
@@ -19,7 +19,7 @@ final class DirectoryListing {
      * Returns the names in a directory in Ansible's sort order. If the directory is unreadable, reports an error and
      * returns an empty list.
      */
-    static List<String> of(Path directory, DiagnosticCollector problems) {
+    public static List<String> of(Path directory, DiagnosticCollector problems) {
         try (Stream<Path> entries = Files.list(directory)) {
             List<String> names = entries.map(entry -> String.valueOf(entry.getFileName()))
                     .sorted()
@@ -46,7 +46,7 @@ final class DirectoryListing {
                 .help("run with `LC_ALL=C.UTF-8`, or rename the file");
     }
 
-    static String shown(Path path) {
+    public static String shown(Path path) {
         return path.toString();
     }
 
@@ -54,7 +54,7 @@ final class DirectoryListing {
      * Returns the extension including its dot, or an empty string. Leading dots do not start an
      * extension.
      */
-    static String extension(String name) {
+    public static String extension(String name) {
         int dot = name.lastIndexOf('.');
         int first = 0;
         while (first < name.length() && name.charAt(first) == '.') {

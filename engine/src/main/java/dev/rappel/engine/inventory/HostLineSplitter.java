@@ -14,10 +14,10 @@ import java.util.Optional;
  * @param cut a comment that directly follows a word and could be mistaken for part of it
  * @param unclosed the position of an unclosed quote or trailing backslash
  */
-record HostLineSplitter(List<Word> words, Optional<SourceSpan> cut, Optional<SourceSpan> unclosed) {
+public record HostLineSplitter(List<Word> words, Optional<SourceSpan> cut, Optional<SourceSpan> unclosed) {
 
     /** An unquoted word with the source position of each character. */
-    static final class Word {
+    public static final class Word {
         private final String text;
         private final int[] offsets;
         private final SourceSpan span;
@@ -28,16 +28,16 @@ record HostLineSplitter(List<Word> words, Optional<SourceSpan> cut, Optional<Sou
             this.span = span;
         }
 
-        String text() {
+        public String text() {
             return text;
         }
 
-        SourceSpan span() {
+        public SourceSpan span() {
             return span;
         }
 
         /** Returns the source span of a substring of this word. */
-        SourceSpan part(int from, int to) {
+        public SourceSpan part(int from, int to) {
             if (from >= to) {
                 int at = from < offsets.length ? offsets[from] : span.end();
                 return span.source().span(at, at);
@@ -46,7 +46,7 @@ record HostLineSplitter(List<Word> words, Optional<SourceSpan> cut, Optional<Sou
         }
     }
 
-    static HostLineSplitter split(SourceSpan line) {
+    public static HostLineSplitter split(SourceSpan line) {
         return new Splitter(line).split();
     }
 

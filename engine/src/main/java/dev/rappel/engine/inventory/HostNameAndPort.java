@@ -11,10 +11,10 @@ import java.util.OptionalInt;
  * @param from the offset of the name in the input
  * @param port the digits of the port, or an empty string
  */
-record HostNameAndPort(String name, int from, String port) {
+public record HostNameAndPort(String name, int from, String port) {
 
     /** Splits off the port. Never fails, because the name is validated separately. */
-    static HostNameAndPort split(String text) {
+    public static HostNameAndPort split(String text) {
         int bracket = text.startsWith("[") ? text.lastIndexOf("]:") : -1;
         if (bracket > 1 && isDigits(text, bracket + 2)) {
             String inner = text.substring(1, bracket);
@@ -48,12 +48,12 @@ record HostNameAndPort(String name, int from, String port) {
     }
 
     /** Returns the port, or empty if it is not between 1 and 65535. */
-    OptionalInt portNumber() {
+    public OptionalInt portNumber() {
         return port(port);
     }
 
     /** Parses a port, or returns empty if the text is not a number between 1 and 65535. */
-    static OptionalInt port(String digits) {
+    public static OptionalInt port(String digits) {
         if (digits.length() > 9 || !isDigits(digits, 0)) {
             return OptionalInt.empty();
         }
@@ -65,7 +65,7 @@ record HostNameAndPort(String name, int from, String port) {
      * Returns the reason why a name is not a valid host name after range expansion, or empty if it is valid.
      * Characters that are special in host patterns, file names or {@code ssh} arguments are rejected.
      */
-    static Optional<String> validationError(String name) {
+    public static Optional<String> validationError(String name) {
         if (name.isEmpty()) {
             return Optional.of("a host name cannot be empty");
         }
@@ -88,16 +88,16 @@ record HostNameAndPort(String name, int from, String port) {
     }
 
     /** Removes the brackets around an IPv6 address, which are only needed before a port. */
-    static String withoutBrackets(String address) {
+    public static String withoutBrackets(String address) {
         return isInBrackets(address) ? address.substring(1, address.length() - 1) : address;
     }
 
-    static boolean isInBrackets(String address) {
+    public static boolean isInBrackets(String address) {
         return address.startsWith("[") && address.endsWith("]") && isIpv6(address.substring(1, address.length() - 1));
     }
 
     /** Whether the text is an IPv6 address, with or without a zone. */
-    static boolean isIpv6(String text) {
+    public static boolean isIpv6(String text) {
         int zone = text.indexOf('%');
         String address = zone > 0 ? text.substring(0, zone) : text;
         int gap = address.indexOf("::");

@@ -43,8 +43,9 @@ public final class Inventory {
      *
      * @param shared in one cluster's inventory, the hosts that belong to no cluster; they are not in {@code all}
      */
-    record Members(SequencedMap<String, HostGroup> groups, SequencedMap<String, Host> hosts, Map<String, Host> shared) {
-        Members {
+    public record Members(
+            SequencedMap<String, HostGroup> groups, SequencedMap<String, Host> hosts, Map<String, Host> shared) {
+        public Members {
             groups = Collections.unmodifiableSequencedMap(groups);
             hosts = Collections.unmodifiableSequencedMap(hosts);
         }
@@ -88,7 +89,7 @@ public final class Inventory {
      *
      * @param directories where to read {@code group_vars/} and {@code host_vars/}
      */
-    static Inventory of(
+    public static Inventory of(
             Members members,
             Map<String, VariableLayers.Layer> groupVars,
             Map<String, VariableLayers.Layer> hostVars,
@@ -139,11 +140,11 @@ public final class Inventory {
     }
 
     /** Returns an inventory of other members, with the same variables. */
-    Inventory withMembers(Members others) {
+    public Inventory withMembers(Members others) {
         return new Inventory(others, defaults, groupVars, hostVars, inventoryVars, playbookVars);
     }
 
-    /** Returns the hosts that one cluster of a {@link Fleet} can use without containing them. */
+    /** Returns the hosts that one cluster of a {@code Fleet} can use without containing them. */
     public Collection<Host> sharedHosts() {
         return members.shared().values();
     }
@@ -177,7 +178,7 @@ public final class Inventory {
         return members.host(name) != null;
     }
 
-    Optional<Host> listedLocalhost() {
+    public Optional<Host> listedLocalhost() {
         return Stream.concat(
                         hosts().stream(),
                         LOCALHOST_NAMES.stream().map(members.shared()::get).filter(Objects::nonNull))
@@ -189,11 +190,11 @@ public final class Inventory {
         return Optional.ofNullable(members.groups().get(name));
     }
 
-    Set<String> hostNames() {
+    public Set<String> hostNames() {
         return members.hosts().keySet();
     }
 
-    Set<String> groupNames() {
+    public Set<String> groupNames() {
         return members.groups().keySet();
     }
 

@@ -15,11 +15,11 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /** YAML parsing helpers for inventories and variable files. */
-final class InventoryYamlParser {
+public final class InventoryYamlParser {
     private InventoryYamlParser() {}
 
     /** Reads a file, or returns empty if it is unreadable or cannot be decrypted. */
-    static Optional<SourceText> source(Path file, DiagnosticCollector problems) {
+    public static Optional<SourceText> source(Path file, DiagnosticCollector problems) {
         return new SourceTextReader()
                 .read(file, DirectoryListing.shown(file), problems)
                 .flatMap(s -> VaultDetector.plaintext(s, problems));
@@ -29,7 +29,7 @@ final class InventoryYamlParser {
      * Parses a single YAML document with merge keys, anchors and aliases, as Ansible does. An
      * encrypted value only becomes an error when it is used.
      */
-    static Optional<YamlNode> read(SourceText source, DiagnosticCollector problems) {
+    public static Optional<YamlNode> read(SourceText source, DiagnosticCollector problems) {
         DiagnosticCollector found = new DiagnosticCollector();
         Optional<YamlNode> root = YamlReader.read(source, YamlReader.Dialect.VARIABLES, found);
         found.removeIf(d -> d.code() == YamlErrorCode.VAULT);
@@ -40,14 +40,14 @@ final class InventoryYamlParser {
         return root;
     }
 
-    static boolean isEmpty(SourceText source) {
+    public static boolean isEmpty(SourceText source) {
         return source.text()
                 .lines()
                 .map(String::strip)
                 .allMatch(l -> l.isEmpty() || l.startsWith("#") || l.equals("---"));
     }
 
-    static boolean isNothing(YamlNode.Scalar scalar) {
+    public static boolean isNothing(YamlNode.Scalar scalar) {
         return value(scalar) instanceof Value.Nothing;
     }
 
@@ -56,7 +56,7 @@ final class InventoryYamlParser {
     }
 
     /** Checks that a key is a string, and reports an error otherwise. */
-    static boolean isText(YamlNode.Scalar key, String what, DiagnosticCollector problems) {
+    public static boolean isText(YamlNode.Scalar key, String what, DiagnosticCollector problems) {
         Value value = value(key);
         if (value instanceof Value.Text || value instanceof Value.Secret) {
             return true;
@@ -87,7 +87,7 @@ final class InventoryYamlParser {
     }
 
     /** Returns the first line of a node, so that a diagnostic does not highlight a whole block. */
-    static SourceSpan firstLine(YamlNode node) {
+    public static SourceSpan firstLine(YamlNode node) {
         SourceSpan span = node.span();
         String text = span.text();
         int end = 0;
@@ -98,7 +98,7 @@ final class InventoryYamlParser {
     }
 
     /** Maps offsets in a scalar to source positions. */
-    static TextPositions positions(YamlNode.Scalar scalar) {
+    public static TextPositions positions(YamlNode.Scalar scalar) {
         return (from, to) -> ScalarPositions.within(scalar, from, to);
     }
 }

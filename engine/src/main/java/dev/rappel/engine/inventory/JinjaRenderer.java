@@ -75,7 +75,7 @@ public final class JinjaRenderer implements UnaryOperator<Value> {
     }
 
     /** Whether a string contains Jinja syntax. */
-    static boolean isTemplate(String text) {
+    public static boolean isTemplate(String text) {
         return text.contains("{{") || (text.contains("{%") && text.contains("%}"));
     }
 

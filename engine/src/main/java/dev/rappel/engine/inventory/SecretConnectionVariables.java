@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
  * The password variables of Ansible's ssh, sudo and su plugins. Their values are secret wherever
  * they are defined.
  */
-final class SecretConnectionVariables {
+public final class SecretConnectionVariables {
     private static final Set<String> NAMES = Set.of(
             "ansible_password",
             "ansible_ssh_pass",
@@ -30,12 +30,12 @@ final class SecretConnectionVariables {
 
     private SecretConnectionVariables() {}
 
-    static boolean contains(String name) {
+    public static boolean contains(String name) {
         return NAMES.contains(name);
     }
 
     /** Masks a password in any diagnostic that quotes its line. */
-    static void hide(String name, SourceSpan value) {
+    public static void hide(String name, SourceSpan value) {
         if (NAMES.contains(name)) {
             value.source().hide(value.start(), value.end());
         }
@@ -45,7 +45,7 @@ final class SecretConnectionVariables {
      * Masks everything from a password variable's name to the end of its line. Used for input that
      * could not be parsed.
      */
-    static void hideLines(SourceText source) {
+    public static void hideLines(SourceText source) {
         String text = source.text();
         if (!text.contains("ansible_")) {
             return;
@@ -62,7 +62,7 @@ final class SecretConnectionVariables {
         }
     }
 
-    static Value guard(String name, Value value) {
+    public static Value guard(String name, Value value) {
         return NAMES.contains(name) && !(value instanceof Value.Secret) ? new Value.Secret(value) : value;
     }
 }

@@ -6,7 +6,7 @@ import dev.rappel.engine.text.SourceSpan;
 import java.util.Set;
 
 /** Checks the names of inventory variables. */
-final class VariableNameCheck {
+public final class VariableNameCheck {
     /** Variables set by the engine. A value from a file would be silently ignored. */
     static final Set<String> BUILT_IN = Set.of(
             "inventory_hostname",
@@ -21,7 +21,7 @@ final class VariableNameCheck {
     private VariableNameCheck() {}
 
     /** Warns about a name that is built in or is not a valid identifier. */
-    static void check(String name, SourceSpan span, DiagnosticCollector problems) {
+    public static void check(String name, SourceSpan span, DiagnosticCollector problems) {
         if (BUILT_IN.contains(name)) {
             problems.add(Diagnostic.warning(
                             InventoryErrorCode.BAD_VARIABLE_NAME,

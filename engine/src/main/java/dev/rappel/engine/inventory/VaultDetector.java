@@ -65,7 +65,7 @@ public final class VaultDetector {
     }
 
     /** Makes every scalar in a variable's value a secret if the variable is defined in an encrypted file. */
-    static Value guard(SourceSpan definition, Value value) {
+    public static Value guard(SourceSpan definition, Value value) {
         return definition.source().isDecrypted()
                 ? UntypedDecoder.map(value, leaf -> leaf instanceof Value.Nothing ? leaf : new Value.Secret(leaf))
                 : value;
@@ -100,7 +100,7 @@ public final class VaultDetector {
         }
     }
 
-    static boolean isIn(Value value) {
+    public static boolean isIn(Value value) {
         return switch (value) {
             case Value.Secret secret -> isIn(secret.reveal());
             case Value.Text(String text) -> text.startsWith(HEADER);

@@ -2,6 +2,11 @@ package dev.rappel.engine.plan;
 
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Approval;
+import dev.rappel.engine.plan.allowance.Allowance;
+import dev.rappel.engine.plan.allowance.Cause;
+import dev.rappel.engine.plan.allowance.Operation;
+import dev.rappel.engine.plan.allowance.Permit;
+import dev.rappel.engine.plan.allowance.PermitScope;
 import dev.rappel.engine.playbook.model.BlockSection;
 import dev.rappel.engine.playbook.model.Task;
 import java.util.ArrayList;
@@ -28,11 +33,11 @@ import java.util.stream.IntStream;
  *       and that a removal must be named in the plan.
  * </ol>
  */
-final class AllowancePlanner {
+public final class AllowancePlanner {
     private static final Set<Operation> ALL_BUT_REMOVE = EnumSet.complementOf(EnumSet.of(Operation.REMOVE));
 
     /** Approves removals without naming them. Only derived allowances have it. */
-    static final Permit ANY_REMOVAL =
+    public static final Permit ANY_REMOVAL =
             new Permit(new PermitScope.AnySubject(Set.of(Operation.REMOVE), Set.of()), Cause.SIDE_EFFECT);
 
     /**
@@ -43,10 +48,10 @@ final class AllowancePlanner {
      * @param always whether it runs after a failure too
      * @param removals what it may remove, by host
      */
-    record TaskTraits(boolean elsewhere, boolean retried, boolean always, Map<String, List<String>> removals) {
+    public record TaskTraits(boolean elsewhere, boolean retried, boolean always, Map<String, List<String>> removals) {
         private static final TaskTraits NONE = new TaskTraits(false, false, false, Map.of());
 
-        static TaskTraits of(Task task, Map<String, List<String>> removals) {
+        public static TaskTraits of(Task task, Map<String, List<String>> removals) {
             return new TaskTraits(
                     task.delegateTo().isPresent() || task.runOnce(),
                     task.retry().isPresent(),
@@ -59,7 +64,7 @@ final class AllowancePlanner {
     private final SideEffects sideEffects;
 
     /** @param machines identifies a host's machine */
-    AllowancePlanner(UnaryOperator<String> machines) {
+    public AllowancePlanner(UnaryOperator<String> machines) {
         this.machines = machines;
         this.sideEffects = new SideEffects(machines);
     }
@@ -68,7 +73,7 @@ final class AllowancePlanner {
      * Derives the allowances of a plan that was saved without them. The versions that saved such plans approved any
      * removal after a side effect, without naming it.
      */
-    static List<PlayPlan> derive(List<PlayPlan> plays) {
+    public static List<PlayPlan> derive(List<PlayPlan> plays) {
         AllowancePlanner planner = new AllowancePlanner(UnaryOperator.identity());
         List<PlayPlan> derived = new ArrayList<>();
         for (PlayPlan play : plays) {
@@ -86,7 +91,7 @@ final class AllowancePlanner {
      *
      * @param traits one for each task
      */
-    PlayPlan plan(PlayPlan play, List<TaskTraits> traits) {
+    public PlayPlan plan(PlayPlan play, List<TaskTraits> traits) {
         List<TaskPlan> tasks = play.tasks();
         // Hosts that take turns can be at any task when another host is at its first.
         if (play.rolls() || !play.clusters().isEmpty()) {

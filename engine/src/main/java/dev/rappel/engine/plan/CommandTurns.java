@@ -29,7 +29,7 @@ public record CommandTurns(
         return Comparator.comparingInt(host -> ranks.getOrDefault(host, 0));
     }
 
-    CommandTurns sorted(Comparator<String> order) {
+    public CommandTurns sorted(Comparator<String> order) {
         return new CommandTurns(service, id, hosts.stream().sorted(order).toList(), down, leader);
     }
 }

@@ -1,6 +1,6 @@
 package dev.rappel.engine.plan;
 
-import dev.rappel.engine.inventory.AnsibleConfig;
+import dev.rappel.engine.inventory.config.AnsibleConfig;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

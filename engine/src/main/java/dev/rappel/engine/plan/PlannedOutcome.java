@@ -52,7 +52,7 @@ public sealed interface PlannedOutcome {
 
     /** The task cannot proceed, which prevents the whole plan from running. */
     record Blocked(String what, String why, String help) implements PlannedOutcome {
-        static Blocked by(String what, Diagnostic error) {
+        public static Blocked by(String what, Diagnostic error) {
             String at = error.span().map(span -> " (" + span.at() + ")").orElse("");
             return new Blocked(what, error.title() + at, String.join("; ", error.helps()));
         }

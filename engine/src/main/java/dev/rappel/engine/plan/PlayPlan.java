@@ -60,11 +60,11 @@ public record PlayPlan(
         this(number, title, policy, rolls, hosts, tasks, false, List.of());
     }
 
-    PlayPlan withTasks(List<TaskPlan> others) {
+    public PlayPlan withTasks(List<TaskPlan> others) {
         return new PlayPlan(number, title, policy, rolls, hosts, others, allowsOutage, clusters, turns, warnings);
     }
 
-    PlayPlan withAddedWarnings(List<String> additional) {
+    public PlayPlan withAddedWarnings(List<String> additional) {
         return new PlayPlan(
                 number,
                 title,
@@ -89,7 +89,7 @@ public record PlayPlan(
      * Returns the plan of a roll's last host if the task is skipped on all others. Such a task is meant for a role,
      * typically the leader, which another host may have in the run.
      */
-    Optional<TaskPlan.HostPlan> lastHostOnly(TaskPlan task) {
+    public Optional<TaskPlan.HostPlan> lastHostOnly(TaskPlan task) {
         if (!rolls || hosts.size() < 2) {
             return Optional.empty();
         }

@@ -1,6 +1,7 @@
 package dev.rappel.engine.plan;
 
 import dev.rappel.engine.module.Act;
+import dev.rappel.engine.plan.allowance.Allowance;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -73,11 +74,11 @@ public record TaskPlan(
             this(host, iterations, Allowance.NONE);
         }
 
-        HostPlan withIterations(List<PlannedOutcome> others) {
+        public HostPlan withIterations(List<PlannedOutcome> others) {
             return new HostPlan(host, others);
         }
 
-        HostPlan withAllowance(Allowance other) {
+        public HostPlan withAllowance(Allowance other) {
             return new HostPlan(host, iterations, other);
         }
 
@@ -132,7 +133,7 @@ public record TaskPlan(
         return hostPlans.stream().flatMap(HostPlan::changingActs);
     }
 
-    TaskPlan withHostPlans(List<HostPlan> others) {
+    public TaskPlan withHostPlans(List<HostPlan> others) {
         return new TaskPlan(number, title, module, where, readOnly, onFailure, follows, changedEarlier, others);
     }
 

@@ -71,7 +71,7 @@ public final class ValueJson {
     }
 
     /** Serializes a value with its secrets, as input for a keyed digest. */
-    static String revealing(Value value) {
+    public static String revealing(Value value) {
         return UNMASKED.write(reveal(value)).toString();
     }
 
@@ -94,7 +94,7 @@ public final class ValueJson {
     }
 
     /** Serializes the content of a file, in which the values of keys with secret names are masked too. */
-    JsonNode content(Value content) {
+    public JsonNode content(Value content) {
         return content instanceof Value.Text(String text)
                 ? TextNode.valueOf(secrets.maskContent(text))
                 : write(content);

@@ -1,9 +1,9 @@
 package dev.rappel.engine.report;
 
 import dev.rappel.engine.module.Act;
-import dev.rappel.engine.plan.Cause;
 import dev.rappel.engine.plan.PlayPlan;
 import dev.rappel.engine.plan.TaskPlan;
+import dev.rappel.engine.plan.allowance.Cause;
 import dev.rappel.engine.text.TerminalCapabilities.TextStyle;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -2,8 +2,8 @@ package dev.rappel.engine.run;
 
 import dev.rappel.engine.ledger.HiddenContent;
 import dev.rappel.engine.module.Act;
-import dev.rappel.engine.plan.Allowance;
-import dev.rappel.engine.plan.PermitScope;
+import dev.rappel.engine.plan.allowance.Allowance;
+import dev.rappel.engine.plan.allowance.PermitScope;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.text.KnownSecrets;
 import dev.rappel.engine.text.UnifiedDiff;

@@ -2,7 +2,7 @@ package dev.rappel.engine.run;
 
 import dev.rappel.engine.event.Event;
 import dev.rappel.engine.ledger.Place;
-import dev.rappel.engine.plan.WriteScope;
+import dev.rappel.engine.plan.resolve.WriteScope;
 import dev.rappel.engine.text.Failure;
 import java.util.Map;
 import java.util.Optional;

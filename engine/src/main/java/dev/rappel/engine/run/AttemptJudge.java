@@ -1,11 +1,11 @@
 package dev.rappel.engine.run;
 
 import dev.rappel.engine.module.ModuleCall;
-import dev.rappel.engine.plan.CallResolution;
-import dev.rappel.engine.plan.ConditionEvaluator;
-import dev.rappel.engine.plan.RegisteredResultBuilder;
-import dev.rappel.engine.plan.ResultJudge;
-import dev.rappel.engine.plan.TaskEvaluation;
+import dev.rappel.engine.plan.resolve.CallResolution;
+import dev.rappel.engine.plan.resolve.ConditionEvaluator;
+import dev.rappel.engine.plan.resolve.RegisteredResultBuilder;
+import dev.rappel.engine.plan.resolve.ResultJudge;
+import dev.rappel.engine.plan.resolve.TaskEvaluation;
 import dev.rappel.engine.playbook.model.RetrySettings;
 import dev.rappel.engine.playbook.model.Task;
 import dev.rappel.engine.playbook.model.TemplatedValue;

@@ -1,7 +1,7 @@
 package dev.rappel.engine.run;
 
-import dev.rappel.engine.plan.AffectedMember;
 import dev.rappel.engine.plan.CommandTurns;
+import dev.rappel.engine.plan.observe.AffectedMember;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;

@@ -2,10 +2,10 @@ package dev.rappel.engine.run;
 
 import dev.rappel.engine.ledger.Entry;
 import dev.rappel.engine.ledger.Interruption;
-import dev.rappel.engine.plan.AffectedMember;
-import dev.rappel.engine.plan.CallResolution;
-import dev.rappel.engine.plan.HostPartitions;
 import dev.rappel.engine.plan.PlayPlan;
+import dev.rappel.engine.plan.observe.AffectedMember;
+import dev.rappel.engine.plan.order.HostPartitions;
+import dev.rappel.engine.plan.resolve.CallResolution;
 import dev.rappel.engine.playbook.model.Play;
 import java.util.List;
 import java.util.Map;

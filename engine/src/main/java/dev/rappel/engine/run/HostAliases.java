@@ -1,7 +1,7 @@
 package dev.rappel.engine.run;
 
 import dev.rappel.engine.host.Hosts;
-import dev.rappel.engine.plan.CallResolution;
+import dev.rappel.engine.plan.resolve.CallResolution;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.Lock;

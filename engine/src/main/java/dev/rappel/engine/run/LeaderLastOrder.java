@@ -1,9 +1,9 @@
 package dev.rappel.engine.run;
 
 import dev.rappel.engine.host.RunAs;
-import dev.rappel.engine.plan.AffectedMember;
-import dev.rappel.engine.plan.Leaders;
-import dev.rappel.engine.plan.StrategyHostSorter;
+import dev.rappel.engine.plan.observe.AffectedMember;
+import dev.rappel.engine.plan.order.Leaders;
+import dev.rappel.engine.plan.order.StrategyHostSorter;
 import dev.rappel.engine.text.Failure;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -1,9 +1,9 @@
 package dev.rappel.engine.run;
 
-import dev.rappel.engine.plan.CallResolution;
-import dev.rappel.engine.plan.CallResolver;
-import dev.rappel.engine.plan.RegisteredResultBuilder;
-import dev.rappel.engine.plan.TaskEvaluation;
+import dev.rappel.engine.plan.resolve.CallResolution;
+import dev.rappel.engine.plan.resolve.CallResolver;
+import dev.rappel.engine.plan.resolve.RegisteredResultBuilder;
+import dev.rappel.engine.plan.resolve.TaskEvaluation;
 import dev.rappel.engine.playbook.model.Play;
 import dev.rappel.engine.playbook.model.Task;
 import dev.rappel.engine.text.Failure;

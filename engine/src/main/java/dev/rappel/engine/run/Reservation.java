@@ -4,7 +4,7 @@ import dev.rappel.engine.host.HostClaim;
 import dev.rappel.engine.host.Hosts;
 import dev.rappel.engine.module.Parallel;
 import dev.rappel.engine.module.ServiceCluster;
-import dev.rappel.engine.plan.MemberHosts;
+import dev.rappel.engine.plan.observe.MemberHosts;
 import dev.rappel.engine.text.Failure;
 import java.util.Comparator;
 import java.util.List;

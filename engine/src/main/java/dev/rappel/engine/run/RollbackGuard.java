@@ -7,7 +7,7 @@ import dev.rappel.engine.ledger.RollbackScope;
 import dev.rappel.engine.module.GuardVerdict;
 import dev.rappel.engine.module.Handover;
 import dev.rappel.engine.module.ServiceMember;
-import dev.rappel.engine.plan.AffectedMember;
+import dev.rappel.engine.plan.observe.AffectedMember;
 import dev.rappel.engine.text.Failure;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -1,8 +1,8 @@
 package dev.rappel.engine.run;
 
 import dev.rappel.engine.event.Event;
-import dev.rappel.engine.plan.AffectedMember;
-import dev.rappel.engine.plan.HostSurvey;
+import dev.rappel.engine.plan.observe.AffectedMember;
+import dev.rappel.engine.plan.observe.HostSurvey;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -2,6 +2,7 @@ package dev.rappel.engine.inventory;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.rappel.engine.inventory.read.InventoryReader;
 import dev.rappel.engine.text.DiagnosticCollector;
 import java.io.IOException;
 import java.io.UncheckedIOException;

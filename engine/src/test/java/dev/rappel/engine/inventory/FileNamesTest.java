@@ -2,6 +2,8 @@ package dev.rappel.engine.inventory;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rappel.engine.inventory.pattern.HostLimit;
+import dev.rappel.engine.inventory.read.InventoryReader;
 import dev.rappel.engine.text.Diagnostic;
 import dev.rappel.engine.text.DiagnosticCollector;
 import java.nio.file.Files;

@@ -2,6 +2,7 @@ package dev.rappel.engine.inventory;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rappel.engine.inventory.read.InventoryReader;
 import dev.rappel.engine.text.Diagnostic;
 import dev.rappel.engine.text.DiagnosticCollector;
 import dev.rappel.engine.value.Value;

@@ -2,6 +2,9 @@ package dev.rappel.engine.inventory;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rappel.engine.inventory.connection.ConnectionSettings;
+import dev.rappel.engine.inventory.pattern.HostPattern;
+import dev.rappel.engine.inventory.read.InventoryReader;
 import dev.rappel.engine.text.DiagnosticCollector;
 import dev.rappel.engine.text.SourceText;
 import java.util.List;

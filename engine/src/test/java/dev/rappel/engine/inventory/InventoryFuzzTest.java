@@ -3,6 +3,9 @@ package dev.rappel.engine.inventory;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.code_intelligence.jazzer.junit.FuzzTest;
+import dev.rappel.engine.inventory.connection.ConnectionSettings;
+import dev.rappel.engine.inventory.pattern.HostPattern;
+import dev.rappel.engine.inventory.read.InventoryReader;
 import dev.rappel.engine.text.Diagnostic;
 import dev.rappel.engine.text.DiagnosticCode;
 import dev.rappel.engine.text.DiagnosticCollector;

@@ -3,6 +3,12 @@ package dev.rappel.engine.inventory;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rappel.engine.Golden;
+import dev.rappel.engine.inventory.config.AnsibleConfigReader;
+import dev.rappel.engine.inventory.connection.ConnectionSettings;
+import dev.rappel.engine.inventory.connection.ConnectionSettingsCheck;
+import dev.rappel.engine.inventory.pattern.HostLimit;
+import dev.rappel.engine.inventory.pattern.HostPattern;
+import dev.rappel.engine.inventory.read.InventoryReader;
 import dev.rappel.engine.text.CodeExplanations;
 import dev.rappel.engine.text.DiagnosticCollector;
 import dev.rappel.engine.text.DiagnosticPrinter;

@@ -22,7 +22,7 @@ import java.util.SequencedMap;
 import java.util.Set;
 
 /** A plan-only module that manages a note on a host; certain notes block the plan. */
-final class NoteModule implements Module<NoteModule.Arguments, NoteModule.State> {
+public final class NoteModule implements Module<NoteModule.Arguments, NoteModule.State> {
     record Arguments(String path, String text, Optional<String> needs) {}
 
     record State(Optional<String> text, boolean needed) {}
@@ -31,7 +31,7 @@ final class NoteModule implements Module<NoteModule.Arguments, NoteModule.State>
             .results(new DeclaredOutput("text", ValueType.Simple.TEXT, "What it says."))
             .publishes(new DeclaredOutput("note.text", ValueType.Simple.TEXT, "What it says."));
 
-    static final Modules ALL = OnlyModule.of(new NoteModule());
+    public static final Modules ALL = OnlyModule.of(new NoteModule());
 
     @Override
     public ModuleSpec<Arguments> spec() {

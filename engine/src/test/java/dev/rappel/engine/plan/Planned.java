@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rappel.engine.Session;
 import dev.rappel.engine.host.Hosts;
-import dev.rappel.engine.inventory.ConnectionSettings;
 import dev.rappel.engine.inventory.Host;
 import dev.rappel.engine.inventory.Inventory;
-import dev.rappel.engine.inventory.InventoryReader;
+import dev.rappel.engine.inventory.connection.ConnectionSettings;
+import dev.rappel.engine.inventory.read.InventoryReader;
+import dev.rappel.engine.plan.order.HostSorter;
+import dev.rappel.engine.plan.resolve.CallResolver;
 import dev.rappel.engine.playbook.model.Playbook;
 import dev.rappel.engine.playbook.read.PlaybookContext;
 import dev.rappel.engine.playbook.read.PlaybookReader;

@@ -9,7 +9,7 @@ import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.ScriptResult;
 import dev.rappel.engine.module.ServiceCluster;
 import dev.rappel.engine.module.ServiceGuard;
-import dev.rappel.engine.plan.HostAccessWithPeers;
+import dev.rappel.engine.plan.observe.HostAccessWithPeers;
 import dev.rappel.engine.run.TimeSource;
 import dev.rappel.engine.text.Failure;
 import java.time.Duration;

@@ -1,11 +1,11 @@
 package dev.rappel.engine.playbook.model;
 
 import dev.rappel.engine.inventory.Host;
-import dev.rappel.engine.inventory.HostPattern;
 import dev.rappel.engine.inventory.Inventory;
 import dev.rappel.engine.inventory.TextPositions;
 import dev.rappel.engine.inventory.VariableLayers;
 import dev.rappel.engine.inventory.VariableOrigin;
+import dev.rappel.engine.inventory.pattern.HostPattern;
 import dev.rappel.engine.text.DiagnosticCollector;
 import dev.rappel.engine.text.SecretSink;
 import dev.rappel.engine.text.SourceSpan;

@@ -1,10 +1,10 @@
 package dev.rappel.engine.playbook.read;
 
 import dev.rappel.engine.inventory.Host;
-import dev.rappel.engine.inventory.HostPattern;
 import dev.rappel.engine.inventory.Inventory;
 import dev.rappel.engine.inventory.InventoryErrorCode;
 import dev.rappel.engine.inventory.TextPositions;
+import dev.rappel.engine.inventory.pattern.HostPattern;
 import dev.rappel.engine.playbook.model.DiagnosticPhrases;
 import dev.rappel.engine.playbook.model.PlaybookErrorCode;
 import dev.rappel.engine.playbook.model.TemplatedValueReader;

@@ -1,10 +1,10 @@
 package dev.rappel.engine.playbook.read;
 
-import dev.rappel.engine.inventory.HostLimit;
 import dev.rappel.engine.inventory.Inventory;
 import dev.rappel.engine.inventory.InventoryVariable;
 import dev.rappel.engine.inventory.VariableLayers;
 import dev.rappel.engine.inventory.VariableOrigin;
+import dev.rappel.engine.inventory.pattern.HostLimit;
 import dev.rappel.engine.playbook.model.TagSelection;
 import dev.rappel.engine.registry.Modules;
 import java.util.List;

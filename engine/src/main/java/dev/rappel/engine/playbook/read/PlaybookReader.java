@@ -1,7 +1,7 @@
 package dev.rappel.engine.playbook.read;
 
-import dev.rappel.engine.inventory.ConnectionSettings;
 import dev.rappel.engine.inventory.InventoryVariable;
+import dev.rappel.engine.inventory.connection.ConnectionSettings;
 import dev.rappel.engine.playbook.check.KnownTagsAndVariables;
 import dev.rappel.engine.playbook.model.DiagnosticPhrases;
 import dev.rappel.engine.playbook.model.Play;

@@ -3,9 +3,9 @@ package dev.rappel.engine.playbook.read;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rappel.engine.inventory.Host;
-import dev.rappel.engine.inventory.HostLimit;
 import dev.rappel.engine.inventory.Inventory;
-import dev.rappel.engine.inventory.InventoryReader;
+import dev.rappel.engine.inventory.pattern.HostLimit;
+import dev.rappel.engine.inventory.read.InventoryReader;
 import dev.rappel.engine.playbook.SampleModules;
 import dev.rappel.engine.playbook.model.Play;
 import dev.rappel.engine.playbook.model.Playbook;

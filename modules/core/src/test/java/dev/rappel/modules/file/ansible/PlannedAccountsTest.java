@@ -8,7 +8,7 @@ import dev.rappel.engine.module.Change;
 import dev.rappel.engine.module.Module;
 import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.ScriptResult;
-import dev.rappel.engine.plan.ActSignature;
+import dev.rappel.engine.plan.allowance.ActSignature;
 import dev.rappel.modules.LoopbackServer;
 import dev.rappel.modules.account.AnsibleGroupModule;
 import dev.rappel.modules.account.AnsibleUserModule;

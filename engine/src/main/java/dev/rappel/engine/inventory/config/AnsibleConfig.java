@@ -1,0 +1,85 @@
+package dev.rappel.engine.inventory.config;
+
+import dev.rappel.engine.inventory.InventoryVariable;
+import dev.rappel.engine.inventory.VariableLayers;
+import dev.rappel.engine.inventory.VariableOrigin;
+import dev.rappel.engine.text.SourceText;
+import dev.rappel.engine.value.Value;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * The settings from {@code ansible.cfg} and Ansible's environment variables. A plan stores them, so their paths are
+ * absolute.
+ *
+ * @param file the file that was read
+ * @param values the items of each setting that is set, by name
+ */
+public record AnsibleConfig(Optional<String> file, Map<String, List<String>> values) {
+    public static final AnsibleConfig NONE = new AnsibleConfig(Optional.empty(), Map.of());
+
+    public AnsibleConfig {
+        values = Collections.unmodifiableMap(new TreeMap<>(values));
+    }
+
+    public List<String> list(AnsibleSetting setting) {
+        return values.getOrDefault(setting.key(), List.of());
+    }
+
+    public Optional<String> text(AnsibleSetting setting) {
+        return list(setting).stream().findFirst();
+    }
+
+    public boolean isTrue(AnsibleSetting setting) {
+        return list(setting).contains("true");
+    }
+
+    public List<Path> rolesPath() {
+        return searchPath(
+                AnsibleSetting.ROLES_PATH,
+                List.of(home().resolve("roles"), Path.of("/usr/share/ansible/roles"), Path.of("/etc/ansible/roles")));
+    }
+
+    public List<Path> collectionsPath() {
+        return searchPath(
+                AnsibleSetting.COLLECTIONS_PATH,
+                List.of(home().resolve("collections"), Path.of("/usr/share/ansible/collections")));
+    }
+
+    private List<Path> searchPath(AnsibleSetting setting, List<Path> byDefault) {
+        return list(setting).isEmpty()
+                ? byDefault
+                : list(setting).stream().map(Path::of).toList();
+    }
+
+    private Path home() {
+        return Path.of(text(AnsibleSetting.HOME).orElse(userHome(System.getenv()) + "/.ansible"));
+    }
+
+    static String userHome(Map<String, String> environment) {
+        return environment.getOrDefault("HOME", System.getProperty("user.home"));
+    }
+
+    /** Returns the connection settings as variables. Each uses the alias that the variable's other aliases override. */
+    public VariableLayers.Layer connectionDefaults() {
+        List<InventoryVariable> variables = new ArrayList<>();
+        add(variables, "ansible_port", AnsibleSetting.REMOTE_PORT);
+        add(variables, "ansible_timeout", AnsibleSetting.TIMEOUT);
+        add(variables, "ansible_become_user", AnsibleSetting.BECOME_USER);
+        add(variables, "ansible_ssh_args", AnsibleSetting.SSH_ARGS);
+        add(variables, "ansible_ssh_common_args", AnsibleSetting.SSH_COMMON_ARGS);
+        add(variables, "ansible_ssh_extra_args", AnsibleSetting.SSH_EXTRA_ARGS);
+        return VariableLayers.Layer.of(new VariableOrigin(VariableOrigin.Kind.COMMAND_LINE, ""), variables);
+    }
+
+    private void add(List<InventoryVariable> variables, String name, AnsibleSetting setting) {
+        text(setting)
+                .ifPresent(value -> variables.add(new InventoryVariable(
+                        name, new Value.Text(value), new SourceText("Ansible's " + setting.key(), value).all())));
+    }
+}

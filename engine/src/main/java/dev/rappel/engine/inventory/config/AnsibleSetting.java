@@ -1,0 +1,54 @@
+package dev.rappel.engine.inventory.config;
+
+import java.util.Locale;
+
+/** The settings of Ansible's configuration that Rappel honors. */
+public enum AnsibleSetting {
+    HOME(Type.PATH, "defaults.home ANSIBLE_HOME"),
+    ROLES_PATH(Type.SEARCH_PATH, "defaults.roles_path ANSIBLE_ROLES_PATH"),
+    COLLECTIONS_PATH(Type.SEARCH_PATH, "defaults.collections_path ANSIBLE_COLLECTIONS_PATH"),
+    INVENTORY(Type.PATH_LIST, "defaults.inventory ANSIBLE_INVENTORY"),
+    FORKS(Type.NUMBER, "defaults.forks ANSIBLE_FORKS"),
+    REMOTE_USER(Type.TEXT, "defaults.remote_user ANSIBLE_REMOTE_USER"),
+    REMOTE_PORT(Type.NUMBER, "defaults.remote_port ANSIBLE_REMOTE_PORT"),
+    PRIVATE_KEY_FILE(Type.PATH, "defaults.private_key_file ANSIBLE_PRIVATE_KEY_FILE"),
+    TIMEOUT(Type.NUMBER, "defaults.timeout ssh_connection.timeout ANSIBLE_TIMEOUT ANSIBLE_SSH_TIMEOUT"),
+    SSH_ARGS(Type.SSH_ARGUMENTS, "ssh_connection.ssh_args ANSIBLE_SSH_ARGS"),
+    SSH_COMMON_ARGS(Type.SSH_ARGUMENTS, "ssh_connection.ssh_common_args ANSIBLE_SSH_COMMON_ARGS"),
+    SSH_EXTRA_ARGS(Type.SSH_ARGUMENTS, "ssh_connection.ssh_extra_args ANSIBLE_SSH_EXTRA_ARGS"),
+    ASK_PASS(Type.BOOLEAN, "defaults.ask_pass ANSIBLE_ASK_PASS"),
+    BECOME(Type.BOOLEAN, "privilege_escalation.become ANSIBLE_BECOME"),
+    BECOME_USER(
+            Type.TEXT,
+            "privilege_escalation.become_user sudo_become_plugin.user ANSIBLE_BECOME_USER ANSIBLE_SUDO_USER"),
+    BECOME_ASK_PASS(Type.BOOLEAN, "privilege_escalation.become_ask_pass ANSIBLE_BECOME_ASK_PASS"),
+    VAULT_PASSWORD_FILE(Type.PATH, "defaults.vault_password_file ANSIBLE_VAULT_PASSWORD_FILE"),
+    VAULT_IDENTITY_LIST(Type.LIST, "defaults.vault_identity_list ANSIBLE_VAULT_IDENTITY_LIST"),
+    ASK_VAULT_PASS(Type.BOOLEAN, "defaults.ask_vault_pass ANSIBLE_ASK_VAULT_PASS");
+
+    enum Type {
+        TEXT,
+        BOOLEAN,
+        NUMBER,
+        LIST,
+        PATH,
+        PATH_LIST,
+        SEARCH_PATH,
+        SSH_ARGUMENTS
+    }
+
+    final Type type;
+
+    /** The keys in the file and the environment variables, separated by spaces. The last one that is set wins. */
+    final String sources;
+
+    AnsibleSetting(Type type, String sources) {
+        this.type = type;
+        this.sources = sources;
+    }
+
+    /** Returns the name under which a plan stores the setting. */
+    String key() {
+        return name().toLowerCase(Locale.ROOT);
+    }
+}

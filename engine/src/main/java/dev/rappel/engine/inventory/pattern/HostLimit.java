@@ -1,0 +1,87 @@
+package dev.rappel.engine.inventory.pattern;
+
+import dev.rappel.engine.inventory.InventoryErrorCode;
+import dev.rappel.engine.inventory.InventoryYamlParser;
+import dev.rappel.engine.inventory.TextPositions;
+import dev.rappel.engine.text.Diagnostic;
+import dev.rappel.engine.text.DiagnosticCollector;
+import dev.rappel.engine.text.SourceText;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The value of {@code --limit}: a pattern that filters the hosts selected by another pattern, preserving their order.
+ * {@code @file} reads one pattern part per line from a file, in which lines starting with {@code #} are comments.
+ */
+public record HostLimit(HostPattern pattern) {
+
+    /** Parses a limit and reports errors in it or in its files. */
+    public static Optional<HostLimit> parse(String text, DiagnosticCollector problems) {
+        if (text.indexOf('@') < 0) {
+            SourceText source = new SourceText("--limit", text);
+            return HostPattern.parse(text, TextPositions.of(source), problems).map(HostLimit::new);
+        }
+        List<HostPattern.Part> parts = new ArrayList<>();
+        boolean valid = true;
+        for (String piece : text.split(",", -1)) {
+            if (piece.isBlank()) {
+                continue;
+            }
+            if (piece.strip().startsWith("@")) {
+                valid &= file(piece.strip().substring(1).strip(), parts, problems);
+            } else {
+                SourceText source = new SourceText("--limit", piece.strip());
+                Optional<HostPattern> pattern = HostPattern.parse(piece.strip(), TextPositions.of(source), problems);
+                pattern.ifPresent(p -> parts.addAll(p.parts()));
+                valid &= pattern.isPresent();
+            }
+        }
+        return valid ? Optional.of(new HostLimit(new HostPattern(text, parts))) : Optional.empty();
+    }
+
+    private static Optional<Path> path(String name, DiagnosticCollector problems) {
+        try {
+            if (!name.isEmpty()) {
+                return Optional.of(Path.of(name));
+            }
+        } catch (InvalidPathException e) {
+            // Reported below.
+        }
+        problems.add(Diagnostic.error(InventoryErrorCode.BAD_LIMIT_FILE, "`@" + name + "` is not a valid file name")
+                .help("write `--limit @FILE`"));
+        return Optional.empty();
+    }
+
+    private static boolean file(String name, List<HostPattern.Part> parts, DiagnosticCollector problems) {
+        Optional<SourceText> source = path(name, problems).flatMap(file -> InventoryYamlParser.source(file, problems));
+        if (source.isEmpty()) {
+            return false;
+        }
+        boolean valid = true;
+        int before = parts.size();
+        for (int number = 1; number <= source.get().lineCount(); number++) {
+            String line = source.get().lineText(number);
+            if (line.isBlank() || line.strip().startsWith("#")) {
+                continue;
+            }
+            int start = source.get().lineStart(number);
+            TextPositions positions = (from, to) -> source.get().span(start + from, start + to);
+            Optional<HostPattern.Part> part = new HostPatternReader(line, positions, problems).single();
+            part.ifPresent(parts::add);
+            valid &= part.isPresent();
+        }
+        if (valid && parts.size() == before) {
+            problems.add(Diagnostic.error(
+                            InventoryErrorCode.BAD_LIMIT_FILE,
+                            "the limit file `" + source.get().name() + "` lists no hosts",
+                            source.get().span(0, 0))
+                    .note("an empty limit would select all hosts")
+                    .help("list one name or pattern per line"));
+            return false;
+        }
+        return valid;
+    }
+}

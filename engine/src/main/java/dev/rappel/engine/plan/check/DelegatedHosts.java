@@ -1,0 +1,87 @@
+package dev.rappel.engine.plan.check;
+
+import dev.rappel.engine.inventory.Host;
+import dev.rappel.engine.inventory.Inventory;
+import dev.rappel.engine.plan.order.HostPartitions;
+import dev.rappel.engine.plan.resolve.TaskEvaluation;
+import dev.rappel.engine.playbook.check.UnknownDelegateDiagnostic;
+import dev.rappel.engine.playbook.model.Play;
+import dev.rappel.engine.playbook.model.Playbook;
+import dev.rappel.engine.playbook.model.Task;
+import dev.rappel.engine.playbook.model.TemplatedValue;
+import dev.rappel.engine.text.DiagnosticCollector;
+import dev.rappel.engine.text.SourceSpan;
+import dev.rappel.engine.value.EvaluationResult;
+import dev.rappel.engine.value.Value;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.SequencedMap;
+
+/**
+ * The targets of {@code delegate_to} that can be determined without contacting any host.
+ *
+ * @param hosts the first play that delegates to each host, by host name
+ * @param open the first play with a target that is known only at run time
+ */
+public record DelegatedHosts(SequencedMap<String, Play> hosts, Optional<Play> open) {
+    public DelegatedHosts {
+        hosts = Collections.unmodifiableSequencedMap(new LinkedHashMap<>(hosts));
+    }
+
+    /**
+     * @param problems receives an error for each target that is not in the inventory
+     */
+    public static DelegatedHosts of(List<Playbook> playbooks, Inventory inventory, DiagnosticCollector problems) {
+        AssignedVariables assigned = new AssignedVariables();
+        SequencedMap<String, Play> hosts = new LinkedHashMap<>();
+        Optional<Play> open = Optional.empty();
+        for (Playbook playbook : playbooks) {
+            for (Play play : playbook.plays()) {
+                assigned.addPlay(play);
+                for (Task task : play.tasks()) {
+                    if (task.delegateTo().isPresent()) {
+                        boolean complete = new DelegatedTask(play, task, inventory, assigned, problems).in(hosts);
+                        open = complete ? open : open.or(() -> Optional.of(play));
+                    }
+                }
+            }
+        }
+        return new DelegatedHosts(hosts, open);
+    }
+
+    /** A delegated task. */
+    private record DelegatedTask(
+            Play play, Task task, Inventory inventory, AssignedVariables assigned, DiagnosticCollector problems) {
+
+        /** Adds the task's targets to {@code hosts}; returns whether all of them are known. */
+        boolean in(SequencedMap<String, Play> hosts) {
+            SequencedMap<String, Host> unknown = new LinkedHashMap<>();
+            boolean literal = task.delegateTo()
+                    .filter(TemplatedValue.Known.class::isInstance)
+                    .isPresent();
+            boolean complete = true;
+            for (Host host : HostPartitions.executors(play, task, inventory)) {
+                List<EvaluationResult> names =
+                        new TaskEvaluation(play, task, host, assigned.on(host.name())).delegates();
+                for (EvaluationResult to : names) {
+                    if (!(to instanceof EvaluationResult.Known(Value.Scalar name))) {
+                        complete = false;
+                    } else if (inventory.host(name.written()).isPresent()) {
+                        hosts.putIfAbsent(name.written(), play);
+                    } else {
+                        unknown.putIfAbsent(name.written(), host);
+                    }
+                }
+                if (literal && !names.isEmpty()) {
+                    break;
+                }
+            }
+            SourceSpan place = task.delegateTo().map(TemplatedValue::span).orElse(task.span());
+            unknown.forEach((name, host) -> problems.add(UnknownDelegateDiagnostic.named(name, place, inventory)
+                    .note("evaluated for host `" + host.name() + "`")));
+            return complete;
+        }
+    }
+}

@@ -1,0 +1,91 @@
+package dev.rappel.engine.plan.check;
+
+import dev.rappel.engine.inventory.Inventory;
+import dev.rappel.engine.inventory.InventoryVariable;
+import dev.rappel.engine.module.ArgumentTextKind;
+import dev.rappel.engine.plan.Plan;
+import dev.rappel.engine.plan.ValueJson;
+import dev.rappel.engine.plan.resolve.CallBuilder;
+import dev.rappel.engine.plan.resolve.LocalFileDigestCache;
+import dev.rappel.engine.plan.resolve.TaskEvaluation;
+import dev.rappel.engine.playbook.model.Play;
+import dev.rappel.engine.playbook.model.Task;
+import dev.rappel.engine.playbook.model.TemplatedValue;
+import dev.rappel.engine.playbook.model.TemplatedValueEvaluator;
+import dev.rappel.engine.text.DigestKey;
+import dev.rappel.engine.value.EvaluationResult;
+import dev.rappel.engine.value.NameBindings;
+import dev.rappel.engine.value.Value;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** Finds the local files that tasks take as arguments, whether or not the hosts need them now. */
+public record LocalInputs(List<Play> plays, Inventory inventory, Function<String, NameBindings> learned) {
+    /** Considers only the paths that are known without contacting a host. */
+    public static LocalInputs offline(List<Play> plays, Inventory inventory) {
+        AssignedVariables assigned = new AssignedVariables();
+        plays.forEach(assigned::addPlay);
+        return new LocalInputs(plays, inventory, assigned::on);
+    }
+
+    /** Returns the files of the selected tasks that exist. */
+    public List<Plan.FileHash> files(Predicate<Task> selected) {
+        Set<Path> paths = new TreeSet<>();
+        for (Play play : plays) {
+            play.tasks().stream()
+                    .filter(selected)
+                    .forEach(task -> task.arguments()
+                            .forEach((name, value) ->
+                                    paths(play, task, name, value).forEach(paths::add)));
+        }
+        LocalFileDigestCache digests = new LocalFileDigestCache();
+        return paths.stream()
+                .filter(path -> Files.isRegularFile(path) && Files.isReadable(path))
+                .map(digests::file)
+                .map(file -> new Plan.FileHash(file.file().toString(), file.sha256()))
+                .toList();
+    }
+
+    private Stream<Path> paths(Play play, Task task, String argument, TemplatedValue value) {
+        if (value instanceof TemplatedValue.TemplateFile template) {
+            return Stream.of(template.file());
+        } else if (task.module()
+                .argument(argument)
+                .filter(declared -> declared.meaning() == ArgumentTextKind.FILE)
+                .isEmpty()) {
+            return Stream.empty();
+        }
+        return play.hosts().stream()
+                .flatMap(name -> inventory.host(name).stream())
+                .flatMap(host -> new TaskEvaluation(play, task, host, learned.apply(host.name())).iterations())
+                .filter(iteration -> iteration.skipped().isEmpty())
+                .flatMap(iteration -> path(value, iteration.names()).stream());
+    }
+
+    private static Optional<Path> path(TemplatedValue value, NameBindings names) {
+        try {
+            return TemplatedValueEvaluator.evaluate(value, names) instanceof EvaluationResult.Known(Value.Scalar path)
+                    ? Optional.of(CallBuilder.local(Path.of(path.written()), value))
+                    : Optional.empty();
+        } catch (InvalidPathException reportedByThePlan) {
+            return Optional.empty();
+        }
+    }
+
+    /** Returns a keyed digest of the values that variables end up with; empty text if there are none. */
+    public static String digest(List<InventoryVariable> variables, DigestKey key) {
+        SequencedMap<String, Value> values = new TreeMap<>();
+        variables.forEach(variable -> values.put(variable.name(), variable.value()));
+        return values.isEmpty() ? "" : key.digest(ValueJson.revealing(new Value.MapValue(values)));
+    }
+}

@@ -1,0 +1,457 @@
+package dev.rappel.engine.plan.disruption;
+
+import dev.rappel.engine.host.RunAs;
+import dev.rappel.engine.ledger.Interruption;
+import dev.rappel.engine.module.Act;
+import dev.rappel.engine.module.Disruption;
+import dev.rappel.engine.module.GuardVerdict;
+import dev.rappel.engine.module.Handover;
+import dev.rappel.engine.module.HostAccess;
+import dev.rappel.engine.module.Parallel;
+import dev.rappel.engine.module.ServiceMember;
+import dev.rappel.engine.module.ServiceStart;
+import dev.rappel.engine.plan.GuardedCluster;
+import dev.rappel.engine.plan.PlannedOutcome;
+import dev.rappel.engine.plan.PlayPlan;
+import dev.rappel.engine.plan.TaskPlan;
+import dev.rappel.engine.plan.observe.AffectedMember;
+import dev.rappel.engine.plan.observe.MemberFinder;
+import dev.rappel.engine.plan.order.HostPartitions;
+import dev.rappel.engine.plan.order.Leaders;
+import dev.rappel.engine.plan.resolve.CallResolution;
+import dev.rappel.engine.playbook.model.Play;
+import dev.rappel.engine.playbook.model.Task;
+import dev.rappel.engine.text.Failure;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.SequencedSet;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BinaryOperator;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * Simulates the planned disruptions against the service guards, in execution order, and blocks those that a cluster
+ * could not survive. Members left stopped are tracked across plays.
+ *
+ * <p>A command, or a task that cannot be evaluated yet, may start a stopped member without declaring it. The member
+ * is then assumed to be running, and the guard makes the final decision during the run. If another interruption is safe
+ * only under that assumption, the plan warns. If a later task then starts the member explicitly, the assumption was
+ * wrong, and that task is blocked.
+ */
+public final class DisruptionPlanner {
+    /** A planned call that interrupts or starts something. */
+    public record Call(int task, int iteration, CallResolution.Ready<?, ?> ready, List<Act> acts) {
+        public static boolean isRelevant(List<Act> acts) {
+            return acts.stream()
+                    .flatMap(act -> act.effects().stream())
+                    .anyMatch(effect -> effect instanceof Disruption || effect instanceof ServiceStart);
+        }
+    }
+
+    /** Opens read-only access to a host for planning. */
+    @FunctionalInterface
+    public interface Access {
+        HostAccess to(String host, RunAs privileges) throws Failure, InterruptedException;
+    }
+
+    /** Splits a partition's hosts into ordered groups. Hosts may be reordered only within a group. */
+    @FunctionalInterface
+    public interface Order {
+        List<List<String>> tiers(List<String> hosts);
+    }
+
+    private record Place(String host, int task, int iteration) {}
+
+    /** A member that a planned act leaves stopped. */
+    private static final class Stop {
+        private final AffectedMember member;
+        private final List<Disruption.Target> targets;
+
+        /** Whether a later task may have started the member without declaring it. */
+        private boolean assumedEnded;
+
+        /** The denial that another interruption would get if that assumption is wrong. */
+        private Optional<GuardVerdict.Denied> denialIfDown = Optional.empty();
+
+        Stop(AffectedMember member, List<Disruption.Target> targets) {
+            this.member = member;
+            this.targets = targets;
+        }
+    }
+
+    /** The result of the guard checks for one act. */
+    private record Finding(
+            Act act, List<AffectedMember> members, List<AffectedMember> leaders, Optional<Failure> failure) {}
+
+    private final Parallel parallel;
+    private final ReservationOutlook reservations;
+    private final Map<String, List<Stop>> stoppedByHost = new HashMap<>();
+    private final Map<AffectedMember.ClusterKey, List<Stop>> stoppedByCluster = new HashMap<>();
+    private final Map<Disruption.Target, Set<String>> startedOn = new HashMap<>();
+
+    public DisruptionPlanner(Parallel parallel, ReservationOutlook reservations) {
+        this.parallel = parallel;
+        this.reservations = reservations;
+    }
+
+    /**
+     * Returns the plan updated with the guards' results. Unsafe tasks are blocked, the affected clusters are listed,
+     * and leaders are ordered last.
+     *
+     * @param calls the disruptive calls, by the host that they are planned for
+     */
+    public PlayPlan guard(
+            PlayPlan plan,
+            MemberFinder finder,
+            HostPartitions partitions,
+            FailurePaths paths,
+            Map<String, List<Call>> calls,
+            Access access,
+            Order order)
+            throws Failure, InterruptedException {
+        if (calls.isEmpty() && stoppedByHost.isEmpty() && plan.repairedFirst().isEmpty()) {
+            return plan;
+        }
+        return new PlaySimulation(plan, finder, partitions, paths, calls, access).run(order);
+    }
+
+    private List<Stop> stopsOn(String host) {
+        return List.copyOf(stoppedByHost.getOrDefault(host, List.of()));
+    }
+
+    private void forgetStops(String host, Predicate<Stop> ended) {
+        for (Stop stop : stopsOn(host)) {
+            if (ended.test(stop)) {
+                stoppedByHost.getOrDefault(host, new ArrayList<>()).remove(stop);
+                stoppedByCluster
+                        .getOrDefault(stop.member.cluster(), new ArrayList<>())
+                        .remove(stop);
+            }
+        }
+    }
+
+    private final class PlaySimulation {
+        private final PlayPlan plan;
+        private final MemberFinder finder;
+        private final Play play;
+        private final HostPartitions partitions;
+        private final FailurePaths paths;
+        private final Map<String, List<Call>> calls;
+        private final Access access;
+        private final Map<Place, List<Finding>> findings = new ConcurrentHashMap<>();
+
+        /** Maps each host to the index of its first task that interrupts a cluster member. */
+        private final Map<String, Integer> firstInterruption = new ConcurrentHashMap<>();
+
+        private final Map<String, Handover> handovers = new ConcurrentHashMap<>();
+        private final Map<Place, PlannedOutcome> blocked = new HashMap<>();
+
+        /** The run waits for a member that a killed run was restarting, and rolls its host back if it stays down. */
+        private final List<Interruption.Member> restarting;
+
+        private final SequencedMap<AffectedMember.ClusterKey, ClusterSummary> clusters = new LinkedHashMap<>();
+        private final List<Map<String, List<PlannedOutcome>>> outcomes;
+
+        PlaySimulation(
+                PlayPlan plan,
+                MemberFinder finder,
+                HostPartitions partitions,
+                FailurePaths paths,
+                Map<String, List<Call>> calls,
+                Access access) {
+            this.plan = plan;
+            this.finder = finder;
+            this.restarting = finder.calls().restartingMembers(plan.number());
+            this.play = finder.play();
+            this.partitions = partitions;
+            this.paths = paths;
+            this.calls = calls;
+            this.access = access;
+            this.outcomes = plan.tasks().stream()
+                    .map(task -> task.hostPlans().stream()
+                            .collect(Collectors.toMap(TaskPlan.HostPlan::host, TaskPlan.HostPlan::iterations)))
+                    .toList();
+        }
+
+        PlayPlan run(Order order) throws Failure, InterruptedException {
+            var _ = parallel.map(List.copyOf(calls.keySet()), this::findMembers);
+            boolean keepsOrder = play.strategy().keepsOrder();
+            Leaders leaders = new Leaders(keepsOrder ? Map.of() : handovers);
+            Set<String> repairedFirst = plan.repairedFirst();
+            Comparator<String> byRole = Comparator.comparingInt(
+                    host -> startsFirst(host) || repairedFirst.contains(host) ? -1 : leaders.rank(host));
+            List<String> hosts = new ArrayList<>();
+            List<String> pinned = plan.rolls() ? finder.calls().pinnedHosts(plan.number()) : List.of();
+            for (String name : partitions.names()) {
+                Set<String> members = Set.copyOf(partitions.hosts(name));
+                List<String> partition =
+                        plan.hosts().stream().filter(members::contains).toList();
+                if (plan.rolls() && !keepsOrder && !(firstInterruption.isEmpty() && repairedFirst.isEmpty())) {
+                    partition = leaders.tiers(order.tiers(partition)).stream()
+                            .flatMap(tier -> tier.stream().sorted(byRole))
+                            .toList();
+                }
+                partition = Stream.concat(pinned.stream().filter(members::contains), partition.stream())
+                        .distinct()
+                        .toList();
+                hosts.addAll(partition);
+                boolean serial = play.strategy().isSerial(partition.size());
+                for (List<String> batch : play.strategy().batches(partition)) {
+                    for (String host : batch.stream()
+                            .sorted(Comparator.comparingInt((String host) -> firstInterruption.getOrDefault(host, -1))
+                                    .thenComparing(byRole))
+                            .toList()) {
+                        simulate(host, serial);
+                    }
+                }
+            }
+            return new PlayPlan(
+                    plan.number(),
+                    plan.title(),
+                    plan.policy(),
+                    plan.rolls(),
+                    plan.rolls() ? hosts : plan.hosts(),
+                    plan.tasks().stream().map(this::withBlocks).toList(),
+                    plan.allowsOutage(),
+                    clusters.entrySet().stream()
+                            .map(entry -> entry.getValue().toPlan(entry.getKey()))
+                            .toList(),
+                    plan.turns(),
+                    plan.warnings());
+        }
+
+        /** Whether the host starts a service without interrupting a member, and therefore goes first. */
+        private boolean startsFirst(String host) {
+            return !firstInterruption.containsKey(host)
+                    && calls.getOrDefault(host, List.of()).stream()
+                            .flatMap(call -> call.acts().stream())
+                            .anyMatch(Act::startsService);
+        }
+
+        private boolean findMembers(String host) throws Failure, InterruptedException {
+            for (Call call : calls.getOrDefault(host, List.of())) {
+                List<Finding> found = new ArrayList<>();
+                for (Act act : call.acts()) {
+                    Finding finding = find(call, act);
+                    found.add(finding);
+                    if (!finding.members().isEmpty()) {
+                        firstInterruption.putIfAbsent(host, call.task());
+                    }
+                    for (AffectedMember leader : finding.leaders()) {
+                        handovers.merge(
+                                host, leader.member().handover(), BinaryOperator.maxBy(Comparator.naturalOrder()));
+                    }
+                }
+                findings.put(new Place(host, call.task(), call.iteration()), found);
+            }
+            return true;
+        }
+
+        private Finding find(Call call, Act act) throws Failure, InterruptedException {
+            try {
+                HostAccess host = access.to(call.ready().on(), call.ready().privileges());
+                List<AffectedMember> members =
+                        finder.affectedBy(act, host, play.tasks().get(call.task()), call.ready());
+                MemberFinder.requireAttached(act, members);
+                List<AffectedMember> leading = new ArrayList<>();
+                for (AffectedMember member : members) {
+                    if (member.member().isLeader(host)) {
+                        leading.add(member);
+                    }
+                }
+                return new Finding(act, members, leading, Optional.empty());
+            } catch (Failure failure) {
+                if (failure.kind() == Failure.Kind.UNREACHABLE) {
+                    throw failure;
+                }
+                return new Finding(act, List.of(), List.of(), Optional.of(failure));
+            }
+        }
+
+        private void simulate(String host, boolean serial) throws Failure, InterruptedException {
+            Map<Place, Call> own = new HashMap<>();
+            calls.getOrDefault(host, List.of())
+                    .forEach(call -> own.put(new Place(host, call.task(), call.iteration()), call));
+            for (int task = 0; task < outcomes.size(); task++) {
+                if (paths.isOffPath(play.tasks().get(task), host)) {
+                    continue; // A start in a rescue does not end a stop.
+                }
+                List<PlannedOutcome> iterations = outcomes.get(task).getOrDefault(host, List.of());
+                for (int iteration = 0; iteration < iterations.size(); iteration++) {
+                    Place place = new Place(host, task, iteration);
+                    Call call = own.get(place);
+                    if (call != null) {
+                        for (Finding finding : findings.getOrDefault(place, List.of())) {
+                            simulate(place, call, finding, serial);
+                        }
+                    } else if (iterations.get(iteration) instanceof PlannedOutcome.Later && managesServices(task)) {
+                        forgetStops(host, _ -> true);
+                    } else if (iterations.get(iteration).isUnpredictable()) {
+                        stopsOn(host).forEach(stop -> stop.assumedEnded = true);
+                    }
+                }
+            }
+        }
+
+        private boolean managesServices(int number) {
+            Task task = play.tasks().get(number);
+            return finder.calls().modules().module(task.module()).mayDisrupt(task.argumentSources());
+        }
+
+        private void simulate(Place place, Call call, Finding finding, boolean serial)
+                throws Failure, InterruptedException {
+            String on = call.ready().on();
+            finding.failure().ifPresent(failure -> block(place, call, failure.getMessage(), failure.help()));
+            finding.act().effects(ServiceStart.class).forEach(start -> simulateStart(place, call, start.target()));
+            forgetStops(on, stop -> finding.members().stream().anyMatch(stop.member::isSameMember));
+            for (AffectedMember member : finding.members()) {
+                ClusterSummary summary = clusters.computeIfAbsent(member.cluster(), _ -> new ClusterSummary());
+                HostAccess host = access.to(on, member.privileges());
+                if (summary.hosts.isEmpty()) {
+                    reservations.warning(finder, member, host).ifPresent(summary.warnings::add);
+                }
+                summary.hosts.add(on);
+                if (finding.leaders().contains(member)) {
+                    summary.leader = Optional.of(on);
+                }
+                List<Stop> stops = stoppedByCluster.getOrDefault(member.cluster(), List.of());
+                List<Stop> certain =
+                        stops.stream().filter(stop -> !stop.assumedEnded).toList();
+                switch (member.member().canSpare(host, situation(member, finding.members(), certain, serial))) {
+                    case GuardVerdict.Allowed allowed -> summary.warnings.addAll(allowed.warnings());
+                    case GuardVerdict.Denied denied
+                    when denied.remedy().isEmpty() -> {
+                        if (certain.isEmpty() && reservations.endsWithAnotherRun(finder, denied, member, host)) {
+                            summary.warnings.add(
+                                    "another run is interrupting a member now; this run waits for it, and then checks the guard again");
+                        } else {
+                            block(place, call, denied.why(), denied.help());
+                        }
+                    }
+                    case GuardVerdict.Denied _ -> summary.handsOver(member, place.task(), serial);
+                }
+                if (certain.size() < stops.size()
+                        && !blocked.containsKey(place)
+                        && member.member().canSpare(host, situation(member, finding.members(), stops, serial))
+                                instanceof GuardVerdict.Denied denied
+                        && denied.remedy().isEmpty()) {
+                    summary.warnings.add(
+                            "the plan assumes that a task after the stop starts each member again; if none does, the"
+                                    + " run fails before the quorum is lost");
+                    stops.stream()
+                            .filter(stop -> stop.assumedEnded && stop.denialIfDown.isEmpty())
+                            .forEach(stop -> stop.denialIfDown = Optional.of(denied));
+                }
+            }
+            boolean lasting = MemberFinder.guardedDisruptions(finding.act()).stream()
+                    .anyMatch(disruption -> disruption.extent() == Disruption.Extent.LASTING);
+            if (lasting && !blocked.containsKey(place)) {
+                for (AffectedMember member : finding.members()) {
+                    Stop stop = new Stop(member, MemberFinder.guardedTargets(finding.act()));
+                    stoppedByHost.computeIfAbsent(on, _ -> new ArrayList<>()).add(stop);
+                    stoppedByCluster
+                            .computeIfAbsent(member.cluster(), _ -> new ArrayList<>())
+                            .add(stop);
+                }
+            }
+        }
+
+        private void simulateStart(Place place, Call call, Disruption.Target target) {
+            String on = call.ready().on();
+            for (Stop stop : stopsOn(on)) {
+                if (stop.member.member().isStartedBy(target)) {
+                    stop.denialIfDown.ifPresent(denied -> block(
+                            place,
+                            call,
+                            "the member remains stopped until this task, and in the meantime " + denied.why(),
+                            "move this task to the play that stops the member; to accept an outage, set"
+                                    + " `allow_outage: true` on that play"));
+                    forgetStops(on, stop::equals);
+                } else if (stop.targets.contains(target)) {
+                    // The member went down with this unit, but only some dependencies also propagate a start.
+                    stop.assumedEnded = true;
+                }
+            }
+            startedOn.computeIfAbsent(target, _ -> new HashSet<>()).add(on);
+        }
+
+        private ServiceMember.Situation situation(
+                AffectedMember member, List<AffectedMember> together, List<Stop> stops, boolean serial) {
+            Map<Disruption.Target, Set<String>> starts = new HashMap<>();
+            startedOn.forEach((target, hosts) -> hosts.stream()
+                    // A member that runs now and is started after a planned stop adds no vote.
+                    .filter(host -> !firstInterruption.containsKey(host))
+                    .forEach(host ->
+                            starts.computeIfAbsent(target, _ -> new HashSet<>()).add(host)));
+            restarting.stream()
+                    .filter(other -> !other.host().equals(member.host()))
+                    .forEach(other -> starts.computeIfAbsent(new Disruption.Unit(other.unit()), _ -> new HashSet<>())
+                            .add(other.host()));
+            List<Disruption.Target> started = new ArrayList<>();
+            starts.forEach((target, hosts) -> {
+                if (member.member().isStartedBy(target)) {
+                    hosts.forEach(_ -> started.add(target));
+                }
+            });
+            return new ServiceMember.Situation(
+                    ServiceMember.Purpose.PLAN,
+                    serial,
+                    Stream.concat(
+                                    stops.stream().map(stop -> stop.member.member()),
+                                    member.peersAmong(together).stream())
+                            .toList(),
+                    started);
+        }
+
+        private void block(Place place, Call call, String why, String help) {
+            blocked.putIfAbsent(place, new PlannedOutcome.Blocked(call.ready().title(), why, help));
+        }
+
+        private TaskPlan withBlocks(TaskPlan task) {
+            return task.withHostPlans(task.hostPlans().stream()
+                    .map(hostPlan -> hostPlan.withIterations(IntStream.range(
+                                    0, hostPlan.iterations().size())
+                            .mapToObj(iteration -> blocked.getOrDefault(
+                                    new Place(hostPlan.host(), task.number(), iteration),
+                                    hostPlan.iterations().get(iteration)))
+                            .toList()))
+                    .toList());
+        }
+    }
+
+    private static final class ClusterSummary {
+        private final SequencedSet<String> hosts = new LinkedHashSet<>();
+        private final SequencedSet<String> warnings = new LinkedHashSet<>();
+        private Optional<String> leader = Optional.empty();
+
+        private Optional<Handover> handover = Optional.empty();
+        private final Set<Integer> handoverTasks = new HashSet<>();
+
+        /** Records that the leader passes on its role before a task. */
+        void handsOver(AffectedMember member, int task, boolean serial) {
+            handover = Optional.of(member.member().handover());
+            handoverTasks.add(task);
+            if (!serial && handoverTasks.size() > 1 && handover.get() == Handover.SWITCHOVER) {
+                warnings.add("each task that interrupts " + member.service()
+                        + " may cause its own switchover; with `serial: 1` on the play there is only one");
+            }
+        }
+
+        GuardedCluster toPlan(AffectedMember.ClusterKey key) {
+            return new GuardedCluster(
+                    key.service(), key.id(), List.copyOf(hosts), leader, handover, List.copyOf(warnings));
+        }
+    }
+}

@@ -1,0 +1,139 @@
+package dev.rappel.engine.plan.disruption;
+
+import dev.rappel.engine.command.DisruptingCommand;
+import dev.rappel.engine.command.UserCommand;
+import dev.rappel.engine.host.RunAs;
+import dev.rappel.engine.ledger.Entry;
+import dev.rappel.engine.module.Act;
+import dev.rappel.engine.module.Change;
+import dev.rappel.engine.module.Disruption;
+import dev.rappel.engine.module.Effect;
+import dev.rappel.engine.module.GuardSettings;
+import dev.rappel.engine.module.Module;
+import dev.rappel.engine.module.ServiceStart;
+import dev.rappel.engine.module.UnitController;
+import dev.rappel.engine.plan.PlannedOutcome;
+import dev.rappel.engine.plan.PlayPlan;
+import dev.rappel.engine.plan.observe.AffectedMember;
+import dev.rappel.engine.plan.observe.CommandRules;
+import dev.rappel.engine.plan.observe.HostObserver;
+import dev.rappel.engine.plan.observe.MemberFinder;
+import dev.rappel.engine.plan.resolve.CallResolution;
+import dev.rappel.engine.playbook.model.Task;
+import dev.rappel.engine.text.Failure;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Finds the {@link Downtime}s of the hosts of a play. A task whose condition is known later counts as if it ran, since
+ * that is how most handlers and restarts are written.
+ *
+ * @param plan the play's plan, after the guards have been consulted
+ */
+record DowntimeFinder(PlayPlan plan, MemberFinder finder, DisruptionPlanner.Access access) {
+    /** @param steps the steps that change one host, in order */
+    List<Downtime> find(List<PlannedStep> steps) throws Failure, InterruptedException {
+        List<Downtime> downtimes = new ArrayList<>();
+        List<Act> earlier = new ArrayList<>();
+        for (PlannedStep planned : steps) {
+            boolean tentative = planned.call().isEmpty();
+            try {
+                PlannedStep step = tentative ? withTentativeActs(planned, earlier) : planned;
+                earlier.addAll(step.acts());
+                for (Act act : step.acts()) {
+                    add(step, CommandRules.withInferredEffects(act), tentative, downtimes);
+                }
+            } catch (Failure failure) {
+                // Any other failure is reported by the task's own plan, or by the run if the task is reached.
+                if (failure.kind() == Failure.Kind.UNREACHABLE) {
+                    throw failure;
+                }
+            }
+        }
+        return downtimes;
+    }
+
+    private void add(PlannedStep step, Act act, boolean tentative, List<Downtime> downtimes)
+            throws Failure, InterruptedException {
+        List<Disruption> disruptions =
+                act.effects().contains(new Disruption.Reload()) ? List.of() : MemberFinder.guardedDisruptions(act);
+        List<Downtime> begun = new ArrayList<>();
+        if (!disruptions.isEmpty()) {
+            List<AffectedMember> members = tentative || mayBeGuarded(step) ? members(step, act) : List.of();
+            members.forEach(member -> begun.add(Downtime.of(step, disruptions.getFirst(), Optional.of(member))));
+            if (members.isEmpty() && !takesTurns(step, act)) {
+                disruptions.forEach(disruption -> begun.add(Downtime.of(step, disruption, Optional.empty())));
+            }
+        }
+        begun.stream()
+                .filter(downtime -> downtime.kind() == Downtime.Kind.RESTART)
+                .forEach(restart -> downtimes.replaceAll(open -> open.afterStart(step.task(), restart.target())));
+        downtimes.addAll(begun);
+        act.effects(ServiceStart.class)
+                .forEach(start -> downtimes.replaceAll(open -> open.afterStart(step.task(), start.target())));
+    }
+
+    /** Whether a command runs on one host at a time because of a member that it may not even touch. */
+    private boolean takesTurns(PlannedStep step, Act act) {
+        return CommandRules.appliesTo(List.of(act))
+                && !Entry.stopsService(act)
+                && plan.turns().stream().anyMatch(turns -> turns.hosts().contains(step.on()));
+    }
+
+    private boolean mayBeGuarded(PlannedStep step) {
+        return plan.clusters().stream().anyMatch(cluster -> cluster.hosts().contains(step.on()))
+                || plan.tasks().get(step.task()).iterations(step.host()).get(step.iteration())
+                        instanceof PlannedOutcome.Blocked;
+    }
+
+    private List<AffectedMember> members(PlannedStep step, Act act) throws Failure, InterruptedException {
+        Task task = step.evaluation().task();
+        RunAs privileges = step.call()
+                .map(CallResolution.Ready::privileges)
+                .orElseGet(() -> finder.calls()
+                        .elevatedPrivileges(finder.play(), step.evaluation().host()));
+        GuardSettings settings =
+                step.call().map(ready -> finder.settings(task, ready)).orElseGet(() -> finder.settings(task));
+        return finder.affectedBy(act, access.to(step.on(), privileges), privileges, settings);
+    }
+
+    private PlannedStep withTentativeActs(PlannedStep planned, List<Act> earlier) throws Failure, InterruptedException {
+        Task task = planned.evaluation().task();
+        Module<?, ?> module = finder.calls().modules().module(task.module());
+        if (!(module instanceof UnitController<?, ?>) || !module.mayDisrupt(task.argumentSources())) {
+            return planned;
+        }
+        PlannedStep step = planned.ignoringConditions(finder.calls());
+        if (step.resolution() instanceof CallResolution.Ready<?, ?> ready) {
+            return ready.mayChangeHost() ? step.withActs(acts(ready, earlier)) : planned;
+        }
+        return task.delegateTo().isPresent() ? planned : step.withActs(actsInSource(step));
+    }
+
+    private <A extends Record, S> List<Act> acts(CallResolution.Ready<A, S> ready, List<Act> earlier)
+            throws Failure, InterruptedException {
+        S observed = HostObserver.at(() -> access.to(ready.on(), ready.privileges()), ready.observe());
+        S predicted = ready.module().predict(observed, ready.call(), earlier);
+        return ready.module().diff(predicted, ready.call()) instanceof Change.Some<S> some ? some.acts() : List.of();
+    }
+
+    /** Returns an act for each unit that a command names although its other arguments are known later. */
+    private static List<Act> actsInSource(PlannedStep step) {
+        List<Act> acts = new ArrayList<>();
+        for (UserCommand command : step.commands()) {
+            for (DisruptingCommand found : command.disruptingCommands()) {
+                found.systemdUnit()
+                        .filter(_ -> found.action() != DisruptingCommand.Action.RELOAD)
+                        .ifPresent(name -> {
+                            Disruption.Unit unit = new Disruption.Unit(name.contains(".") ? name : name + ".service");
+                            Effect effect = found.interrupts()
+                                    ? new Disruption(unit, Disruption.Extent.UNKNOWN)
+                                    : new ServiceStart(unit);
+                            acts.add(Act.quiet(Act.Kind.CHANGE, unit.name(), "").withAddedEffects(List.of(effect)));
+                        });
+            }
+        }
+        return acts;
+    }
+}

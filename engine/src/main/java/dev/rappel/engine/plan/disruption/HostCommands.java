@@ -1,0 +1,184 @@
+package dev.rappel.engine.plan.disruption;
+
+import dev.rappel.engine.command.InferredEffects;
+import dev.rappel.engine.host.RunAs;
+import dev.rappel.engine.module.Act;
+import dev.rappel.engine.module.GuardVerdict;
+import dev.rappel.engine.module.HostAccess;
+import dev.rappel.engine.module.ServiceStart;
+import dev.rappel.engine.plan.observe.AffectedMember;
+import dev.rappel.engine.plan.observe.CommandRules;
+import dev.rappel.engine.plan.observe.HostSurvey;
+import dev.rappel.engine.plan.observe.MemberFinder;
+import dev.rappel.engine.playbook.model.Task;
+import dev.rappel.engine.text.Failure;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** Applies the {@link CommandRules} to the commands that a play runs on one host, during planning. */
+public final class HostCommands {
+    /**
+     * A task iteration that runs a command, or may do so.
+     *
+     * @param host the host that it is planned for
+     * @param on the host that it runs on
+     * @param call empty if the iteration is known later
+     */
+    public record Command(String host, String on, RunAs privileges, Task task, Optional<DisruptionPlanner.Call> call) {}
+
+    /** A call whose inferred effects start members, or take down these. */
+    public record InferredCall(String host, DisruptionPlanner.Call call, List<Serving> interrupted) {}
+
+    /** @param denial why its cluster cannot spare it */
+    record Serving(AffectedMember member, boolean leads, Optional<GuardVerdict.Reason> denial) {
+        Optional<String> clusterId() {
+            return member.member().clusterId();
+        }
+
+        boolean isDenied(GuardVerdict.Reason reason) {
+            return denial.equals(Optional.of(reason));
+        }
+    }
+
+    private final MemberFinder finder;
+    private final DisruptionPlanner.Access access;
+    private final String name;
+    private final Map<RunAs, HostSurvey> surveys = new HashMap<>();
+    private final Map<List<String>, Serving> members = new HashMap<>();
+    private final Set<Serving> takingTurns = new LinkedHashSet<>();
+    private final List<InferredCall> inferredCalls = new ArrayList<>();
+    private final Set<String> warnings = new LinkedHashSet<>();
+
+    private HostCommands(MemberFinder finder, DisruptionPlanner.Access access, String name) {
+        this.finder = finder;
+        this.access = access;
+        this.name = name;
+    }
+
+    /** @param commands all of which run on the same host */
+    static HostCommands plan(MemberFinder finder, List<Command> commands, DisruptionPlanner.Access access)
+            throws InterruptedException {
+        HostCommands host = new HostCommands(finder, access, commands.getFirst().on());
+        try {
+            for (Command command : commands) {
+                if (host.surveys.values().stream().noneMatch(HostSurvey::isEmpty)) {
+                    host.add(command);
+                }
+            }
+        } catch (Failure failure) {
+            // Earlier tasks may make the host accessible. The run applies the rules in any case.
+        }
+        return host;
+    }
+
+    private void add(Command command) throws Failure, InterruptedException {
+        CommandRules rules = new CommandRules(finder, command.task(), name, command.privileges());
+        List<Act> acts = command.call().map(DisruptionPlanner.Call::acts).orElse(List.of());
+        if (!rules.needsSurvey(acts)) {
+            return;
+        }
+        HostAccess host = access.to(name, command.privileges());
+        HostSurvey survey = survey(rules, host);
+        if (survey.isEmpty()) {
+            return;
+        }
+        if (command.call().isEmpty()) {
+            takingTurns.addAll(describe(survey.serving(), host));
+            return;
+        }
+        CommandRules.Decision decision = rules.decide(acts, host, survey);
+        List<AffectedMember> guarded = new ArrayList<>();
+        for (Act act : decision.acts()) {
+            guarded.addAll(rules.servingAmongAffected(act, host, survey));
+        }
+        if (decision.takesTurns()) {
+            takingTurns.addAll(describe(survey.servingExcept(guarded), host));
+        }
+        decision.unqueried()
+                .forEach(member -> warnings.add("a command interrupts " + member.service()
+                        + ", which the guard cannot query; "
+                        + (decision.takesTurns() ? "the command only takes turns" : "the command is unguarded")));
+        DisruptionPlanner.Call call = command.call().get();
+        if (!decision.acts().equals(acts) || startsMember(acts, survey)) {
+            List<Act> inferred =
+                    acts.stream().map(CommandRules::withInferredEffects).toList();
+            inferredCalls.add(new InferredCall(
+                    command.host(),
+                    new DisruptionPlanner.Call(call.task(), call.iteration(), call.ready(), inferred),
+                    describe(guarded, host)));
+        }
+        if (acts.stream().flatMap(act -> act.effects(InferredEffects.class)).anyMatch(InferredEffects::detached)) {
+            guarded.forEach(member -> warnings.add("a command interrupts " + member.service()
+                    + " in the background, so the next member could go down before this one is back"));
+        }
+    }
+
+    /** Whether the acts interrupt nothing, and start a member that an earlier task may have stopped. */
+    private static boolean startsMember(List<Act> acts, HostSurvey survey) {
+        List<Act> inferred =
+                acts.stream().map(CommandRules::withInferredEffects).toList();
+        return !inferred.equals(acts)
+                && inferred.stream().noneMatch(Act::disrupts)
+                && inferred.stream()
+                        .flatMap(act -> act.effects(ServiceStart.class))
+                        .anyMatch(start -> survey.serving().stream()
+                                .anyMatch(member -> member.member().isStartedBy(start.target())));
+    }
+
+    private HostSurvey survey(CommandRules rules, HostAccess host) throws Failure, InterruptedException {
+        HostSurvey survey = surveys.get(rules.privileges());
+        if (survey == null) {
+            survey = rules.survey(host);
+            surveys.put(rules.privileges(), survey);
+            survey.failures()
+                    .forEach((service, failure) -> warnings.add(
+                            "commands are unguarded, because the " + service + " guard failed: " + failure.why()));
+        }
+        return survey;
+    }
+
+    private List<Serving> describe(List<AffectedMember> found, HostAccess host) throws Failure, InterruptedException {
+        List<Serving> described = new ArrayList<>();
+        for (AffectedMember member : found) {
+            List<String> key = List.of(member.service(), member.member().unit());
+            Serving known = members.get(key);
+            if (known == null) {
+                known = new Serving(member, member.member().isLeader(host), CommandRules.denial(member, host));
+                members.put(key, known);
+            }
+            described.add(known);
+        }
+        return described;
+    }
+
+    String name() {
+        return name;
+    }
+
+    boolean hasMemberDown(String service) {
+        return surveys.values().stream().anyMatch(survey -> survey.down().contains(service));
+    }
+
+    boolean hasMemberServing(String service) {
+        return surveys.values().stream()
+                .flatMap(survey -> survey.serving().stream())
+                .anyMatch(member -> member.service().equals(service));
+    }
+
+    Set<Serving> takingTurns() {
+        return takingTurns;
+    }
+
+    List<InferredCall> inferredCalls() {
+        return inferredCalls;
+    }
+
+    Set<String> warnings() {
+        return warnings;
+    }
+}

@@ -1,0 +1,196 @@
+package dev.rappel.engine.plan.disruption;
+
+import dev.rappel.engine.ledger.Interruption;
+import dev.rappel.engine.module.GuardVerdict;
+import dev.rappel.engine.module.Parallel;
+import dev.rappel.engine.module.ServiceGuard;
+import dev.rappel.engine.plan.CommandTurns;
+import dev.rappel.engine.plan.observe.CommandRules;
+import dev.rappel.engine.plan.observe.MemberFinder;
+import dev.rappel.engine.playbook.model.Strategy;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Finds the clusters on which the commands of a play take turns, and the commands that get the full guard. It blocks
+ * nothing.
+ */
+public final class TurnPlanner {
+    /** @param guarded the calls that the {@link DisruptionPlanner} must simulate with their inferred effects */
+    public record Result(List<CommandTurns> turns, List<HostCommands.InferredCall> guarded, List<String> warnings) {}
+
+    private final Parallel parallel;
+
+    /** The services with a member that is down, and that a command of this or an earlier play may repair. */
+    private final Set<String> underRepair = new HashSet<>();
+
+    /** The members that a killed run has taken down. The resumed run waits for them, so they need no repair. */
+    private final List<Interruption.Member> returning = new ArrayList<>();
+
+    public TurnPlanner(Parallel parallel) {
+        this.parallel = parallel;
+    }
+
+    /** @param order the play's hosts */
+    public Result plan(
+            int play,
+            MemberFinder finder,
+            List<HostCommands.Command> commands,
+            List<String> order,
+            DisruptionPlanner.Access access)
+            throws InterruptedException {
+        returning.addAll(finder.calls().restartingMembers(play));
+        if (commands.isEmpty()) {
+            return new Result(List.of(), List.of(), List.of());
+        }
+        List<HostCommands> hosts =
+                parallel.each(byTarget(finder, commands, order), own -> HostCommands.plan(finder, own, access));
+        List<String> services = finder.calls().modules().guards().stream()
+                .map(ServiceGuard::service)
+                .distinct()
+                .toList();
+        services.stream().filter(service -> !down(service, hosts).isEmpty()).forEach(underRepair::add);
+
+        List<HostCommands.Serving> members = new ArrayList<>();
+        List<HostCommands.InferredCall> guarded = new ArrayList<>();
+        for (HostCommands host : hosts) {
+            members.addAll(host.takingTurns());
+            for (HostCommands.InferredCall call : host.inferredCalls()) {
+                if (call.interrupted().stream().anyMatch(this::awaitsRepair)) {
+                    members.addAll(call.interrupted()); // The guard decides during the run.
+                } else {
+                    guarded.add(call);
+                }
+            }
+        }
+        List<CommandTurns> turns = new ArrayList<>();
+        List<String> warnings = warnings(hosts);
+        for (String service : services) {
+            List<String> awaited = returning.stream()
+                    .filter(member -> member.service().equals(service))
+                    .map(Interruption.Member::host)
+                    .toList();
+            List<String> down = down(service, hosts).stream()
+                    .filter(host -> !awaited.contains(host))
+                    .toList();
+            Collection<List<HostCommands.Serving>> clusters = clusters(service, members);
+            for (List<HostCommands.Serving> cluster : clusters) {
+                CommandTurns described = describe(cluster, down, finder.play().strategy());
+                turns.add(described);
+                unguarded(cluster, described)
+                        .filter(_ -> awaited.isEmpty() || !down.isEmpty())
+                        .ifPresent(warnings::add);
+            }
+            if (down.size() > 1 && hosts.stream().noneMatch(host -> host.hasMemberServing(service))) {
+                warnings.add(
+                        String.join(", ", down) + ": " + service + " does not serve, so commands run there unguarded");
+            }
+        }
+        Comparator<String> byRole = CommandTurns.order(turns);
+        return new Result(turns.stream().map(cluster -> cluster.sorted(byRole)).toList(), guarded, warnings);
+    }
+
+    private static List<List<HostCommands.Command>> byTarget(
+            MemberFinder finder, List<HostCommands.Command> commands, List<String> order) {
+        SequencedMap<String, List<HostCommands.Command>> byTarget = new LinkedHashMap<>();
+        Stream.concat(
+                        order.stream(),
+                        commands.stream().map(HostCommands.Command::on).sorted())
+                .forEach(host -> byTarget.putIfAbsent(host, new ArrayList<>()));
+        commands.forEach(
+                command -> Objects.requireNonNull(byTarget.get(command.on())).add(command));
+        return byTarget.values().stream()
+                .filter(own -> !own.isEmpty()
+                        && CommandRules.appliesOn(finder, own.getFirst().on()))
+                .toList();
+    }
+
+    private boolean awaitsRepair(HostCommands.Serving serving) {
+        return serving.isDenied(GuardVerdict.Reason.PEERS_UNHEALTHY)
+                && underRepair.contains(serving.member().service());
+    }
+
+    private static List<String> down(String service, List<HostCommands> hosts) {
+        return hosts.stream()
+                .filter(host -> host.hasMemberDown(service))
+                .map(HostCommands::name)
+                .toList();
+    }
+
+    /** Groups a service's members. If one cannot be identified it may belong to any cluster, so all form one group. */
+    private static Collection<List<HostCommands.Serving>> clusters(String service, List<HostCommands.Serving> all) {
+        List<HostCommands.Serving> members = all.stream()
+                .filter(serving -> serving.member().service().equals(service))
+                .toList();
+        if (members.stream().anyMatch(serving -> serving.clusterId().isEmpty())) {
+            return List.of(members);
+        }
+        return members.stream()
+                .collect(
+                        Collectors.groupingBy(HostCommands.Serving::clusterId, LinkedHashMap::new, Collectors.toList()))
+                .values();
+    }
+
+    private static CommandTurns describe(List<HostCommands.Serving> members, List<String> down, Strategy strategy) {
+        boolean mayLackSpare =
+                members.stream().anyMatch(serving -> serving.denial().isPresent());
+        List<String> first = mayLackSpare && !(strategy.keepsOrder() && strategy.rolls()) ? down : List.of();
+        Optional<String> id = members.getFirst().clusterId();
+        return new CommandTurns(
+                members.getFirst().member().service(),
+                id.filter(_ ->
+                        members.stream().allMatch(serving -> serving.clusterId().equals(id))),
+                Stream.concat(first.stream(), hosts(members, _ -> true).stream())
+                        .distinct()
+                        .toList(),
+                first,
+                hosts(members, HostCommands.Serving::leads).stream().findFirst().filter(_ -> !strategy.keepsOrder()));
+    }
+
+    /** Returns the warning for a cluster that cannot spare a member. */
+    private static Optional<String> unguarded(List<HostCommands.Serving> members, CommandTurns turns) {
+        List<String> needed = hosts(
+                members,
+                serving -> serving.isDenied(GuardVerdict.Reason.PEERS_UNHEALTHY)
+                        || serving.isDenied(GuardVerdict.Reason.TOO_FEW_MEMBERS));
+        String first = turns.down().isEmpty()
+                ? ""
+                : " run first on " + String.join(", ", turns.down()) + ", where it is down, and";
+        return Optional.of(turns.service() + " cannot spare a member: commands" + first + " are unguarded on "
+                        + String.join(", ", needed))
+                .filter(_ -> !needed.isEmpty());
+    }
+
+    private static List<String> hosts(List<HostCommands.Serving> members, Predicate<HostCommands.Serving> wanted) {
+        return members.stream()
+                .filter(wanted)
+                .map(serving -> serving.member().host())
+                .distinct()
+                .toList();
+    }
+
+    /** Returns each warning once, with the hosts that it applies to. */
+    private static List<String> warnings(List<HostCommands> hosts) {
+        SequencedMap<String, List<String>> hostsByText = new LinkedHashMap<>();
+        for (HostCommands host : hosts) {
+            host.warnings()
+                    .forEach(warning -> hostsByText
+                            .computeIfAbsent(warning, _ -> new ArrayList<>())
+                            .add(host.name()));
+        }
+        List<String> warnings = new ArrayList<>();
+        hostsByText.forEach((text, names) -> warnings.add(String.join(", ", names) + ": " + text));
+        return warnings;
+    }
+}

@@ -1,0 +1,81 @@
+package dev.rappel.engine.plan.disruption;
+
+import dev.rappel.engine.module.Disruption;
+import dev.rappel.engine.registry.Modules;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SequencedSet;
+import java.util.stream.Collectors;
+
+/** Collects what a play interrupts on several hosts at once without a guard, for a single warning. */
+final class UnguardedInterruptions {
+    private static final int MAX_NAMES = 5;
+
+    private final SequencedSet<String> targets = new LinkedHashSet<>();
+    private final Modules modules;
+    private int mostHosts;
+
+    UnguardedInterruptions(Modules modules) {
+        this.modules = modules;
+    }
+
+    /** Adds the downtimes of one batch. */
+    void add(List<Downtime> batch) {
+        Map<Disruption.Target, List<Downtime>> byTarget = batch.stream()
+                .filter(downtime -> downtime.member().isEmpty() && !isKnown(downtime) && !isInTurn(downtime, batch))
+                .collect(Collectors.groupingBy(Downtime::target, LinkedHashMap::new, Collectors.toList()));
+        byTarget.forEach((target, downtimes) -> {
+            long hosts = Downtime.simultaneous(downtimes).stream()
+                    .map(downtime -> downtime.begin().on())
+                    .distinct()
+                    .count();
+            if (hosts > 0) {
+                targets.add(name(target));
+                mostHosts = Math.max(mostHosts, (int) hosts);
+            }
+        });
+    }
+
+    /**
+     * Whether the service is known although no member was found, as in the repair of a cluster without a quorum: the
+     * unit is named after a guard, or the module is in a service's namespace and has its own preconditions.
+     */
+    private boolean isKnown(Downtime downtime) {
+        String module = downtime.begin().evaluation().task().module().name();
+        return (module.contains(".") && modules.findAnsible(module).isEmpty())
+                || modules.guards().stream()
+                        .anyMatch(guard -> downtime.target().equals(new Disruption.Unit(guard.service() + ".service")));
+    }
+
+    /** Whether the host runs ahead of the others at that time, because it has stopped a member. */
+    private static boolean isInTurn(Downtime downtime, List<Downtime> batch) {
+        return batch.stream()
+                .anyMatch(stop -> stop.member().isPresent()
+                        && stop.kind() == Downtime.Kind.STOP
+                        && stop.begin().on().equals(downtime.begin().on())
+                        && stop.begin().task() <= downtime.begin().task()
+                        && downtime.end() <= stop.end());
+    }
+
+    private static String name(Disruption.Target target) {
+        return switch (target) {
+            case Disruption.Unit(String name) -> name;
+            case Disruption.Container(String name) -> "the container " + name;
+            case Disruption.WholeHost() -> "any service";
+        };
+    }
+
+    Optional<String> warning() {
+        if (targets.isEmpty()) {
+            return Optional.empty();
+        }
+        String names = targets.stream().limit(MAX_NAMES).collect(Collectors.joining(", "))
+                + (targets.size() > MAX_NAMES ? " and " + (targets.size() - MAX_NAMES) + " more" : "");
+        return Optional.of(
+                "not guarded: %s may be down on %d hosts at once; if they form a cluster, set `serial: 1` on the play"
+                        .formatted(names, mostHosts));
+    }
+}

@@ -1,0 +1,57 @@
+package dev.rappel.engine.plan.observe;
+
+import dev.rappel.engine.host.HostClaim;
+import dev.rappel.engine.host.RunAs;
+import dev.rappel.engine.ledger.Interruption;
+import dev.rappel.engine.module.ServiceMember;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A member of a guarded service that a disruption takes down.
+ *
+ * @param host the host that the member runs on
+ * @param privileges the user that its guard runs as on that host
+ */
+public record AffectedMember(String service, ServiceMember member, String host, RunAs privileges) {
+    /** Identifies a cluster. Members that cannot be queried count as one cluster per service. */
+    public record ClusterKey(String service, Optional<String> id) {}
+
+    /** Returns the data that identifies this member across runs. */
+    public Interruption.Member identity() {
+        return new Interruption.Member(service, host, member.unit(), member.clusterId());
+    }
+
+    /** Returns the cluster as a claim on a host names it. */
+    public HostClaim.Cluster claimed() {
+        return new HostClaim.Cluster(service, member.clusterId());
+    }
+
+    public ClusterKey cluster() {
+        return new ClusterKey(service, member.clusterId());
+    }
+
+    /** Whether this member and the other may belong to the same cluster. */
+    public boolean mayShareClusterWith(AffectedMember other) {
+        return identity().mayShareClusterWith(other.identity());
+    }
+
+    /** Returns the name under which a run locks the member's cluster. */
+    public String lockName() {
+        return service + " " + member.clusterId().orElse("");
+    }
+
+    /** Whether both describe the same member, possibly found at different times. */
+    public boolean isSameMember(AffectedMember other) {
+        return identity().isSame(other.identity());
+    }
+
+    /** Returns the other members in the list that are known to belong to this member's cluster. */
+    public List<ServiceMember> peersAmong(List<AffectedMember> members) {
+        return members.stream()
+                .filter(other ->
+                        member.clusterId().isPresent() && cluster().equals(other.cluster()) && !isSameMember(other))
+                .map(AffectedMember::member)
+                .toList();
+    }
+}

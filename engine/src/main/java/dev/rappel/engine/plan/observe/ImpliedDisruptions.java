@@ -1,0 +1,51 @@
+package dev.rappel.engine.plan.observe;
+
+import dev.rappel.engine.module.Act;
+import dev.rappel.engine.module.Change;
+import dev.rappel.engine.module.Disruption;
+import dev.rappel.engine.module.ServiceGuard;
+import dev.rappel.engine.module.Step;
+import dev.rappel.engine.module.Undo;
+import dev.rappel.engine.registry.Modules;
+import dev.rappel.engine.text.Failure;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Adds the disruptions that only a service guard can recognize to a module's change, in plans and in runs. */
+public final class ImpliedDisruptions {
+    private ImpliedDisruptions() {}
+
+    /** Returns the change with the effects that the guards add to its acts. */
+    public static <S> Change<S> addTo(Change<S> change, Modules modules, HostObserver.Host host)
+            throws Failure, InterruptedException {
+        if (!(change instanceof Change.Some<S> some)) {
+            return change;
+        }
+        List<Act> acts = new ArrayList<>();
+        for (Act declared : some.acts()) {
+            Act act = declared;
+            for (ServiceGuard guard : act.kind().changes() ? modules.guards() : List.<ServiceGuard>of()) {
+                act = HostObserver.at(host, guard.withImpliedEffects(act));
+            }
+            acts.add(act);
+        }
+        return new Change.Some<>(acts, some.promised(), some.unknown());
+    }
+
+    /** Returns the steps that wait until the {@linkplain Disruption.Delayed delayed} disruptions of an act have begun. */
+    public static List<Step> waits(Act act) {
+        return act.effects(Disruption.Delayed.class)
+                .map(Disruption.Delayed::await)
+                .toList();
+    }
+
+    /** Appends the acts' {@link #waits} to their rollback, which interrupts the same targets. */
+    public static Undo withWaits(Undo undo, List<Act> acts) {
+        if (!(undo instanceof Undo.Steps(var steps, var then, var tidy))) {
+            return undo;
+        }
+        Stream<Step> waits = acts.stream().flatMap(act -> waits(act).stream());
+        return new Undo.Steps(Stream.concat(steps.stream(), waits).toList(), then, tidy);
+    }
+}

@@ -1,0 +1,247 @@
+package dev.rappel.engine.plan.observe;
+
+import dev.rappel.engine.host.RunAs;
+import dev.rappel.engine.ledger.Entry;
+import dev.rappel.engine.ledger.Interruption;
+import dev.rappel.engine.ledger.Place;
+import dev.rappel.engine.module.Act;
+import dev.rappel.engine.module.Disruption;
+import dev.rappel.engine.module.GuardSettings;
+import dev.rappel.engine.module.GuardVerdict;
+import dev.rappel.engine.module.HostAccess;
+import dev.rappel.engine.module.Script;
+import dev.rappel.engine.module.ServiceGuard;
+import dev.rappel.engine.module.ServiceMember;
+import dev.rappel.engine.plan.resolve.CallResolution;
+import dev.rappel.engine.plan.resolve.CallResolver;
+import dev.rappel.engine.plan.resolve.LearnedValues;
+import dev.rappel.engine.playbook.model.Play;
+import dev.rappel.engine.playbook.model.Task;
+import dev.rappel.engine.playbook.model.TaskScope;
+import dev.rappel.engine.text.DiagnosticCollector;
+import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.value.NameBindings;
+import dev.rappel.engine.value.RecordSchema;
+import dev.rappel.engine.value.SecretTexts;
+import dev.rappel.engine.value.Value;
+import dev.rappel.engine.value.ValueType;
+import dev.rappel.engine.value.YamlNodes;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.function.Function;
+import java.util.function.Predicate;
+
+/** Queries every service guard for the members that a disruption in a play takes down. */
+public record MemberFinder(CallResolver calls, Play play, LearnedValues values) {
+
+    /**
+     * Returns the cluster members that an act takes down, or an empty list if the play allows an outage.
+     *
+     * @throws Failure if the act would destroy a member's data
+     */
+    public List<AffectedMember> affectedBy(Act act, HostAccess host, Task task, CallResolution.Ready<?, ?> ready)
+            throws Failure, InterruptedException {
+        return affectedBy(act, host, ready.privileges(), settings(task, ready));
+    }
+
+    public List<AffectedMember> affectedBy(Act act, HostAccess host, RunAs privileges, GuardSettings settings)
+            throws Failure, InterruptedException {
+        return affectedBy(
+                guardedTargets(act), act.effects().contains(new Disruption.Reload()), host, privileges, settings);
+    }
+
+    /** Returns the cluster members that reverting a change takes down. */
+    public List<AffectedMember> affectedByUndo(Entry entry, HostAccess host, GuardSettings settings)
+            throws Failure, InterruptedException {
+        return affectedBy(
+                entry.undoTargets(),
+                entry.onlyReloads(),
+                host,
+                entry.invocation().user(),
+                settings);
+    }
+
+    /** Returns the settings that a task's variables give. */
+    public GuardSettings settings(Task task) {
+        return new Settings(task.scope(), _ -> Optional.empty());
+    }
+
+    /** Returns the settings for a task's call. */
+    public GuardSettings settings(Task task, CallResolution.Ready<?, ?> ready) {
+        return new Settings(task.scope(), name -> Optional.of(ready.call().on(name)));
+    }
+
+    /** Returns the settings for a recorded change, whose task or call may no longer be in the playbook. */
+    public GuardSettings settings(Entry entry, Optional<CallResolution.Ready<?, ?>> ready) {
+        int task = entry.place().task();
+        return task == Place.REMOVED
+                ? settings()
+                : new Settings(
+                        play.tasks().get(task).scope(),
+                        name -> ready.map(known -> known.call().on(name)));
+    }
+
+    private List<AffectedMember> affectedBy(
+            List<Disruption.Target> targets, boolean reload, HostAccess host, RunAs privileges, GuardSettings settings)
+            throws Failure, InterruptedException {
+        if (!targets.isEmpty()) {
+            for (ServiceGuard guard : calls.modules().guards()) {
+                guard.requireDataSurvives(host, targets, settings);
+            }
+        }
+        List<ServiceGuard> guards = calls.modules().guards().stream()
+                .filter(guard -> !(reload && guard.survivesReload()))
+                .toList();
+        return find(guards, targets, host, privileges, settings);
+    }
+
+    /** Finds a member that an earlier run has interrupted; empty if it is down and its guard cannot wait for it. */
+    public Optional<AffectedMember> recall(Interruption interruption, HostAccess host, GuardSettings settings)
+            throws Failure, InterruptedException {
+        Interruption.Member member = interruption.member();
+        List<ServiceGuard> guards = calls.modules().guards().stream()
+                .filter(guard -> guard.service().equals(member.service()))
+                .toList();
+        for (ServiceGuard guard : guards) {
+            Optional<ServiceMember> found = guard.findMember(host, member.unit(), member.clusterId(), settings);
+            if (found.isPresent()) {
+                return Optional.of(
+                        new AffectedMember(member.service(), found.get(), member.host(), interruption.user()));
+            }
+        }
+        return find(guards, List.of(new Disruption.WholeHost()), host, interruption.user(), settings).stream()
+                .filter(found -> found.identity().isSame(member))
+                .findFirst();
+    }
+
+    /** Returns what each guard needs to judge a later rollback to the host's present state, by service. */
+    public Value.MapValue checkpoint(HostAccess host, GuardSettings settings) throws InterruptedException {
+        SequencedMap<String, Value> byService = new LinkedHashMap<>();
+        for (ServiceGuard guard : calls.modules().guards()) {
+            try {
+                guard.checkpoint(host, settings).ifPresent(value -> byService.put(guard.service(), value));
+            } catch (Failure unknown) {
+                // A host whose service cannot be examined must still be repairable.
+            }
+        }
+        return new Value.MapValue(byService);
+    }
+
+    /** Returns the first guard's reason not to return to a {@link #checkpoint}. */
+    public Optional<GuardVerdict.Denied> refusalToRevert(
+            Value.MapValue checkpoint, HostAccess host, GuardSettings settings) throws Failure, InterruptedException {
+        for (ServiceGuard guard : calls.modules().guards()) {
+            if (checkpoint.fields().get(guard.service()) instanceof Value.MapValue own
+                    && guard.canRevertTo(host, own, settings) instanceof GuardVerdict.Denied denied) {
+                return Optional.of(denied);
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** All members of the selected services on a host, for ordering hosts before their tasks are evaluated. */
+    public List<AffectedMember> allOn(HostAccess host, RunAs privileges, Predicate<String> services)
+            throws Failure, InterruptedException {
+        return find(
+                calls.modules().guards().stream()
+                        .filter(guard -> services.test(guard.service()))
+                        .toList(),
+                List.of(new Disruption.WholeHost()),
+                host,
+                privileges,
+                settings());
+    }
+
+    /** Returns the settings that the play's variables give, outside any task. */
+    public GuardSettings settings() {
+        return new Settings(play.names().scopeWith(List.of()), _ -> Optional.empty());
+    }
+
+    /** Refuses an act that interrupts these members at a time that the guards cannot control. */
+    public static void requireAttached(Act act, List<AffectedMember> members) throws Failure {
+        if (!members.isEmpty() && act.effects().contains(new Disruption.Detached())) {
+            throw Failure.of(
+                            Failure.Kind.REFUSED,
+                            "the command interrupts " + members.getFirst().service() + " in the background")
+                    .why("the next member could go down before this one is back")
+                    .help("let the command wait: remove `&`, `--no-block`, `at` or `systemd-run`");
+        }
+    }
+
+    /** The disruptions of an act that service guards must allow. */
+    public static List<Disruption> guardedDisruptions(Act act) {
+        return act.effects(Disruption.class)
+                .filter(disruption -> disruption.extent() != Disruption.Extent.OUTAGE)
+                .toList();
+    }
+
+    /** The targets of {@link #guardedDisruptions}. */
+    public static List<Disruption.Target> guardedTargets(Act act) {
+        return guardedDisruptions(act).stream().map(Disruption::target).toList();
+    }
+
+    private List<AffectedMember> find(
+            List<ServiceGuard> guards,
+            List<Disruption.Target> targets,
+            HostAccess host,
+            RunAs privileges,
+            GuardSettings settings)
+            throws Failure, InterruptedException {
+        if (targets.isEmpty() || play.allowOutage()) {
+            return List.of();
+        }
+        List<AffectedMember> found = new ArrayList<>();
+        List<Script> scripts = new ArrayList<>();
+        for (ServiceGuard guard : guards) {
+            scripts.add(guard.detection(host.name(), targets, settings));
+        }
+        ObservationBatch detections = new ObservationBatch(host, scripts, System::nanoTime);
+        for (ServiceGuard guard : guards) {
+            for (ServiceMember member : guard.affectedMembers(host, targets, settings, detections.next())) {
+                found.add(new AffectedMember(guard.service(), member, host.name(), privileges));
+            }
+        }
+        return found;
+    }
+
+    private final class Settings implements GuardSettings {
+        private final TaskScope scope;
+        private final Function<String, Optional<Record>> arguments;
+
+        Settings(TaskScope scope, Function<String, Optional<Record>> arguments) {
+            this.scope = scope;
+            this.arguments = arguments;
+        }
+
+        @Override
+        public Optional<Record> taskArguments(String host) {
+            return arguments.apply(host);
+        }
+
+        @Override
+        public <R extends Record> R fromVariables(Class<R> type, String host) throws Failure {
+            NameBindings names =
+                    scope.bindings(play.names().host(host).orElseThrow(), values.bindings(host), calls.secrets());
+            RecordSchema<R> schema = RecordSchema.of(type);
+            SequencedMap<String, Value> given = new LinkedHashMap<>();
+            List<String> variables = new ArrayList<>();
+            for (RecordSchema.Component component : schema.components()) {
+                if (component.variable().map(names::find).orElse(null) instanceof NameBindings.Known(Value value)) {
+                    if (component.type() instanceof ValueType.Secret) {
+                        SecretTexts.maskAll(value, calls.secrets()::add);
+                    }
+                    given.put(component.name(), value);
+                    variables.add(component.variable().orElseThrow());
+                }
+            }
+            DiagnosticCollector problems = new DiagnosticCollector();
+            return schema.decode(YamlNodes.of(new Value.MapValue(given), play.span()), problems)
+                    .orElseThrow(() -> Failure.of(Failure.Kind.INVALID, "invalid settings in the variables of " + host)
+                            .why(problems.sorted().getFirst().title())
+                            .help("check " + String.join(", ", variables)));
+        }
+    }
+}

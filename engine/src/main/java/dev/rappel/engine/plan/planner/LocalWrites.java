@@ -1,0 +1,128 @@
+package dev.rappel.engine.plan.planner;
+
+import dev.rappel.engine.host.Hosts;
+import dev.rappel.engine.host.RunAs;
+import dev.rappel.engine.module.Act;
+import dev.rappel.engine.module.LocalFileReader;
+import dev.rappel.engine.module.LocalFileWriter;
+import dev.rappel.engine.plan.PlannedOutcome;
+import dev.rappel.engine.plan.resolve.CallResolution;
+import dev.rappel.engine.text.Failure;
+import java.io.IOException;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * Tracks what planned tasks write on the controller, so that a task that sends such a file is not planned with its old
+ * content. The calls of one task may be added concurrently; they take effect with {@link #finishTask}.
+ */
+final class LocalWrites {
+    /**
+     * A planned write.
+     *
+     * @param host the host that is written to, which counts only if it is local; empty for the controller itself
+     * @param path the file or directory; empty if it can be any
+     */
+    private record Write(Optional<String> host, Optional<Path> path) {}
+
+    private final Hosts hosts;
+    private final Map<String, Boolean> localHosts = new ConcurrentHashMap<>();
+    private final Set<Write> current = ConcurrentHashMap.newKeySet();
+    private final Set<Write> earlier = new HashSet<>();
+
+    LocalWrites(Hosts hosts) {
+        this.hosts = hosts;
+    }
+
+    <A extends Record, S> void add(CallResolution.Ready<A, S> ready, PlannedOutcome outcome) {
+        if (!outcome.mayChange() || !ready.mayChangeHost()) {
+            return;
+        }
+        if (ready.module() instanceof LocalFileWriter<A, S> writer) {
+            current.add(new Write(Optional.empty(), writer.localOutput(ready.call())));
+            return;
+        }
+        Optional<String> host = Optional.of(ready.on());
+        for (Act act : outcome.changingActs()) {
+            if (act.place().startsWith("/")) {
+                current.add(new Write(host, parse(act.place())));
+            }
+        }
+        if (outcome.isUnpredictable()) {
+            addUnknown(host);
+        }
+    }
+
+    /** Adds a call that may write any file on a host or, without one, on the controller. */
+    void addUnknown(Optional<String> host) {
+        current.add(new Write(host, Optional.empty()));
+    }
+
+    void finishTask() {
+        earlier.addAll(current);
+        current.clear();
+    }
+
+    /** Whether an earlier task may change the local file that the call reads. */
+    <A extends Record, S> boolean affects(CallResolution.Ready<A, S> ready) throws InterruptedException {
+        if (!(ready.module() instanceof LocalFileReader<A, S> reader)) {
+            return false;
+        }
+        Optional<Path> input = reader.localInput(ready.call()).map(LocalWrites::canonical);
+        if (input.isEmpty()) {
+            return false;
+        }
+        for (Write write : earlier) {
+            if (write.host().isPresent() && !isLocal(write.host().get())) {
+                continue;
+            }
+            // A run already accepts what follows from an unpredictable task on the same host.
+            boolean unknownCounts =
+                    reader.readsGeneratedFiles() && !write.host().equals(Optional.of(ready.on()));
+            if (write.path()
+                    .map(LocalWrites::canonical)
+                    .map(path -> path.startsWith(input.get()) || input.get().startsWith(path))
+                    .orElse(unknownCounts)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private boolean isLocal(String host) throws InterruptedException {
+        Boolean local = localHosts.get(host);
+        if (local == null) {
+            try {
+                local = hosts.to(host, RunAs.LOGIN).isLocal();
+            } catch (Failure _) {
+                local = false; // The controller is never unreachable.
+            }
+            localHosts.put(host, local);
+        }
+        return local;
+    }
+
+    /** Returns empty for a host's path that the controller's locale cannot represent. */
+    private static Optional<Path> parse(String place) {
+        try {
+            return Optional.of(Path.of(place));
+        } catch (InvalidPathException _) {
+            return Optional.empty();
+        }
+    }
+
+    /** Resolves the links in the part of the path that exists. */
+    private static Path canonical(Path path) {
+        try {
+            return path.toRealPath();
+        } catch (IOException _) {
+            Path parent = path.getParent();
+            return parent == null ? path : canonical(parent).resolve(parent.relativize(path));
+        }
+    }
+}

@@ -1,0 +1,299 @@
+package dev.rappel.engine.plan.planner;
+
+import dev.rappel.engine.ledger.TaskOutcome;
+import dev.rappel.engine.module.Act;
+import dev.rappel.engine.module.Change;
+import dev.rappel.engine.module.HostAccess;
+import dev.rappel.engine.module.Module;
+import dev.rappel.engine.module.ObservationMethod;
+import dev.rappel.engine.module.Undo;
+import dev.rappel.engine.plan.PlannedOutcome;
+import dev.rappel.engine.plan.observe.HostObserver;
+import dev.rappel.engine.plan.observe.ImpliedDisruptions;
+import dev.rappel.engine.plan.resolve.CallResolution;
+import dev.rappel.engine.plan.resolve.PrecedingAct;
+import dev.rappel.engine.plan.resolve.RegisteredResultBuilder;
+import dev.rappel.engine.plan.resolve.ResultJudge;
+import dev.rappel.engine.plan.resolve.Resumption;
+import dev.rappel.engine.playbook.model.Task;
+import dev.rappel.engine.registry.Modules;
+import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.value.Value;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeSet;
+import java.util.function.BooleanSupplier;
+
+/**
+ * The result of planning one module call, that is, one task iteration on a host.
+ *
+ * @param outcome the predicted outcome
+ * @param result the value for {@code register}; empty if not known yet
+ * @param facts the facts that the call sets; empty if their values are unknown until it has run
+ * @param changed whether the call reports a change; empty if not known yet
+ * @param printsMessage whether the call prints a message from the playbook's author
+ */
+record PlannedCallResult(
+        PlannedOutcome outcome,
+        Optional<Value.MapValue> result,
+        Optional<Map<String, Value>> facts,
+        Optional<Boolean> changed,
+        boolean printsMessage) {
+    static final String EARLIER = "earlier tasks";
+
+    /** A call whose outcome cannot be known yet. */
+    static PlannedCallResult later(String because) {
+        return new PlannedCallResult(
+                new PlannedOutcome.Later(because), Optional.empty(), Optional.empty(), Optional.empty(), false);
+    }
+
+    /** A call that fails now, in a block whose rescue handles that. The run attempts it all the same. */
+    static PlannedCallResult rescued(PlannedOutcome.Blocked failure) {
+        return later("known to fail, which the block rescues: "
+                + failure.why().lines().findFirst().orElse(failure.what()));
+    }
+
+    PlannedCallResult with(PlannedOutcome other) {
+        return new PlannedCallResult(other, result, facts, changed, printsMessage);
+    }
+
+    static PlannedCallResult of(PlannedOutcome outcome) {
+        return new PlannedCallResult(outcome, Optional.empty(), Optional.of(Map.of()), Optional.of(false), false);
+    }
+
+    /** A call that is skipped because of a condition. */
+    static PlannedCallResult skipped(String condition) {
+        return new PlannedCallResult(
+                new PlannedOutcome.Skipped(condition),
+                Optional.of(RegisteredResultBuilder.skipped()),
+                Optional.of(Map.of()),
+                Optional.of(false),
+                false);
+    }
+
+    /**
+     * The planned work that precedes an iteration.
+     *
+     * @param preceding the acts on the iteration's host, oldest first
+     * @param changes whether anything changes on any host
+     * @param unpredictable whether there may be changes beyond the declared acts
+     * @param usesEarlierResults whether the task uses values set by earlier tasks
+     */
+    record Before(
+            List<PrecedingAct> preceding, boolean changes, boolean unpredictable, BooleanSupplier usesEarlierResults) {
+        private boolean lifts(Change.Lifted lifted) {
+            return switch (lifted) {
+                case NEVER -> false;
+                case BY_PROGRAMS -> changes && unpredictable;
+                case BY_RESULTS -> changes && usesEarlierResults.getAsBoolean();
+                case BY_ACTS -> changes;
+            };
+        }
+    }
+
+    /**
+     * Observes the host and computes the required acts.
+     *
+     * @param elsewhere whether the call may observe other hosts than its own
+     */
+    static <A extends Record, S> PlannedCallResult plan(
+            CallResolution.Ready<A, S> ready,
+            ResultJudge judge,
+            HostObserver.Host host,
+            Modules modules,
+            Before planned,
+            boolean elsewhere)
+            throws Failure, InterruptedException {
+        Module<A, S> module = ready.module();
+        // What an open transaction has done could not be predicted by the first plan either, so a failure must be
+        // reached, and rolled back, by the run.
+        Before before = ready.resumption().frontier()
+                ? new Before(planned.preceding(), true, true, planned.usesEarlierResults())
+                : planned;
+        List<Act> here = before.preceding().stream().map(PrecedingAct::act).toList();
+        boolean changed = (elsewhere && before.changes()) || changes(here);
+        S state;
+        Change<S> change;
+        try {
+            Optional<Resumption.Recalled<A, S>> recalled = ready.recall(
+                    before.preceding(),
+                    call -> module.predict(HostObserver.at(host, module.observe(call)), call, here));
+            switch (recalled.orElse(null)) {
+                case Resumption.Replayed<A, S>(TaskOutcome outcome) -> {
+                    return replayed(outcome, ready);
+                }
+                case Resumption.Confirmed<A, S>(var confirmed, S seen)
+                when !(changed && module.seesAnything(ready.call())) -> {
+                    return same(module, seen, confirmed, judge, before);
+                }
+                case null, default -> {}
+            }
+            ObservationMethod<S> observation = module.observe(ready.call());
+            state = module.predict(HostObserver.at(host, observation), ready.call(), here);
+            change = ImpliedDisruptions.addTo(ready.withHiddenContent(module.diff(state, ready.call())), modules, host);
+            if (observation instanceof ObservationMethod.Known
+                    && change instanceof Change.Some<S> some
+                    && changes(some.acts())) {
+                // The observation did not connect, so check that the user can access the host at
+                // all.
+                HostAccess _ = host.get();
+            }
+        } catch (Failure failure) {
+            if (failure.kind() == Failure.Kind.UNREACHABLE) {
+                throw failure;
+            }
+            return before.changes() ? later(EARLIER) : failed(blocked(failure), judge);
+        }
+        return switch (change) {
+            case Change.None<S>() ->
+                changed && module.seesAnything(ready.call())
+                        ? later(EARLIER)
+                        : same(module, state, ready, judge, before);
+            case Change.Some<S> some -> acts(module, state, ready, some, judge);
+            case Change.Blocked<S>(String why, String help, Change.Lifted lifted) ->
+                before.lifts(lifted)
+                        ? later(EARLIER)
+                        : failed(new PlannedOutcome.Blocked(ready.title(), why, help), judge);
+        };
+    }
+
+    private static PlannedCallResult replayed(TaskOutcome outcome, CallResolution.Ready<?, ?> ready) {
+        if (outcome.failed().isPresent()) {
+            return later("its recorded failure, which is not retried");
+        }
+        return ready.resumption().history().resultLost()
+                ? new PlannedCallResult(
+                        new PlannedOutcome.Same(),
+                        Optional.empty(),
+                        Optional.of(Map.of()),
+                        Optional.of(ready.changedEarlier()),
+                        false)
+                : known(
+                        new PlannedOutcome.Same(),
+                        outcome.result(),
+                        outcome.facts().fields());
+    }
+
+    private static boolean changes(List<Act> acts) {
+        return acts.stream().anyMatch(act -> act.kind().changes());
+    }
+
+    /** Plans a call whose module fails, which the task may tolerate. */
+    private static PlannedCallResult failed(PlannedOutcome.Blocked error, ResultJudge judge) {
+        Task task = judge.iteration().task();
+        if (task.results().toleratesFailure()) {
+            return withoutActs(error.what(), RegisteredResultBuilder.failed(error.why()), Map.of(), judge, () -> false);
+        }
+        return of(judge.hidesResult() ? new PlannedOutcome.Blocked(error.what(), ResultJudge.HIDDEN, "") : error);
+    }
+
+    private static <A extends Record, S> PlannedCallResult same(
+            Module<A, S> module, S state, CallResolution.Ready<A, S> ready, ResultJudge judge, Before before) {
+        // Without an observation, only the values of earlier tasks can differ in the run.
+        BooleanSupplier mayDiffer = () -> before.lifts(
+                module.observe(ready.call()) instanceof ObservationMethod.Known
+                        ? Change.Lifted.BY_RESULTS
+                        : Change.Lifted.BY_ACTS);
+        Value.MapValue result = RegisteredResultBuilder.of(module.result(state, ready.call()), ready.changedEarlier());
+        PlannedCallResult call =
+                withoutActs(ready.title(), result, learnedValues(module, state, ready, judge), judge, mayDiffer);
+        Optional<Module.Message> message = module.message(state, ready.call()).filter(_ -> !judge.hidesResult());
+        if (message.isEmpty() || !(call.outcome instanceof PlannedOutcome.Same)) {
+            return call;
+        }
+        Optional<String> text = message.filter(m -> m.verbosity() == 0)
+                .map(m -> m.value() instanceof Value.Scalar scalar ? scalar.written() : null);
+        return new PlannedCallResult(new PlannedOutcome.Same(text), call.result, call.facts, call.changed, true);
+    }
+
+    private static PlannedCallResult withoutActs(
+            String title,
+            Value.MapValue result,
+            Map<String, Value> facts,
+            ResultJudge judge,
+            BooleanSupplier mayDiffer) {
+        ResultJudge.Verdict verdict = judge.judge(judge.ofAttempt(result, 1), facts);
+        if (!(verdict instanceof ResultJudge.Judged judged)) {
+            return verdict instanceof ResultJudge.Undecided(CallResolution.Invalid(var error))
+                            && !mayDiffer.getAsBoolean()
+                    ? of(PlannedOutcome.Blocked.by(title, error))
+                    : later(EARLIER);
+        }
+        Optional<ResultJudge.UnmetCondition> unmet = judge.unmetUntil(judged.result(), facts);
+        if (unmet.isPresent()) {
+            return later(
+                    mayDiffer.getAsBoolean()
+                            ? EARLIER
+                            : "retries until " + unmet.get().condition().text());
+        }
+        if (!judged.hasFailed()) {
+            return known(new PlannedOutcome.Same(), judged.result(), facts);
+        }
+        if (mayDiffer.getAsBoolean() || judge.iteration().task().retry().isPresent()) {
+            return later(mayDiffer.getAsBoolean() ? EARLIER : "retries");
+        }
+        Failure failure = judge.failure(title, judged.result());
+        return judge.ignoresErrors()
+                ? known(
+                        new PlannedOutcome.Same(Optional.of("ignored: " + failure.getMessage())),
+                        judged.result(),
+                        facts)
+                : of(blocked(failure));
+    }
+
+    private static PlannedCallResult known(PlannedOutcome outcome, Value.MapValue result, Map<String, Value> facts) {
+        return new PlannedCallResult(
+                outcome,
+                Optional.of(result),
+                Optional.of(facts),
+                Optional.of(ResultJudge.notifies(List.of(result))),
+                false);
+    }
+
+    private static <A extends Record, S> PlannedCallResult acts(
+            Module<A, S> module, S state, CallResolution.Ready<A, S> ready, Change.Some<S> some, ResultJudge judge) {
+        Optional<String> cannotUndo = module.undo(state, ready.call(), some) instanceof Undo.Impossible(String why)
+                ? Optional.of(why)
+                : Optional.empty();
+        TreeSet<String> unknown = new TreeSet<>(some.unknown());
+        if (ready.changesAnything(some.acts())) {
+            unknown.add(PlannedOutcome.SIDE_EFFECTS);
+        }
+        List<Act> acts = new ArrayList<>(some.acts());
+        ready.resumption()
+                .whyRepeated(ready)
+                .filter(_ -> cannotUndo.isPresent())
+                .ifPresent(why -> acts.addFirst(acts.removeFirst().withNote("runs again: " + why)));
+        PlannedOutcome outcome = new PlannedOutcome.Acts(acts, cannotUndo, unknown);
+        boolean changed = outcome.changes() || ready.changedEarlier();
+        if (some.unknown().isEmpty()) {
+            Value.MapValue result = RegisteredResultBuilder.of(module.result(some.promised(), ready.call()), changed);
+            Map<String, Value> facts = learnedValues(module, some.promised(), ready, judge);
+            if (judge.judge(judge.ofAttempt(result, 1), facts) instanceof ResultJudge.Judged(var judged)) {
+                return known(outcome, judged, facts);
+            }
+        }
+        Optional<Boolean> byModule = Optional.of(changed).filter(_ -> !unknown.contains(ResultJudge.CHANGED));
+        return new PlannedCallResult(
+                outcome, Optional.empty(), Optional.empty(), judge.changedWithoutResult(byModule), false);
+    }
+
+    /** Returns the facts and variables that the task sets. */
+    private static <A extends Record, S> Map<String, Value> learnedValues(
+            Module<A, S> module, S state, CallResolution.Ready<A, S> ready, ResultJudge judge) {
+        Map<String, Value> learned = new HashMap<>(module.facts(state).fields());
+        learned.putAll(module.variables(state, ready.call()).fields());
+        learned.putAll(judge.facts(module.result(state, ready.call())));
+        return learned;
+    }
+
+    private static PlannedOutcome.Blocked blocked(Failure failure) {
+        String why = failure.evidence().isEmpty()
+                ? failure.why()
+                : failure.why() + "\n" + String.join("\n", failure.evidence());
+        return new PlannedOutcome.Blocked(failure.what(), why, failure.help());
+    }
+}

@@ -1,0 +1,34 @@
+package dev.rappel.engine.plan.resolve;
+
+import dev.rappel.engine.ledger.Invocation;
+import dev.rappel.engine.ledger.Place;
+import java.util.function.Supplier;
+
+/**
+ * Identifies a resolved call across runs.
+ *
+ * @param iteration the index of the loop item
+ * @param item identifies that item regardless of its index; empty without a loop
+ * @param digest supplies the keyed digest of the evaluated arguments
+ * @param legacyDigest supplies the digest that journals of format 2 hold
+ */
+public record CallIdentity(int iteration, String item, Supplier<String> digest, Supplier<String> legacyDigest) {
+
+    CallIdentity inLoop(int index, String loopItem) {
+        return new CallIdentity(index, loopItem, digest, legacyDigest);
+    }
+
+    /** Whether a recorded call was for the same loop item. */
+    boolean hasSameItem(Place place, Invocation recorded) {
+        return recorded.item().map(item::equals).orElse(place.iteration() == iteration);
+    }
+
+    /** Whether a recorded call had the same arguments. Returns true if the journal does not say. */
+    boolean hasSameArguments(Invocation recorded, String on) {
+        return recorded.arguments()
+                .map(stored -> recorded.isLegacy()
+                        ? stored.equals(legacyDigest.get())
+                        : recorded.on().equals(on) && stored.equals(digest.get()))
+                .orElse(true);
+    }
+}

@@ -1,0 +1,133 @@
+package dev.rappel.engine.plan.resolve;
+
+import dev.rappel.engine.host.RunAs;
+import dev.rappel.engine.ledger.HiddenContent;
+import dev.rappel.engine.module.Act;
+import dev.rappel.engine.module.Change;
+import dev.rappel.engine.module.GuardVerdict;
+import dev.rappel.engine.module.HostAccess;
+import dev.rappel.engine.module.Module;
+import dev.rappel.engine.module.ModuleCall;
+import dev.rappel.engine.module.ObservationMethod;
+import dev.rappel.engine.module.Remover;
+import dev.rappel.engine.module.ScriptResult;
+import dev.rappel.engine.text.Diagnostic;
+import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.value.Value;
+import java.util.List;
+import java.util.Optional;
+import java.util.SequencedSet;
+
+/** The result of resolving one task iteration on a host with the values known so far. */
+public sealed interface CallResolution {
+    /**
+     * A fully resolved call.
+     *
+     * @param <A> the module's arguments
+     * @param <S> the module's state
+     * @param title the task's name on this host
+     * @param on the host to run on, which is the delegate for a delegated task
+     * @param hidesDiff whether the task has {@code diff: false}
+     * @param resumption what the run being resumed knows about this call
+     */
+    record Ready<A extends Record, S>(
+            Module<A, S> module,
+            ModuleCall<A> call,
+            String title,
+            String on,
+            RunAs privileges,
+            boolean hidesDiff,
+            CallIdentity identity,
+            Resumption resumption)
+            implements CallResolution {
+
+        /** Whether the call changed something in the run being resumed. */
+        public boolean changedEarlier() {
+            return resumption.hasChanged();
+        }
+
+        /**
+         * Checks whether the run being resumed has already completed this call.
+         *
+         * @param preceding the acts of this run on the host so far
+         * @return empty if the call must be observed and run normally
+         */
+        public Optional<Resumption.Recalled<A, S>> recall(
+                List<PrecedingAct> preceding, Resumption.Observer<A, S> observer) throws Failure, InterruptedException {
+            return resumption.recall(this, preceding, observer);
+        }
+
+        /** Returns a copy that is executed again, whatever the run being resumed has recorded. */
+        public Ready<A, S> forRetry() {
+            return resuming(Optional.empty(), resumption.forRetry());
+        }
+
+        /** Returns this call with the phase and the history that the run being resumed has recorded. */
+        Ready<A, S> resuming(Optional<Value.MapValue> phase, Resumption recorded) {
+            return new Ready<>(
+                    module,
+                    phase.map(call::resuming).orElse(call),
+                    title,
+                    on,
+                    privileges,
+                    hidesDiff,
+                    identity,
+                    recorded);
+        }
+
+        Ready<A, S> inLoop(int iteration, String item) {
+            return new Ready<>(
+                    module, call, title, on, privileges, hidesDiff, identity.inLoop(iteration, item), resumption);
+        }
+
+        Ready<A, S> with(ModuleCall<A> other) {
+            return new Ready<>(module, other, title, on, privileges, hidesDiff, identity, resumption);
+        }
+
+        /** Returns the change with its content marked as hidden, if the task asks for that. */
+        public Change<S> withHiddenContent(Change<S> change) {
+            return hidesDiff ? HiddenContent.addTo(change) : change;
+        }
+
+        /** Returns how to observe the state that this call manages. */
+        public ObservationMethod<S> observe() {
+            return module.observe(call);
+        }
+
+        /**
+         * Checks whether the service that this act interrupted may be interrupted again for a
+         * rollback.
+         */
+        public GuardVerdict guardUndo(HostAccess host, Act act) throws Failure, InterruptedException {
+            return module.guardUndo(host, call, act);
+        }
+
+        /** Explains why a rollback script failed. */
+        public String undoFailure(ScriptResult reply) {
+            return module.undoFailure(reply);
+        }
+
+        public boolean mayChangeHost() {
+            return module.mayChangeHost(call);
+        }
+
+        /** Names what the call removes wherever it finds it. */
+        public List<String> removals() {
+            return module instanceof Remover<A, S> remover ? remover.removals(call) : List.of();
+        }
+
+        /** Whether these acts may have side effects on the host that they do not declare. */
+        public boolean changesAnything(List<Act> acts) {
+            return module.changesAnything(call, acts);
+        }
+    }
+
+    /** A skipped call; {@code condition} is the false condition as the user wrote it. */
+    record Skipped(String condition) implements CallResolution {}
+
+    /** A call that depends on variables with no value yet; expected only during planning. */
+    record Later(SequencedSet<String> names) implements CallResolution {}
+
+    /** A call with an expression or argument that cannot be evaluated on this host. */
+    record Invalid(Diagnostic diagnostic) implements CallResolution {}
+}

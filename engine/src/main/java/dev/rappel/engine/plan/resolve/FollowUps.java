@@ -1,0 +1,140 @@
+package dev.rappel.engine.plan.resolve;
+
+import dev.rappel.engine.expr.Expression;
+import dev.rappel.engine.plan.TaskPlan;
+import dev.rappel.engine.playbook.model.Notification;
+import dev.rappel.engine.playbook.model.Play;
+import dev.rappel.engine.playbook.model.Task;
+import dev.rappel.engine.playbook.model.TemplatedValue;
+import dev.rappel.engine.playbook.model.TemplatedValueEvaluator;
+import dev.rappel.engine.text.Diagnostic;
+import dev.rappel.engine.value.EvaluationResult;
+import dev.rappel.engine.value.NameBindings;
+import dev.rappel.engine.value.Value;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Tracks the tasks that run because an earlier task reported a change: handlers, and tasks whose condition tests
+ * {@code changed}.
+ *
+ * <p>The plan lists the tasks that each of them follows, and the journal records a change before it starts. A resumed
+ * run can thus tell which follow-ups are still due, and treats the tasks that they follow as changed.
+ */
+public final class FollowUps {
+
+    private FollowUps() {}
+
+    /**
+     * Returns the earlier tasks that a task follows. If several register the same name, the latest counts.
+     *
+     * @param plays the plays up to and including that of the task
+     */
+    public static List<TaskPlan.Followed> followedBy(List<Play> plays, int number) {
+        Task task = plays.getLast().tasks().get(number);
+        List<TaskPlan.Followed> follows = new ArrayList<>();
+        task.includes().stream()
+                .flatMap(include -> include.notification().stream())
+                .flatMap(notification -> notification.notifiers().stream())
+                .forEach(notifier -> follows.add(new TaskPlan.Followed(plays.size() - 1, notifier)));
+        List<Expression> conditions = task.conditions();
+        Set<String> found = new HashSet<>();
+        for (int play = plays.size() - 1; play >= 0 && !conditions.isEmpty(); play--) {
+            List<Task> tasks = plays.get(play).tasks();
+            for (int i = (play == plays.size() - 1 ? number : tasks.size()) - 1; i >= 0; i--) {
+                Optional<String> name = tasks.get(i).register();
+                if (name.filter(n -> testsChanged(conditions, n))
+                        .filter(found::add)
+                        .isPresent()) {
+                    follows.add(new TaskPlan.Followed(play, i));
+                }
+            }
+        }
+        return follows;
+    }
+
+    /**
+     * Resolves a task as if every task that it follows had reported a change.
+     *
+     * @param plays all plays of the run
+     * @return the iterations whose other conditions hold
+     */
+    public static List<CallResolution> assumingChanges(
+            List<Play> plays, TaskEvaluation evaluation, CallResolver calls) {
+        List<String> registered = plays.stream()
+                .flatMap(play -> play.tasks().stream())
+                .flatMap(task -> task.register().stream())
+                .toList();
+        List<Expression> others = evaluation.task().conditions().stream()
+                .filter(condition -> !(condition instanceof Notification notification
+                        && !notification.notifiers().isEmpty()))
+                .filter(condition -> registered.stream().noneMatch(name -> testsChanged(List.of(condition), name)))
+                .toList();
+        return evaluation
+                .iterations()
+                .filter(iteration ->
+                        ConditionEvaluator.firstUnmet(others, iteration.names()).isEmpty())
+                .map(calls::ignoringConditions)
+                .toList();
+    }
+
+    /** Whether a condition tests {@code name.changed}, or {@code changed} within a loop's {@code name.results}. */
+    private static boolean testsChanged(List<Expression> conditions, String name) {
+        return conditions.stream()
+                .anyMatch(condition ->
+                        condition.selects(name, "changed") || condition.selects(name, "results", "*", "changed"));
+    }
+
+    /**
+     * Notifies the handlers of a task that has reported a change on a host.
+     *
+     * @param certain false if the plan cannot tell whether the task changes anything
+     * @return the error, if a topic cannot be evaluated or has no handler
+     */
+    public static Optional<Diagnostic> notifyHandlers(TaskEvaluation changed, boolean certain, LearnedValues values) {
+        if (changed.task().notified().isEmpty()) {
+            return Optional.empty();
+        }
+        Map<String, List<String>> listeners = changed.play().listeners();
+        Notifier notifier = new Notifier(changed.host().name(), values);
+        for (TaskEvaluation iteration : changed.iterations().toList()) {
+            for (TemplatedValue topics : changed.task().notified()) {
+                switch (TemplatedValueEvaluator.evaluate(topics, iteration.names())) {
+                    case EvaluationResult.Known(Value value) -> {
+                        for (Value topic : TaskEvaluation.elements(value)) {
+                            String name = topic instanceof Value.Scalar scalar ? scalar.written() : "";
+                            if (!listeners.containsKey(name)) {
+                                return Optional.of(
+                                        Notification.unknownHandler(name, topics.span(), listeners.keySet()));
+                            }
+                            notifier.mark(listeners.get(name), certain);
+                        }
+                    }
+                    case EvaluationResult.Unknown _ -> listeners.values().forEach(all -> notifier.mark(all, false));
+                    case EvaluationResult.Failed(Diagnostic error) -> {
+                        return Optional.of(error);
+                    }
+                }
+            }
+        }
+        return Optional.empty();
+    }
+
+    private record Notifier(String host, LearnedValues values) {
+        private static final Value PENDING = new Value.Bool(true);
+
+        void mark(List<String> variables, boolean certain) {
+            for (String variable : variables) {
+                if (certain) {
+                    values.put(host, variable, PENDING);
+                } else if (!values.bindings(host).find(variable).equals(new NameBindings.Known(PENDING))) {
+                    values.markUnknown(host, variable);
+                }
+            }
+        }
+    }
+}

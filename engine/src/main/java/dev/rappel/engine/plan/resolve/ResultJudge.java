@@ -1,0 +1,188 @@
+package dev.rappel.engine.plan.resolve;
+
+import dev.rappel.engine.expr.Expression;
+import dev.rappel.engine.playbook.model.ResultRules;
+import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.value.EvaluationResult;
+import dev.rappel.engine.value.NameBindings;
+import dev.rappel.engine.value.UntypedDecoder;
+import dev.rappel.engine.value.Value;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Applies a task's {@code changed_when}, {@code failed_when}, {@code until}, {@code ignore_errors} and {@code no_log}
+ * to the result of one iteration, for both planning and running.
+ */
+public record ResultJudge(TaskEvaluation iteration) {
+
+    public static final String CHANGED = "changed";
+    public static final String FAILED = "failed";
+
+    /** Replaces the details of a failure. */
+    public static final String HIDDEN = "the details are hidden by `no_log`";
+
+    private static final int MAX_OUTPUT_LINES = 20;
+
+    /** A result after {@code changed_when} and {@code failed_when}. */
+    public sealed interface Verdict {}
+
+    public record Judged(Value.MapValue result) implements Verdict {
+        public boolean hasFailed() {
+            return RegisteredResultBuilder.isTrue(result, FAILED);
+        }
+    }
+
+    /** @param reason {@link CallResolution.Later} or {@link CallResolution.Invalid} */
+    public record Undecided(CallResolution reason) implements Verdict {}
+
+    /**
+     * An {@code until} condition that is not true.
+     *
+     * @param names the variables that it was evaluated with
+     */
+    public record UnmetCondition(Expression condition, EvaluationResult result, NameBindings names) {}
+
+    /** @param facts the facts and variables that the iteration has set */
+    public Verdict judge(Value.MapValue result, Map<String, Value> facts) {
+        Verdict changed = override(CHANGED, rules().changedWhen(), result, facts);
+        return changed instanceof Judged(var updated)
+                ? override(FAILED, rules().failedWhen(), updated, facts)
+                : changed;
+    }
+
+    private Verdict override(
+            String field, List<Expression> conditions, Value.MapValue result, Map<String, Value> facts) {
+        if (conditions.isEmpty()) {
+            return new Judged(result);
+        }
+        Optional<CallResolution> unmet = ConditionEvaluator.firstUnmet(conditions, names(result, facts));
+        return unmet.isEmpty() || unmet.get() instanceof CallResolution.Skipped
+                ? new Judged(RegisteredResultBuilder.with(result, field, new Value.Bool(unmet.isEmpty())))
+                : new Undecided(unmet.get());
+    }
+
+    /** Predicts whether an iteration reports a change although its result is unknown; empty if that depends on it. */
+    public Optional<Boolean> changedWithoutResult(Optional<Boolean> byModule) {
+        if (rules().changedWhen().isEmpty()) {
+            return byModule;
+        }
+        Set<String> pending = new HashSet<>(iteration.task().assignedNames());
+        iteration.task().register().ifPresent(pending::add);
+        NameBindings names =
+                iteration.with(iteration.learned().withUnknown(pending)).names();
+        return switch (ConditionEvaluator.firstUnmet(rules().changedWhen(), names)
+                .orElse(null)) {
+            case null -> Optional.of(true);
+            case CallResolution.Skipped _ -> Optional.of(false);
+            default -> Optional.empty();
+        };
+    }
+
+    /** Returns the first {@code until} condition that is not true. */
+    public Optional<UnmetCondition> unmetUntil(Value.MapValue result, Map<String, Value> facts) {
+        return iteration.task().retry().flatMap(retry -> {
+            NameBindings names = names(result, facts);
+            return retry.until().stream()
+                    .map(condition -> new UnmetCondition(condition, condition.evaluate(names), names))
+                    .filter(unmet ->
+                            !(unmet.result() instanceof EvaluationResult.Known(Value.Bool truth) && truth.truth()))
+                    .findFirst();
+        });
+    }
+
+    /** Whether the results of a task's iterations notify its handlers. They do not after an ignored failure. */
+    public static boolean notifies(List<Value.MapValue> results) {
+        return results.stream().anyMatch(result -> RegisteredResultBuilder.isTrue(result, CHANGED))
+                && results.stream().noneMatch(result -> RegisteredResultBuilder.isTrue(result, FAILED));
+    }
+
+    /** Returns the facts that a result publishes. */
+    public Map<String, Value> facts(Value.MapValue result) {
+        return rules().format().facts(result);
+    }
+
+    public boolean ignoresErrors() {
+        return !rules().ignoreErrors().isEmpty()
+                && ConditionEvaluator.firstUnmet(rules().ignoreErrors(), iteration.names())
+                        .isEmpty();
+    }
+
+    /** Whether the task has {@code no_log}. A condition that cannot be evaluated counts as true. */
+    public boolean hidesResult() {
+        return !rules().noLog().isEmpty()
+                && !(ConditionEvaluator.firstUnmet(rules().noLog(), iteration.names())
+                                .orElse(null)
+                        instanceof CallResolution.Skipped);
+    }
+
+    /** Returns a module's result as the task's conditions see it after the given one-based attempt. */
+    public Value.MapValue ofAttempt(Value.MapValue result, int number) {
+        return withAttempts(concealed(result), number);
+    }
+
+    /** Sets the field {@code attempts}, if the task's results have one. */
+    public Value.MapValue withAttempts(Value.MapValue result, int attempts) {
+        return iteration.task().retry().isPresent() && rules().format().countsAttempts()
+                ? RegisteredResultBuilder.with(result, "attempts", new Value.Int(attempts))
+                : result;
+    }
+
+    /** Marks every string of a result as secret if the task has {@code no_log}. */
+    private Value.MapValue concealed(Value.MapValue result) {
+        return hidesResult()
+                ? (Value.MapValue) UntypedDecoder.map(result, v -> v instanceof Value.Text ? new Value.Secret(v) : v)
+                : result;
+    }
+
+    /** Explains why a result counts as failed. */
+    public Failure failure(String title, Value.MapValue result) {
+        String why = rules().failedWhen().isEmpty()
+                ? text(result, "msg")
+                : "`failed_when` is true: "
+                        + rules().failedWhen().stream().map(Expression::text).collect(Collectors.joining(" and "));
+        List<String> output = Stream.of("assertion", "stdout", "stderr")
+                .flatMap(field -> text(result, field).lines())
+                .filter(line -> !line.isBlank())
+                .toList();
+        String status = result.fields().get("rc") instanceof Value.Int rc ? " with status " + rc.number() : "";
+        return Failure.of(Failure.Kind.FAILED, title + " failed" + status)
+                .why(why)
+                .evidence(output.subList(Math.max(0, output.size() - MAX_OUTPUT_LINES), output.size()));
+    }
+
+    private static String text(Value.MapValue result, String field) {
+        return switch (result.fields().get(field)) {
+            case Value.Scalar text -> text.written();
+            case Value.ListValue(var lines) ->
+                lines.stream()
+                        .map(line -> line instanceof Value.Scalar text ? text.written() : "")
+                        .collect(Collectors.joining("\n"));
+            case Value.Secret _ -> Value.Secret.MASK;
+            case null, default -> "";
+        };
+    }
+
+    private NameBindings names(Value.MapValue result, Map<String, Value> facts) {
+        Map<String, Value> own = new HashMap<>(facts);
+        iteration
+                .task()
+                .register()
+                .ifPresent(name -> own.put(name, rules().format().ofIteration(result)));
+        NameBindings learned = name -> {
+            Value value = own.get(name);
+            return value == null ? iteration.learned().find(name) : new NameBindings.Known(value);
+        };
+        return iteration.with(learned).names();
+    }
+
+    private ResultRules rules() {
+        return iteration.task().results();
+    }
+}

@@ -1,0 +1,256 @@
+package dev.rappel.engine.plan.resolve;
+
+import dev.rappel.engine.ledger.Entry;
+import dev.rappel.engine.ledger.Invocation;
+import dev.rappel.engine.ledger.Ledger;
+import dev.rappel.engine.ledger.Place;
+import dev.rappel.engine.ledger.StoredValues;
+import dev.rappel.engine.ledger.TaskOutcome;
+import dev.rappel.engine.plan.TaskPlan;
+import dev.rappel.engine.playbook.model.Play;
+import dev.rappel.engine.playbook.model.Task;
+import dev.rappel.engine.value.NameBindings;
+import dev.rappel.engine.value.Value;
+import java.util.Comparator;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/** Looks up what the ledger of an earlier run says about the tasks of a playbook. Thread-safe. */
+final class ResumedTasks {
+    private record Position(int play, int task) {
+        static final Comparator<Position> ORDER =
+                Comparator.comparingInt(Position::play).thenComparingInt(Position::task);
+    }
+
+    private record HostTask(String host, int play, int task) {
+        static HostTask of(Place place) {
+            return new HostTask(place.host(), place.play(), place.task());
+        }
+    }
+
+    private final IdentityHashMap<Task, Position> positions = new IdentityHashMap<>();
+    private final ReversedChanges reversed = new ReversedChanges();
+    private final List<Play> plays;
+    private final Ledger ledger;
+    private final Map<String, List<Entry>> entriesByHost;
+    private final Map<Position, List<Entry>> entriesByTask;
+    private final Map<HostTask, List<TaskOutcome>> outcomes;
+    private final Map<String, List<Ledger.Phase>> phases;
+
+    /** The tasks in which a killed run has changed a host, in the order of the playbook. */
+    private final List<Position> pinnedTasks;
+
+    /** @param ledger aligned with the plays */
+    ResumedTasks(List<Play> plays, Ledger ledger) {
+        this.plays = List.copyOf(plays);
+        this.ledger = ledger;
+        List<Entry> inEffect =
+                ledger.entries().stream().filter(Entry::isInEffect).toList();
+        this.entriesByHost = inEffect.stream()
+                .collect(Collectors.groupingBy(entry -> entry.place().host()));
+        this.entriesByTask = inEffect.stream()
+                .collect(Collectors.groupingBy(entry ->
+                        new Position(entry.place().play(), entry.place().task())));
+        this.pinnedTasks = inEffect.stream()
+                .filter(ledger::isPinned)
+                .map(entry -> new Position(entry.place().play(), entry.place().task()))
+                .distinct()
+                .sorted(Position.ORDER)
+                .toList();
+        this.outcomes =
+                ledger.outcomes().stream().collect(Collectors.groupingBy(outcome -> HostTask.of(outcome.place())));
+        this.phases = ledger.phases().stream().collect(Collectors.groupingBy(Ledger.Phase::host));
+        for (int play = 0; play < plays.size() && ledger.isResumed(); play++) {
+            List<Task> tasks = plays.get(play).tasks();
+            for (int task = 0; task < tasks.size(); task++) {
+                positions.put(tasks.get(task), new Position(play, task));
+            }
+        }
+    }
+
+    Ledger ledger() {
+        return ledger;
+    }
+
+    ReversedChanges reversed() {
+        return reversed;
+    }
+
+    private List<Entry> entries(Position position, String host) {
+        return entriesByHost.getOrDefault(host, List.of()).stream()
+                .filter(entry -> entry.place().isInTask(position.play(), position.task()))
+                .toList();
+    }
+
+    /** Whether a task has changed a host, so that its handlers are notified even if it is skipped now. */
+    boolean hasChanged(Task task, String host) {
+        return entries(task, host).stream().anyMatch(Resumption::reportsChange);
+    }
+
+    List<Entry> entries(Task task, String host) {
+        Position position = positions.get(task);
+        return position == null ? List.of() : entries(position, host);
+    }
+
+    /** Returns the tasks whose changes make a task run. */
+    List<TaskPlan.Followed> follows(Task task) {
+        Position position = positions.get(task);
+        return position == null
+                ? List.of()
+                : FollowUps.followedBy(plays.subList(0, position.play() + 1), position.task());
+    }
+
+    Resumption of(Task task, String host, CallResolution.Ready<?, ?> call) {
+        Position position = positions.get(task);
+        if (position == null) {
+            return Resumption.NONE;
+        }
+        Place place =
+                new Place(position.play(), position.task(), call.identity().iteration(), host, call.title());
+        List<Entry> all = entriesByHost.getOrDefault(host, List.of());
+        List<Entry> attempts = ofItem(entries(position, host), call, Entry::place, Entry::invocation);
+        Optional<Entry> finished = attempts.reversed().stream()
+                .findFirst()
+                .filter(entry -> isFinished(entry, task, call) && !call.module().repeatsOnResume());
+        Optional<TaskOutcome> ended = ofItem(
+                        outcomes.getOrDefault(HostTask.of(place), List.of()),
+                        call,
+                        TaskOutcome::place,
+                        TaskOutcome::invocation)
+                .stream()
+                .filter(found -> call.identity().hasSameArguments(found.invocation(), call.on()))
+                .findFirst();
+        boolean resultLost = task.register().isPresent()
+                && finished.flatMap(entry -> entry.progress().done())
+                        .filter(StoredValues::isIncomplete)
+                        .isPresent();
+        // If the task has not ended, its own conditions still need the result.
+        boolean resultNeeded = resultLost && (ended.isEmpty() || reversed.isResultNeeded(place));
+        Optional<TaskOutcome> outcome = ended.filter(found ->
+                found.failed().isPresent() || (resultLost ? !resultNeeded : isReplayable(found, attempts, call)));
+        List<Entry> later = all.stream()
+                .filter(entry -> !reversed.isReopened(place) && place.isBefore(entry.place()))
+                .filter(entry ->
+                        entry.on().equals(call.on()) && !entry.has(Entry.Mark.OUTDATED) && !attempts.contains(entry))
+                .toList();
+        List<Entry> open = all.stream().filter(Entry::isOpen).toList();
+        return new Resumption(
+                attempts,
+                finished.filter(_ -> !resultNeeded),
+                outcome,
+                later,
+                isAtEndOf(open, place) || (ended.isEmpty() && followsKilledChange(place)),
+                new Resumption.History(
+                        other -> finished.filter(entry -> hadStarted(other, entry))
+                                .isPresent(),
+                        finished.isEmpty() ? List.of() : follows(task),
+                        open.stream().noneMatch(entry -> entry.place().play() == place.play()),
+                        resultLost,
+                        resultNeeded,
+                        until -> reversed.skip(place, until)));
+    }
+
+    private boolean isAtEndOf(List<Entry> open, Place place) {
+        return !open.isEmpty()
+                && ledger.isPinned(open.getLast())
+                && open.getLast().place().play() == place.play()
+                && !place.isBefore(open.getLast().place());
+    }
+
+    /** Whether a killed run has changed any host at or before this task, and had not got past its play. */
+    private boolean followsKilledChange(Place place) {
+        return !pinnedTasks.isEmpty()
+                && pinnedTasks.getLast().play() <= place.play()
+                && Position.ORDER.compare(pinnedTasks.getFirst(), new Position(place.play(), place.task())) <= 0;
+    }
+
+    /** Selects the records of the call's loop item. An item with volatile content is recognized by its index. */
+    private static <T> List<T> ofItem(
+            List<T> records,
+            CallResolution.Ready<?, ?> call,
+            Function<T, Place> place,
+            Function<T, Invocation> invocation) {
+        CallIdentity identity = call.identity();
+        List<T> same = records.stream()
+                .filter(one -> identity.hasSameItem(place.apply(one), invocation.apply(one)))
+                .toList();
+        return !same.isEmpty()
+                ? same
+                : records.stream()
+                        .filter(one -> place.apply(one).iteration() == identity.iteration()
+                                && identity.hasSameArguments(invocation.apply(one), call.on()))
+                        .toList();
+    }
+
+    private static boolean isFinished(Entry entry, Task task, CallResolution.Ready<?, ?> call) {
+        if (entry.progress().done().isEmpty()
+                || entry.has(Entry.Mark.OUTDATED)
+                || entry.reversal() != Entry.Reversal.NONE
+                || !call.identity().hasSameArguments(entry.invocation(), call.on())) {
+            return false;
+        }
+        // Without a digest, only its name distinguishes one arbitrary command from another.
+        return entry.invocation().arguments().isPresent()
+                || entry.place().title().equals(call.title())
+                || entry.place().title().equals(CallResolver.title(task, _ -> new NameBindings.Unknown()))
+                || entry.interrupts()
+                || !call.changesAnything(entry.acts());
+    }
+
+    private static boolean isReplayable(TaskOutcome outcome, List<Entry> attempts, CallResolution.Ready<?, ?> call) {
+        return !call.module().repeatsOnResume()
+                && !StoredValues.isIncomplete(outcome.result())
+                && !StoredValues.isIncomplete(outcome.facts())
+                && attempts.reversed().stream().limit(1).noneMatch(entry -> entry.has(Entry.Mark.OUTDATED));
+    }
+
+    private boolean hadStarted(String host, Entry entry) {
+        return ledger.batches().stream()
+                .limit(entry.batch() + 1L)
+                .anyMatch(batch ->
+                        batch.play() == entry.place().play() && batch.hosts().contains(host));
+    }
+
+    /**
+     * Returns the hosts that completed a {@code run_once} task on behalf of this host, most recent first. A play with a
+     * single batch runs it on behalf of all hosts, including those that were unreachable.
+     */
+    List<String> runOnceExecutors(Play play, Task task, String host) {
+        Position position = positions.get(task);
+        if (position == null || !task.runOnce()) {
+            return List.of();
+        }
+        boolean singleBatch =
+                !play.strategy().rolls() && play.strategy().partition().isEmpty();
+        return entriesByTask.getOrDefault(position, List.of()).reversed().stream()
+                .filter(entry -> entry.progress().done().isPresent() && !entry.has(Entry.Mark.OUTDATED))
+                .filter(entry -> singleBatch || batchOf(entry).contains(host))
+                .map(entry -> entry.place().host())
+                .distinct()
+                .filter(play.hosts()::contains)
+                .toList();
+    }
+
+    private List<String> batchOf(Entry entry) {
+        return entry.batch() == Entry.UNKNOWN_BATCH
+                ? List.of(entry.place().host())
+                : ledger.batches().get(entry.batch()).hosts();
+    }
+
+    /** Returns the recorded result of the nearest task with the same module in the same play. */
+    Optional<Value.MapValue> phase(Task task, String host) {
+        Position position = positions.get(task);
+        if (position == null) {
+            return Optional.empty();
+        }
+        return phases.getOrDefault(host, List.of()).reversed().stream()
+                .filter(phase -> phase.play() == position.play()
+                        && phase.module().equals(task.module().name()))
+                .min(Comparator.comparingInt(phase -> Math.abs(phase.task() - position.task())))
+                .map(Ledger.Phase::result);
+    }
+}

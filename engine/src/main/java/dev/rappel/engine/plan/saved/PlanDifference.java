@@ -1,0 +1,241 @@
+package dev.rappel.engine.plan.saved;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.rappel.engine.module.Act;
+import dev.rappel.engine.module.ServiceIdentity;
+import dev.rappel.engine.plan.AllowancePlanner;
+import dev.rappel.engine.plan.GuardedCluster;
+import dev.rappel.engine.plan.HostIdentity;
+import dev.rappel.engine.plan.Plan;
+import dev.rappel.engine.plan.PlannedOutcome;
+import dev.rappel.engine.plan.PlayPlan;
+import dev.rappel.engine.plan.TaskPlan;
+import dev.rappel.engine.plan.ValueJson;
+import dev.rappel.engine.plan.allowance.Allowance;
+import dev.rappel.engine.plan.allowance.Evidence;
+import dev.rappel.engine.plan.allowance.PermitScope;
+import dev.rappel.engine.text.KnownSecrets;
+import dev.rappel.engine.text.SecretMasker;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Finds the differences that make a saved plan stale. Compares local files and service identities, and checks the acts
+ * of the new plan against the {@link Allowance}s of the saved one. Ignores descriptions, messages, checks, script text
+ * and host order.
+ */
+public final class PlanDifference {
+    private final boolean allowsLess;
+    private final List<String> lines = new ArrayList<>();
+
+    private PlanDifference(boolean allowsLess) {
+        this.allowsLess = allowsLess;
+    }
+
+    /**
+     * Returns one line per difference; empty if approving {@code saved} also approves {@code now}.
+     */
+    public static List<String> of(Plan saved, Plan now, KnownSecrets secrets) {
+        return compare(saved, now, secrets, false);
+    }
+
+    /** Like {@link #of}, but accepts that some approved acts are no longer needed, as after a run on the same hosts. */
+    public static List<String> beyond(Plan approved, Plan now, KnownSecrets secrets) {
+        return compare(approved, now, secrets, true);
+    }
+
+    private static List<String> compare(Plan saved, Plan now, KnownSecrets secrets, boolean allowsLess) {
+        // Sealing the new plan first makes the values in its diffs known, which restores those in the saved one.
+        PlanJson sealing = new PlanJson(secrets.sealing());
+        JsonNode current = sealing.write(now);
+        JsonNode stored = ValueJson.unseal(sealing.write(saved), secrets);
+        PlanJson json = new PlanJson(maskingFor(saved, stored, secrets));
+        Plan before = PlanJson.read(json.write(PlanJson.read(stored)));
+        // Older versions stored the content of tasks with `diff: false`, and the newer ones only its digest.
+        boolean hasDigests = stored.findValue(ActJson.HIDDEN_CONTENT) != null;
+        Plan after = PlanJson.read(json.write(hasDigests ? PlanJson.read(ValueJson.unseal(current, secrets)) : now));
+        PlanDifference difference = new PlanDifference(allowsLess);
+        difference.compareFiles(before, after);
+        difference.compareIdentities(saved, now);
+        if (saved.legacy()) {
+            difference.comparePlays(
+                    LegacyPlans.reduce(before.plays(), after.plays()),
+                    LegacyPlans.reduce(after.plays(), after.plays()));
+        } else {
+            difference.comparePlays(before.plays(), after.plays());
+        }
+        return List.copyOf(difference.lines);
+    }
+
+    /** Returns a view that masks what the saved plan cannot tell, so that both plans compare equal there. */
+    private static KnownSecrets maskingFor(Plan saved, JsonNode stored, KnownSecrets secrets) {
+        if (secrets.hasForeignSeal(stored.toString())) {
+            return secrets;
+        }
+        // Older versions masked secrets in host names too.
+        boolean maskedHosts = saved.plays().stream()
+                .flatMap(play -> play.hosts().stream())
+                .anyMatch(host -> host.contains(SecretMasker.MASK));
+        return maskedHosts ? secrets.withoutPublicNames() : secrets.declaredOnly();
+    }
+
+    private void compareFiles(Plan saved, Plan now) {
+        List<Plan.FileHash> unused = new ArrayList<>(saved.files());
+        unused.removeAll(now.files());
+        for (Plan.FileHash file : now.files()) {
+            if (saved.files().contains(file)) {
+                continue;
+            }
+            if (unused.removeIf(old -> old.path().equals(file.path()))) {
+                lines.add(file.path() + " has changed");
+            } else if (!unused.removeIf(old -> isMoved(old, file)
+                    && now.files().stream().noneMatch(f -> f.path().equals(old.path())))) {
+                lines.add(file.path() + " was not in use when the plan was created");
+            }
+        }
+        if (!allowsLess) {
+            unused.forEach(file -> lines.add(file.path() + " is no longer used"));
+        }
+    }
+
+    /**
+     * Whether this is the same file in another directory, such as a bundled playbook from another Rappel
+     * installation.
+     */
+    private static boolean isMoved(Plan.FileHash old, Plan.FileHash file) {
+        return old.sha256().equals(file.sha256())
+                && Objects.equals(
+                        Path.of(old.path()).getFileName(), Path.of(file.path()).getFileName());
+    }
+
+    private void compareIdentities(Plan saved, Plan now) {
+        for (HostIdentity planned : saved.identities()) {
+            now.identities().stream()
+                    .filter(planned::isReplacedBy)
+                    .forEach(current -> lines.add(planned.describeReplacement(current)));
+        }
+        boolean outage = now.outcomes()
+                .flatMap(outcome -> outcome.changingActs().stream())
+                .anyMatch(Act::causesOutage);
+        if (outage) {
+            // An outage needs positive evidence that it hits the cluster that was approved.
+            now.identities().stream()
+                    .map(HostIdentity::identity)
+                    .filter(ServiceIdentity::serving)
+                    .filter(current -> saved.identities().stream()
+                            .noneMatch(planned -> planned.identity().id().equals(current.id())
+                                    || now.identities().stream().anyMatch(planned::isReplacedBy)))
+                    .distinct()
+                    .forEach(current ->
+                            lines.add("%s cluster %s is serving requests, but its ID is not recorded in the plan"
+                                    .formatted(current.service(), current.id())));
+        }
+    }
+
+    private void comparePlays(List<PlayPlan> saved, List<PlayPlan> now) {
+        if (saved.size() != now.size()) {
+            lines.add("the playbook has a different number of plays");
+            return;
+        }
+        for (int i = 0; i < now.size(); i++) {
+            comparePlay(saved.get(i), now.get(i));
+        }
+    }
+
+    private void comparePlay(PlayPlan before, PlayPlan after) {
+        String play = "play \"" + after.title() + "\"";
+        if (!Set.copyOf(before.hosts()).equals(Set.copyOf(after.hosts()))) {
+            lines.add(play + " has different hosts");
+            return;
+        }
+        if (before.tasks().size() != after.tasks().size()) {
+            lines.add(play + " has different tasks");
+            return;
+        }
+        if (after.allowsOutage() && !before.allowsOutage()) {
+            lines.add(play + " now allows an outage");
+        }
+        for (GuardedCluster cluster : after.clusters()) {
+            List<String> approved = before.clusters().stream()
+                    .filter(c ->
+                            c.service().equals(cluster.service()) && !Collections.disjoint(c.hosts(), cluster.hosts()))
+                    .flatMap(c -> c.id().stream())
+                    .toList();
+            if (!approved.isEmpty() && cluster.id().filter(approved::contains).isEmpty()) {
+                lines.add("%s was planned for %s cluster %s, but now interrupts %s"
+                        .formatted(
+                                play,
+                                cluster.service(),
+                                String.join(", ", approved),
+                                cluster.id().map(id -> "cluster " + id).orElse("a cluster that cannot be identified")));
+            }
+        }
+        for (int t = 0; t < after.tasks().size(); t++) {
+            compareTask(before, after, t);
+        }
+    }
+
+    private void compareTask(PlayPlan before, PlayPlan after, int number) {
+        TaskPlan saved = before.tasks().get(number);
+        TaskPlan task = after.tasks().get(number);
+        Optional<TaskPlan.HostPlan> formerRole = before.lastHostOnly(saved)
+                .filter(last -> after.lastHostOnly(task)
+                        .filter(lastNow -> !lastNow.host().equals(last.host()))
+                        .isPresent());
+        for (TaskPlan.HostPlan now : task.hostPlans()) {
+            // A run_once task runs on the first host of its batch, which may differ from the saved plan's.
+            List<TaskPlan.HostPlan> counterparts =
+                    saved.on(now.host()).map(List::of).orElse(saved.hostPlans());
+            boolean approved = counterparts.stream().anyMatch(planned -> approves(planned, now))
+                    || formerRole
+                            .filter(last -> !now.host().equals(after.hosts().getLast()) || approves(last, now))
+                            .isPresent();
+            String subject = now.host() + ": \"" + task.title() + "\"";
+            if (!approved) {
+                lines.add(subject + " would make different changes");
+            } else if (formerRole.isEmpty()) {
+                unnamedRemovals(saved, now)
+                        .forEach(name -> lines.add(subject + " may remove " + name + ", which the plan does not name"));
+            }
+        }
+        if (saved.hostPlans().size() != task.hostPlans().size()) {
+            lines.add("\"" + task.title() + "\" applies to different hosts");
+        }
+    }
+
+    private boolean approves(TaskPlan.HostPlan saved, TaskPlan.HostPlan now) {
+        if (!saved.allowance()
+                .unapproved(now.changingActs().toList(), Evidence.BEFORE_RUN)
+                .isEmpty()) {
+            return false;
+        }
+        return saved.isKnownLater()
+                || (laterCount(now) <= laterCount(saved) && (allowsLess || actCount(now) == actCount(saved)));
+    }
+
+    private static long laterCount(TaskPlan.HostPlan host) {
+        return host.iterations().stream()
+                .filter(PlannedOutcome.Later.class::isInstance)
+                .count();
+    }
+
+    private static long actCount(TaskPlan.HostPlan host) {
+        return host.changingActs().filter(act -> !act.followsRole()).count();
+    }
+
+    private static List<String> unnamedRemovals(TaskPlan saved, TaskPlan.HostPlan now) {
+        List<String> unnamed = new ArrayList<>(now.allowance().removals());
+        Allowance approved = saved.allowanceOn(now.host());
+        if (approved.permits().contains(AllowancePlanner.ANY_REMOVAL)
+                || approved.scopes(PermitScope.Anything.class).findAny().isPresent()) {
+            return List.of();
+        }
+        unnamed.removeAll(approved.removals());
+        return unnamed;
+    }
+}

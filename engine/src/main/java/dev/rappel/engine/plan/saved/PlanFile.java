@@ -1,0 +1,133 @@
+package dev.rappel.engine.plan.saved;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.rappel.engine.plan.Plan;
+import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.text.KnownSecrets;
+import dev.rappel.engine.text.SecretsFile;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.channels.Channels;
+import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.FileSystemException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Optional;
+import java.util.Set;
+
+/** Reads and writes plan files. They are written atomically and readable only by their owner. */
+public final class PlanFile {
+    private static final long MAX_BYTES = 256L << 20;
+
+    private PlanFile() {}
+
+    /** The content of a file. */
+    public interface Content {
+        void writeTo(Output out) throws IOException;
+    }
+
+    /** Receives the parts of a plan, with their secrets sealed. */
+    public interface Output {
+        void accept(String part) throws IOException;
+    }
+
+    /** Writes a plan, atomically replacing any existing file. */
+    public static void write(Plan plan, Path file, KnownSecrets secrets) throws Failure {
+        String text = new PlanJson(secrets.sealing()).write(plan).toPrettyString() + "\n";
+        write(file, secrets, out -> out.accept(text));
+    }
+
+    /** Writes a plan of any kind, atomically replacing any existing file, and then its {@link SecretsFile}. */
+    public static void write(Path file, KnownSecrets secrets, Content content) throws Failure {
+        Path temp = file.resolveSibling("." + file.getFileName() + ".part");
+        SecretsFile kept = new SecretsFile(temp, secrets);
+        try {
+            Files.deleteIfExists(temp);
+            SecretsFile.delete(temp);
+            try (FileChannel channel = FileChannel.open(
+                    temp,
+                    Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE),
+                    PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")))) {
+                OutputStream out = Channels.newOutputStream(channel);
+                content.writeTo(part -> {
+                    kept.keep(part);
+                    out.write(part.getBytes(StandardCharsets.UTF_8));
+                });
+                channel.force(true);
+            }
+            Files.move(temp, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+            SecretsFile.move(temp, file);
+        } catch (IOException e) {
+            discard(temp);
+            throw writeFailure(file, e);
+        }
+    }
+
+    private static void discard(Path temp) {
+        try {
+            Files.deleteIfExists(temp);
+            SecretsFile.delete(temp);
+        } catch (IOException e) {
+            // Harmless: the next write to this path removes the temporary file.
+        }
+    }
+
+    /** Explains a failed write; the exception's own message is often just the path. */
+    private static Failure writeFailure(Path file, IOException e) {
+        Failure failure = Failure.of(Failure.Kind.REFUSED, "cannot write the plan to " + file)
+                .cause(e);
+        Path directory = file.toAbsolutePath().getParent();
+        if (Files.isDirectory(file)) {
+            return failure.why("it is a directory").help("specify a file: --out " + file.resolve("plan.json"));
+        } else if (directory != null && !Files.isDirectory(directory)) {
+            return failure.why("no such directory: " + directory).help("create it: mkdir -p " + directory);
+        }
+        String why = switch (e) {
+            case AccessDeniedException _ -> "no permission to write to " + directory;
+            case FileSystemException f when f.getReason() != null -> String.valueOf(f.getReason());
+            default -> String.valueOf(e.getMessage());
+        };
+        return failure.why(why).help("choose another path with --out FILE");
+    }
+
+    /** Reads a plan; empty if the file contains something else, such as a playbook. */
+    public static Optional<Plan> read(Path file) throws Failure {
+        try {
+            if (!startsWithObject(file)) {
+                return Optional.empty();
+            }
+            JsonNode node = new ObjectMapper().readTree(Files.readAllBytes(file));
+            return PlanJson.isPlan(node) ? Optional.of(PlanJson.read(node)) : Optional.empty();
+        } catch (JsonProcessingException | IllegalArgumentException e) {
+            throw Failure.of(Failure.Kind.INVALID, file + " is not a valid plan")
+                    .why(String.valueOf(e.getMessage()).lines().findFirst().orElse(""))
+                    .help("regenerate the plan with `rappel plan`")
+                    .cause(e);
+        } catch (IOException e) {
+            throw Failure.of(Failure.Kind.INVALID, "cannot read " + file)
+                    .why(e.getClass().getSimpleName() + " " + e.getMessage())
+                    .cause(e);
+        }
+    }
+
+    /** Whether the file starts with a JSON object, as a plan does; a playbook is a list. */
+    private static boolean startsWithObject(Path file) throws IOException {
+        if (!Files.isRegularFile(file) || Files.size(file) > MAX_BYTES) {
+            return false;
+        }
+        try (var in = Files.newInputStream(file)) {
+            int c = in.read();
+            while (c == ' ' || c == '\n' || c == '\r' || c == '\t') {
+                c = in.read();
+            }
+            return c == '{';
+        }
+    }
+}

@@ -1,0 +1,187 @@
+package dev.rappel.engine.plan.undo;
+
+import dev.rappel.engine.host.Hosts;
+import dev.rappel.engine.inventory.Inventory;
+import dev.rappel.engine.ledger.Entry;
+import dev.rappel.engine.ledger.Interruption;
+import dev.rappel.engine.ledger.RollbackScope;
+import dev.rappel.engine.module.Disruption;
+import dev.rappel.engine.module.GuardSettings;
+import dev.rappel.engine.module.GuardVerdict;
+import dev.rappel.engine.module.HostAccess;
+import dev.rappel.engine.module.Parallel;
+import dev.rappel.engine.module.ServiceMember;
+import dev.rappel.engine.plan.GuardedCluster;
+import dev.rappel.engine.plan.PlannedOutcome;
+import dev.rappel.engine.plan.observe.AffectedMember;
+import dev.rappel.engine.plan.observe.MemberFinder;
+import dev.rappel.engine.plan.resolve.CallResolution;
+import dev.rappel.engine.plan.resolve.CallResolver;
+import dev.rappel.engine.plan.resolve.LearnedValues;
+import dev.rappel.engine.playbook.model.Play;
+import dev.rappel.engine.text.Failure;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SequencedMap;
+
+/**
+ * Asks the hosts and the service guards, during planning, whether an {@code undo} can succeed, and in which order.
+ *
+ * @param hosts a host with a stopped member first, and leaders last
+ * @param blockers what prevents reverting each change
+ */
+record UndoCheck(List<String> hosts, Map<Entry, PlannedOutcome.Blocked> blockers, List<GuardedCluster> clusters) {
+
+    /** What is needed to query the hosts. */
+    record Environment(List<Play> plays, Inventory inventory, CallResolver calls, Hosts hosts, LearnedValues values) {
+        HostAccess access(Entry entry) throws Failure, InterruptedException {
+            return hosts.to(entry.on(), entry.invocation().user());
+        }
+
+        Optional<CallResolution.Ready<?, ?>> call(Entry entry) {
+            String host = entry.place().host();
+            return calls.callOf(entry, play(entry), inventory.host(host).orElseThrow(), values.bindings(host));
+        }
+
+        MemberFinder finder(Entry entry) {
+            return new MemberFinder(calls, play(entry), values);
+        }
+
+        GuardSettings settings(Entry entry) {
+            return finder(entry).settings(entry, call(entry));
+        }
+
+        private Play play(Entry entry) {
+            return plays.get(entry.place().play());
+        }
+    }
+
+    /** A member that reverting a change takes down. */
+    private record Affected(Entry entry, AffectedMember member, boolean leads) {}
+
+    /** @param restarted the members that are down and that the undo starts again */
+    private record HostFindings(
+            String host,
+            Map<Entry, PlannedOutcome.Blocked> blockers,
+            List<Affected> affected,
+            List<Disruption.Target> restarted) {
+        int rank() {
+            return !restarted.isEmpty() ? 0 : affected.stream().anyMatch(Affected::leads) ? 2 : 1;
+        }
+    }
+
+    static UndoCheck of(SequencedMap<String, List<Entry>> changes, Environment environment, Parallel parallel)
+            throws Failure, InterruptedException {
+        List<HostFindings> findings = parallel
+                .map(
+                        List.copyOf(changes.sequencedKeySet().reversed()),
+                        host -> examine(host, changes.getOrDefault(host, List.of()), environment))
+                .stream()
+                .sorted(Comparator.comparingInt(HostFindings::rank))
+                .toList();
+        List<Disruption.Target> restarted =
+                findings.stream().flatMap(host -> host.restarted().stream()).toList();
+        Map<Entry, PlannedOutcome.Blocked> blockers = new HashMap<>();
+        SequencedMap<AffectedMember.ClusterKey, List<Affected>> clusters = new LinkedHashMap<>();
+        for (HostFindings host : findings) {
+            blockers.putAll(host.blockers());
+            for (Affected affected : host.affected()) {
+                ServiceMember member = affected.member().member();
+                clusters.computeIfAbsent(affected.member().cluster(), _ -> new ArrayList<>())
+                        .add(affected);
+                ServiceMember.Situation situation = new ServiceMember.Situation(
+                        ServiceMember.Purpose.PLAN,
+                        true,
+                        List.of(),
+                        restarted.stream().filter(member::isStartedBy).toList());
+                if (member.canSpare(environment.access(affected.entry()), situation)
+                                instanceof GuardVerdict.Denied denied
+                        && denied.remedy().isEmpty()) {
+                    blockers.putIfAbsent(affected.entry(), blocked(affected.entry(), denied.why(), denied.help()));
+                }
+            }
+        }
+        return new UndoCheck(
+                findings.stream().map(HostFindings::host).toList(),
+                blockers,
+                clusters.entrySet().stream()
+                        .map(cluster -> describe(cluster.getKey(), cluster.getValue()))
+                        .toList());
+    }
+
+    private static HostFindings examine(String host, List<Entry> entries, Environment environment)
+            throws Failure, InterruptedException {
+        Map<Entry, PlannedOutcome.Blocked> blockers =
+                new HashMap<>(UndoBlockers.find(entries, environment::access, environment::call));
+        RollbackScope scope = RollbackScope.everything(entries);
+        List<Entry> pending =
+                scope.reverted().stream().filter(Entry::isInEffect).toList();
+        for (Entry entry : scope.checkpointsFor(pending)) {
+            environment
+                    .finder(entry)
+                    .refusalToRevert(
+                            entry.intent().checkpoint().orElseThrow(),
+                            environment.access(entry),
+                            environment.settings(entry))
+                    .ifPresent(denied -> blockers.putIfAbsent(entry, blocked(entry, denied.why(), denied.help())));
+        }
+        List<Affected> affected = new ArrayList<>();
+        for (Entry entry : pending) {
+            HostAccess access = environment.access(entry);
+            for (AffectedMember member :
+                    environment.finder(entry).affectedByUndo(entry, access, environment.settings(entry))) {
+                affected.add(new Affected(entry, member, member.member().isLeader(access)));
+                if (entry.interruptions().stream()
+                        .anyMatch(recorded -> isReplaced(recorded.member(), member.identity()))) {
+                    blockers.put(
+                            entry,
+                            blocked(
+                                    entry,
+                                    "the member now belongs to another " + member.service() + " cluster",
+                                    "check that the inventory lists the hosts that the run changed"));
+                }
+            }
+        }
+        List<Disruption.Target> restarted = pending.stream()
+                .flatMap(entry -> entry.interruptions().stream())
+                .filter(Interruption::ranBefore)
+                .map(Interruption::member)
+                .filter(member -> affected.stream()
+                        .noneMatch(found -> found.member().identity().isSame(member)))
+                .<Disruption.Target>map(member -> new Disruption.Unit(member.unit()))
+                .distinct()
+                .toList();
+        return new HostFindings(host, blockers, affected, restarted);
+    }
+
+    private static boolean isReplaced(Interruption.Member recorded, Interruption.Member now) {
+        return recorded.isSame(now)
+                && recorded.clusterId().isPresent()
+                && now.clusterId().isPresent()
+                && !recorded.clusterId().equals(now.clusterId());
+    }
+
+    private static GuardedCluster describe(AffectedMember.ClusterKey key, List<Affected> members) {
+        Optional<AffectedMember> leader =
+                members.stream().filter(Affected::leads).map(Affected::member).findFirst();
+        return new GuardedCluster(
+                key.service(),
+                key.id(),
+                members.stream()
+                        .map(affected -> affected.member().host())
+                        .distinct()
+                        .toList(),
+                leader.map(AffectedMember::host),
+                leader.map(member -> member.member().handover()),
+                List.of());
+    }
+
+    private static PlannedOutcome.Blocked blocked(Entry entry, String why, String help) {
+        return new PlannedOutcome.Blocked(entry.place().title(), why, help);
+    }
+}
