@@ -8,7 +8,7 @@ import java.util.stream.Collectors;
 
 /**
  * Summarizes the acts that a task has performed. Consecutive acts with the same description share it, as in {@code
- * /usr/bin/{etcd,etcdctl}  3.7.1 → 3.6.14}, and repeated attempts are shown once.
+ * /usr/bin/{app,appctl}  1.2 → 1.3}, and repeated attempts are shown once.
  */
 final class PerformedActs {
     private record Performed(String subject, String description) {
