@@ -25,6 +25,62 @@ import org.junit.jupiter.api.extension.ExtendWith;
 final class UndoIT {
     @Test
     void an_undo_that_is_killed_and_resumed_under_load_loses_no_write(TestSite site) throws Exception {
+        TestRoll roll = clusterWithNewSetting(site);
+
+        try (LoadClient client =
+                LoadClient.start(roll.load("undo/").threads(2, 0).perSecond(20))) {
+            killAtRestartOfSecondHost(roll);
+            assertResumes(roll);
+            assertThat(client.stop().verdict()).isEqualTo(LoadReport.Verdict.KEPT);
+        }
+
+        assertSettingIsGone(roll);
+    }
+
+    @Tag("slow")
+    @Test
+    void an_undo_resumes_while_the_member_that_it_was_restarting_is_still_shutting_down(TestSite site)
+            throws Exception {
+        TestRoll roll = clusterWithNewSetting(site);
+        String leader = roll.leader();
+        String follower = roll.hosts().stream()
+                .filter(host -> !host.equals(leader))
+                .findFirst()
+                .orElseThrow();
+        exec(roll, follower, """
+            mkdir -p /run/systemd/system/etcd.service.d
+            cat > /run/systemd/system/etcd.service.d/slow-stop.conf <<'END'
+            [Service]
+            ExecStop=+/bin/sh -c 'pkill -STOP -x etcd; sleep 40; pkill -CONT -x etcd'
+            END
+            systemctl daemon-reload
+            """);
+        FaultedRun undo = startUndo(roll);
+        try {
+            exec(roll, follower, "timeout 120 sh -c 'until pgrep -r T -x etcd; do sleep 0.1; done'");
+        } finally {
+            undo.kill();
+            exec(roll, follower, "rm /run/systemd/system/etcd.service.d/slow-stop.conf; systemctl daemon-reload");
+        }
+        assertThat(undo.end()).isNotZero();
+
+        assertResumes(roll);
+
+        assertSettingIsGone(roll);
+    }
+
+    private static void assertResumes(TestRoll roll) throws Exception {
+        LocalCommand.Result resumed = roll.resume();
+        assertThat(resumed.status()).as(resumed.out() + resumed.err()).isZero();
+    }
+
+    private static FaultedRun startUndo(TestRoll roll) throws Exception {
+        Path directory = roll.directory();
+        return FaultedRun.start(
+                directory, directory.resolve("state"), directory.resolve("errors.txt"), List.of("undo", "--yes"));
+    }
+
+    private static TestRoll clusterWithNewSetting(TestSite site) throws Exception {
         TestRoll roll = site.cluster(ClusterSpec.of(3, TestSite.NEW).style(ConfigStyle.ENV));
         run(roll, 0, roll.written("setting.yml", """
             - hosts: etcd
@@ -33,14 +89,10 @@ final class UndoIT {
                 - lineinfile: {path: /etc/etcd.env, line: ETCD_MAX_WALS=7}
                 - systemd: {name: etcd, state: restarted}
             """));
+        return roll;
+    }
 
-        try (LoadClient client =
-                LoadClient.start(roll.load("undo/").threads(2, 0).perSecond(20))) {
-            killAtRestartOfSecondHost(roll);
-            assertThat(roll.resume().status()).isZero();
-            assertThat(client.stop().verdict()).isEqualTo(LoadReport.Verdict.KEPT);
-        }
-
+    private static void assertSettingIsGone(TestRoll roll) throws Exception {
         roll.assertAllOn(TestSite.NEW.toString());
         for (String host : roll.hosts()) {
             assertThat(exec(roll, host, "cat /etc/etcd.env /proc/$(systemctl show --value -p MainPID etcd)/environ"))
@@ -50,9 +102,7 @@ final class UndoIT {
     }
 
     private static void killAtRestartOfSecondHost(TestRoll roll) throws Exception {
-        Path directory = roll.directory();
-        FaultedRun undo = FaultedRun.start(
-                directory, directory.resolve("state"), directory.resolve("errors.txt"), List.of("undo", "--yes"));
+        FaultedRun undo = startUndo(roll);
         String first = undo.await(event -> FaultMoment.is(event, "undo_ended"), 1)
                 .orElseThrow(() -> new AssertionError("no host was reverted: " + undo.events()))
                 .path("host")
