@@ -1,5 +1,6 @@
 package dev.rappel.cli;
 
+import dev.rappel.cli.help.HelpPage;
 import dev.rappel.cli.session.RunHistory;
 import dev.rappel.cli.session.ShippedFiles;
 import dev.rappel.cli.terminal.ExitCode;
@@ -19,7 +20,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.function.Function;
@@ -118,9 +118,7 @@ final class CompletionCandidatesCommand implements Callable<Integer> {
     }
 
     private static Stream<String> commands(CommandLine command) {
-        return command.getSubcommands().entrySet().stream()
-                .filter(c -> !c.getValue().getCommandSpec().usageMessage().hidden())
-                .map(Map.Entry::getKey);
+        return HelpPage.subcommands(command.getCommandSpec()).map(CommandSpec::name);
     }
 
     /**

@@ -15,6 +15,8 @@ import dev.rappel.cli.command.RunCommand;
 import dev.rappel.cli.command.RunStatusCommand;
 import dev.rappel.cli.command.SchemaCommand;
 import dev.rappel.cli.command.UndoCommand;
+import dev.rappel.cli.help.Examples;
+import dev.rappel.cli.help.HelpText;
 import dev.rappel.cli.lab.LabCommand;
 import dev.rappel.cli.lab.PassThroughCommand;
 import dev.rappel.cli.rehearse.RehearseCommand;
@@ -32,6 +34,7 @@ import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
@@ -47,18 +50,27 @@ import picocli.CommandLine.UnmatchedArgumentException;
         name = "rappel",
         mixinStandardHelpOptions = true,
         addMethodSubcommands = false,
-        versionProvider = Main.Version.class,
         description = {
             "Plans and applies playbooks over SSH.",
             "Guards check recognized interruptions of etcd, Kubernetes API servers and Patroni, and interrupt one member at a time. Other services have no guard: use `serial`."
         },
-        synopsisSubcommandLabel = "COMMAND",
         footer = {
+            "Environment:",
+            "  RAPPEL_STATE  Directory for run journals (default: ~/.local/state/rappel).",
+            "  RAPPEL_CACHE  Cache directory (default: ~/.cache/rappel).",
             "",
-            "Manual:      share/doc/rappel in an installation, docs in a checkout",
-            "Environment: RAPPEL_STATE  directory for run journals (default: ~/.local/state/rappel)",
-            "             RAPPEL_CACHE  cache directory (default: ~/.cache/rappel)"
+            "The manual is in share/doc/rappel of an installation, or docs of a checkout."
         })
+@Examples("""
+    # Try it on a local cluster
+    rappel lab up --to 3.6.14
+    rappel run etcd-health -i ~/.cache/rappel/lab/default/inventory.yml
+    # Review a change, then apply exactly that
+    rappel plan site.yml -i hosts.yml --out change.json
+    rappel run change.json
+    # Show the options of a command
+    rappel help run
+    """)
 public final class Main implements Callable<Integer>, SignalHandling.Source {
     /** The subcommands, in the order of the help output. */
     private static final List<Class<?>> COMMANDS = List.of(
@@ -80,6 +92,8 @@ public final class Main implements Callable<Integer>, SignalHandling.Source {
             SchemaCommand.class,
             RunStatusCommand.class,
             UndoCommand.class);
+
+    private static final String HELP_SECTION = "page";
 
     private static final String[] VERSION = {"--version"};
 
@@ -165,8 +179,9 @@ public final class Main implements Callable<Integer>, SignalHandling.Source {
                 .setExpandAtFiles(false)
                 .registerConverter(Path.class, new PathConverter())
                 .setCaseInsensitiveEnumValuesAllowed(true)
-                .setUsageHelpAutoWidth(true);
-        enablePassThrough(commandLine);
+                .setHelpSectionKeys(List.of(HELP_SECTION))
+                .setHelpSectionMap(Map.of(HELP_SECTION, HelpText::render));
+        configureRecursively(commandLine);
         return commandLine;
     }
 
@@ -174,9 +189,10 @@ public final class Main implements Callable<Integer>, SignalHandling.Source {
         return command.getAnnotation(Command.class).name();
     }
 
-    private static void enablePassThrough(CommandLine command) {
+    private static void configureRecursively(CommandLine command) {
+        command.getCommandSpec().versionProvider(new Version());
         command.setStopAtPositional(command.getCommand() instanceof PassThroughCommand);
-        command.getSubcommands().values().forEach(Main::enablePassThrough);
+        command.getSubcommands().values().forEach(Main::configureRecursively);
     }
 
     private static int reportUsageError(ParameterException e) {

@@ -89,6 +89,12 @@ final class MainTest {
     }
 
     @Test
+    void a_subcommand_prints_the_version_too() {
+        assertThat(run("run", "--version")).isZero();
+        assertThat(out.toString()).startsWith("rappel ");
+    }
+
+    @Test
     void help_is_a_command_too() {
         assertThat(run("help", "check")).isZero();
         assertThat(out.toString()).startsWith("Usage: rappel check");

@@ -1,24 +1,18 @@
 package dev.rappel.dist;
 
 import dev.rappel.cli.Main;
+import dev.rappel.cli.help.HelpPage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.regex.Pattern;
-import picocli.CommandLine;
-import picocli.CommandLine.Help;
-import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Model.OptionSpec;
 
-/** Generates a man(7) page for each command from its help text. */
+/** Renders the {@link HelpPage} of each command as a man(7) page. */
 final class ManPages {
     private static final Pattern LEADING = Pattern.compile("(?m)^([.'])");
-    private static final int WIDTH = 1000;
 
     private final StringBuilder page = new StringBuilder();
 
@@ -26,84 +20,60 @@ final class ManPages {
 
     static void write(Path directory) throws IOException {
         Files.createDirectories(directory);
-        write(Main.commandLine(), directory);
+        write(Main.commandLine().getCommandSpec(), directory);
     }
 
-    private static void write(CommandLine command, Path directory) throws IOException {
-        CommandSpec spec = command.getCommandSpec();
-        if (spec.usageMessage().hidden()) {
-            return;
-        }
-        Files.writeString(directory.resolve(name(spec) + ".1"), new ManPages().of(command));
-        for (CommandLine subcommand : command.getSubcommands().values()) {
+    private static void write(CommandSpec command, Path directory) throws IOException {
+        Files.writeString(directory.resolve(name(command) + ".1"), new ManPages().of(command));
+        for (CommandSpec subcommand : HelpPage.subcommands(command).toList()) {
             write(subcommand, directory);
         }
     }
 
-    private static String name(CommandSpec spec) {
-        return spec.qualifiedName("-");
+    private static String name(CommandSpec command) {
+        return command.qualifiedName("-");
     }
 
-    private String of(CommandLine command) {
-        CommandSpec spec = command.getCommandSpec();
-        List<String> description = List.of(spec.usageMessage().description());
-        page.append(".TH ").append(name(spec).toUpperCase(Locale.ROOT)).append(" 1\n");
-        section("NAME");
-        text(name(spec) + " - " + description.getFirst());
-        section("SYNOPSIS");
-        spec.usageMessage().width(WIDTH);
-        text(new Help(spec, Help.Ansi.OFF).synopsis(0).strip());
-        section("DESCRIPTION");
-        description.forEach(this::text);
-        if (!spec.positionalParameters().isEmpty()) {
-            section("ARGUMENTS");
-            spec.positionalParameters().stream().filter(p -> !p.hidden()).forEach(p -> item(p.paramLabel(), p));
+    private String of(CommandSpec command) {
+        HelpPage help = HelpPage.of(command);
+        page.append(".TH ").append(name(command).toUpperCase(Locale.ROOT)).append(" 1\n");
+        filled("NAME", List.of(name(command) + " - " + help.description().getFirst()));
+        filled("SYNOPSIS", List.of(help.synopsis()));
+        filled("DESCRIPTION", help.description());
+        for (HelpPage.Section section : help.sections()) {
+            heading(section.title().toUpperCase(Locale.ROOT));
+            for (HelpPage.Item item : section.items()) {
+                page.append(".TP\n\\fB").append(escaped(item.term())).append("\\fR\n");
+                text(item.text());
+            }
         }
-        section("OPTIONS");
-        spec.options().stream().filter(o -> !o.hidden()).forEach(o -> item(label(o), o));
-        if (!command.getSubcommands().isEmpty()) {
-            section("COMMANDS");
-            command.getSubcommands().values().forEach(c -> subcommandItem(c.getCommandSpec()));
-        }
-        List<String> notes = Arrays.stream(spec.usageMessage().footer())
-                .filter(l -> !l.isBlank())
-                .toList();
-        if (!notes.isEmpty()) {
-            section("NOTES");
-            // No filling: some lines have columns.
-            page.append(".nf\n");
-            notes.forEach(this::text);
-            page.append(".fi\n");
-        }
-        Map<String, String> codes = spec.usageMessage().exitCodeList();
-        if (!codes.isEmpty()) {
-            section("EXIT STATUS");
-            codes.forEach((code, meaning) -> item(code.strip(), List.of(meaning)));
-        }
+        preformatted("EXAMPLES", help.examples());
+        preformatted("NOTES", help.notes());
+        filled(
+                "SEE ALSO",
+                HelpPage.subcommands(command)
+                        .map(subcommand -> name(subcommand) + "(1)")
+                        .toList());
         return page.toString();
     }
 
-    private void subcommandItem(CommandSpec spec) {
-        if (!spec.usageMessage().hidden()) {
-            item(name(spec) + "(1)", List.of(spec.usageMessage().description()[0]));
+    private void filled(String title, List<String> lines) {
+        if (!lines.isEmpty()) {
+            heading(title);
+            lines.forEach(this::text);
         }
     }
 
-    private static String label(OptionSpec option) {
-        String names = String.join(", ", option.names());
-        return option.arity().max() == 0 ? names : names + " " + option.paramLabel();
+    private void preformatted(String title, List<String> lines) {
+        if (!lines.isEmpty()) {
+            heading(title);
+            page.append(".nf\n");
+            lines.forEach(this::text);
+            page.append(".fi\n");
+        }
     }
 
-    private void item(String label, ArgSpec argument) {
-        item(label, List.of(argument.description()));
-    }
-
-    private void item(String label, List<String> description) {
-        page.append(".TP\n\\fB").append(escaped(label)).append("\\fR\n");
-        description.forEach(this::text);
-    }
-
-    private void section(String title) {
+    private void heading(String title) {
         page.append(".SH ").append(title).append('\n');
     }
 
@@ -112,8 +82,6 @@ final class ManPages {
     }
 
     private static String escaped(String text) {
-        // picocli's own strings start with %n.
-        String plain = text.replace("%n", "").replace("\\", "\\e").replace("-", "\\-");
-        return LEADING.matcher(plain).replaceAll("\\\\&$1");
+        return LEADING.matcher(text.replace("\\", "\\e").replace("-", "\\-")).replaceAll("\\\\&$1");
     }
 }

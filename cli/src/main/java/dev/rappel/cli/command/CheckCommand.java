@@ -1,6 +1,9 @@
 package dev.rappel.cli.command;
 
 import dev.rappel.ansible.jinja.JinjaErrorCode;
+import dev.rappel.cli.help.Examples;
+import dev.rappel.cli.help.OptionGroup;
+import dev.rappel.cli.help.OptionGroup.Heading;
 import dev.rappel.cli.session.LoadedPlaybooks;
 import dev.rappel.cli.session.PlaybookOptions;
 import dev.rappel.cli.terminal.DiagnosticsView;
@@ -41,8 +44,13 @@ import picocli.CommandLine.Spec;
             "Validates playbooks, inventories and variable files without connecting to any host.",
             "The type of each file is detected from its content. Inventory files are treated as if passed with -i."
         },
-        exitCodeListHeading = "%nExit codes:%n",
-        exitCodeList = {" 0:no errors", "64:usage error", "65:errors found"})
+        exitCodeList = {"0:no errors", "64:usage error", "65:errors found"})
+@Examples("""
+    rappel check site.yml -i hosts.yml
+    # An inventory alone, and an Ansible role
+    rappel check hosts.yml
+    rappel check roles/nginx -i hosts.yml
+    """)
 public final class CheckCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec = CommandSpec.create();
@@ -57,6 +65,7 @@ public final class CheckCommand implements Callable<Integer> {
     @Mixin
     private PlaybookOptions options = new PlaybookOptions();
 
+    @OptionGroup(Heading.OUTPUT)
     @Option(names = "--json", description = "Print JSON Lines on standard output.")
     private boolean json;
 

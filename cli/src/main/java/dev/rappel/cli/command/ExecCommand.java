@@ -1,5 +1,6 @@
 package dev.rappel.cli.command;
 
+import dev.rappel.cli.help.Examples;
 import dev.rappel.cli.session.AnsibleOptions;
 import dev.rappel.cli.session.ConnectingCommandOptions;
 import dev.rappel.cli.session.InventoryOptions;
@@ -24,13 +25,11 @@ import picocli.CommandLine.Spec;
         description = {
             "Runs one task in Ansible's language on the matching hosts, and prints each host's result.",
             "The task is planned, approved, guarded and journalled like a playbook. The exit codes are the same as for `rappel run`."
-        },
-        footer = {
-            "",
-            "Examples:",
-            "  rappel exec web -i hosts -a uptime -y",
-            "  rappel exec etcd -i hosts -b -m service -a 'name=etcd state=restarted'"
         })
+@Examples("""
+    rappel exec web -i hosts.yml -a uptime -y
+    rappel exec etcd -i hosts.yml -b -m service -a 'name=etcd state=restarted'
+    """)
 public final class ExecCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec = CommandSpec.create();

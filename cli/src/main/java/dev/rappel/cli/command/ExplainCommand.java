@@ -1,5 +1,6 @@
 package dev.rappel.cli.command;
 
+import dev.rappel.cli.help.Examples;
 import dev.rappel.cli.terminal.ExitCode;
 import dev.rappel.engine.text.CodeExplanations;
 import dev.rappel.engine.text.Failure;
@@ -15,6 +16,7 @@ import picocli.CommandLine.Spec;
         name = "explain",
         mixinStandardHelpOptions = true,
         description = "Explains an error or warning code, with an example and a fix.")
+@Examples("rappel explain R0301")
 public final class ExplainCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec = CommandSpec.create();

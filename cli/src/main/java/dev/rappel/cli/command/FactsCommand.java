@@ -3,6 +3,7 @@ package dev.rappel.cli.command;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
+import dev.rappel.cli.help.Examples;
 import dev.rappel.cli.session.ConnectingCommandOptions;
 import dev.rappel.cli.session.InventoryOptions;
 import dev.rappel.cli.session.LoadedPlaybooks;
@@ -39,13 +40,16 @@ import picocli.CommandLine.Spec;
         name = "facts",
         mixinStandardHelpOptions = true,
         description = "Shows the facts of hosts, under the names used in expressions.",
-        exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
-            " 0:success",
-            " 7:a host is unreachable or refused the login",
+            "0:success",
+            "7:a host is unreachable or refused the login",
             "64:usage error",
             "65:invalid input file"
         })
+@Examples("""
+    rappel facts etcd1 -i hosts.yml
+    rappel facts all -i hosts.yml --json
+    """)
 public final class FactsCommand implements Callable<Integer> {
     private static final String MODULE = "facts";
 

@@ -1,5 +1,8 @@
 package dev.rappel.cli.command;
 
+import dev.rappel.cli.help.Examples;
+import dev.rappel.cli.help.OptionGroup;
+import dev.rappel.cli.help.OptionGroup.Heading;
 import dev.rappel.cli.session.InputOptions;
 import dev.rappel.cli.terminal.DiagnosticsView;
 import dev.rappel.cli.terminal.ExitCode;
@@ -37,12 +40,17 @@ import picocli.CommandLine.Spec;
         name = "inventory",
         mixinStandardHelpOptions = true,
         description = "Shows the hosts, groups and variables of an inventory.",
-        exitCodeListHeading = "%nExit codes:%n",
-        exitCodeList = {" 0:success", "64:usage error", "65:invalid inventory or pattern"})
+        exitCodeList = {"0:success", "64:usage error", "65:invalid inventory or pattern"})
+@Examples("""
+    rappel inventory -i hosts.yml --graph
+    rappel inventory -i hosts.yml --host etcd1
+    rappel inventory -i hosts.yml --list-hosts 'etcd,!etcd2'
+    """)
 public final class InventoryCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec = CommandSpec.create();
 
+    @OptionGroup(Heading.INVENTORY)
     @Option(
             names = {"-i", "--inventory"},
             required = true,
@@ -52,12 +60,14 @@ public final class InventoryCommand implements Callable<Integer> {
                             + " into earlier ones, and their variables take precedence.")
     private List<String> sources = List.of();
 
+    @OptionGroup(Heading.INVENTORY)
     @Option(
             names = {"-l", "--limit"},
             paramLabel = "PATTERN",
             description = "Limit to hosts matching the pattern; @FILE reads one pattern per line.")
     private @Nullable String limit;
 
+    @OptionGroup(Heading.INVENTORY)
     @Option(
             names = "--playbook-dir",
             paramLabel = "DIR",

@@ -1,5 +1,6 @@
 package dev.rappel.cli.command;
 
+import dev.rappel.cli.help.Examples;
 import dev.rappel.cli.terminal.ExitCode;
 import dev.rappel.engine.module.AnsibleModule;
 import dev.rappel.engine.module.ModuleSpec;
@@ -26,8 +27,12 @@ import picocli.CommandLine.Spec;
             "Lists the available modules, or describes the named ones.",
             "Playbooks are validated against these same declarations."
         },
-        exitCodeListHeading = "%nExit codes:%n",
-        exitCodeList = {" 0:success", "64:unknown module"})
+        exitCodeList = {"0:success", "64:unknown module"})
+@Examples("""
+    rappel modules
+    rappel modules etcd.snapshot
+    rappel modules --ansible copy
+    """)
 public final class ModulesCommand implements Callable<Integer> {
     private static final int WIDTH = 100;
 

@@ -4,6 +4,7 @@ import dev.rappel.cli.fleet.FleetInput;
 import dev.rappel.cli.fleet.FleetOptions;
 import dev.rappel.cli.fleet.FleetPlanCommand;
 import dev.rappel.cli.fleet.ParallelOption;
+import dev.rappel.cli.help.Examples;
 import dev.rappel.cli.session.ConnectingCommandOptions;
 import dev.rappel.cli.session.PlanCreation;
 import dev.rappel.cli.session.PlaybookOptions;
@@ -40,15 +41,20 @@ import picocli.CommandLine.Spec;
             "Shows what a run of the playbooks would change, without changing anything.",
             "The plan is saved for `rappel run`, which rejects it if the hosts or files have changed since."
         },
-        exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
-            " 0:success",
-            " 2:with --detailed-exitcode: changes are pending or possible",
-            " 4:the plan is blocked",
-            " 7:a host is unreachable or refused the login",
+            "0:success",
+            "2:with --detailed-exitcode: changes are pending or possible",
+            "4:the plan is blocked",
+            "7:a host is unreachable or refused the login",
             "64:usage error",
             "65:invalid input file"
         })
+@Examples("""
+    rappel plan etcd-defrag -i hosts.yml
+    rappel plan site.yml -i hosts.yml -e version=2.0.0 --out change.json
+    # Detect drift in a script
+    rappel plan site.yml -i hosts.yml --no-save --detailed-exitcode
+    """)
 public final class PlanCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec = CommandSpec.create();

@@ -1,5 +1,6 @@
 package dev.rappel.cli.command;
 
+import dev.rappel.cli.help.Examples;
 import dev.rappel.cli.session.ShippedFiles;
 import dev.rappel.cli.terminal.ExitCode;
 import dev.rappel.engine.text.DidYouMean;
@@ -35,8 +36,12 @@ import picocli.CommandLine.Spec;
             "Commands accept these playbooks by name: `rappel plan etcd-health -i INVENTORY`. A file of the same name"
                     + " in the current directory takes precedence."
         },
-        exitCodeListHeading = "%nExit codes:%n",
-        exitCodeList = {" 0:success", " 4:the copy failed or would overwrite a file", "64:unknown name"})
+        exitCodeList = {"0:success", "4:the copy failed or would overwrite a file", "64:unknown name"})
+@Examples("""
+    rappel playbooks
+    # Start from an example inventory
+    rappel playbooks --copy etcd-tls.yml
+    """)
 public final class PlaybooksCommand implements Callable<Integer> {
     private static final Pattern IMPORT =
             Pattern.compile("[\\s-]*(?:import_playbook|import_tasks|include_tasks): *(\\S+)");

@@ -1,5 +1,6 @@
 package dev.rappel.cli.command;
 
+import dev.rappel.cli.help.Examples;
 import dev.rappel.cli.session.History;
 import dev.rappel.cli.session.RunHistory;
 import dev.rappel.cli.terminal.ExitCode;
@@ -27,10 +28,13 @@ import picocli.CommandLine.Spec;
         name = "report",
         mixinStandardHelpOptions = true,
         description = {
-            "Writes a single-file HTML report of the latest run, or of the named one:",
-            "what changed, when, how long each host was interrupted and what clients saw.",
-            "The report is built from the local journal; no host is contacted."
+            "Writes a single-file HTML report of the latest run, or of the named one.",
+            "It shows what changed, when, how long each host was interrupted and what clients saw. It is built from the local journal; no host is contacted."
         })
+@Examples("""
+    rappel report
+    rappel report 4GD --out downgrade.html
+    """)
 public final class ReportCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec = CommandSpec.create();

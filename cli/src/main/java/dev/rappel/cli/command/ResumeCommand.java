@@ -1,6 +1,9 @@
 package dev.rappel.cli.command;
 
 import dev.rappel.cli.fleet.RolloutOptions;
+import dev.rappel.cli.help.Examples;
+import dev.rappel.cli.help.OptionGroup;
+import dev.rappel.cli.help.OptionGroup.Heading;
 import dev.rappel.cli.session.AccessOptions;
 import dev.rappel.cli.session.ConnectingCommandOptions;
 import dev.rappel.cli.session.History;
@@ -36,6 +39,10 @@ import picocli.CommandLine.Spec;
                     + " work is not repeated.",
             "The exit codes are the same as for `rappel run`."
         })
+@Examples("""
+    rappel resume
+    rappel resume 4GD --yes
+    """)
 public final class ResumeCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec = CommandSpec.create();
@@ -46,6 +53,7 @@ public final class ResumeCommand implements Callable<Integer> {
             description = "A run name, or its last three characters; see rappel status.")
     private @Nullable String name;
 
+    @OptionGroup(Heading.INVENTORY)
     @Option(
             names = {"-e", "--extra-vars"},
             paramLabel = "NAME=VALUE|@FILE",

@@ -3,6 +3,9 @@ package dev.rappel.cli.command;
 import dev.rappel.cli.fleet.FleetInput;
 import dev.rappel.cli.fleet.FleetOptions;
 import dev.rappel.cli.fleet.RolloutOptions;
+import dev.rappel.cli.help.Examples;
+import dev.rappel.cli.help.OptionGroup;
+import dev.rappel.cli.help.OptionGroup.Heading;
 import dev.rappel.cli.session.ConnectingCommandOptions;
 import dev.rappel.cli.session.PlaybookOptions;
 import dev.rappel.cli.session.PlaybookRunOptions;
@@ -30,20 +33,27 @@ import picocli.CommandLine.Spec;
             "Runs a saved plan, or plans playbooks, shows the plan and runs it.",
             "The hosts are observed again first; if a saved plan is out of date, nothing is touched."
         },
-        exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
-            "  0:done",
-            "  3:failed, and there was nothing to roll back",
-            "  4:refused, or not approved; nothing was touched",
-            "  5:the plan is stale; nothing was touched",
-            "  6:a host is locked by another run, or has processes from an earlier run that cannot be stopped",
-            "  7:a host is unreachable, refused the login or was lost during the run",
-            "  8:failed and rolled back, along with partly changed hosts of the same batch",
-            "  9:failed or aborted; manual action is needed",
-            " 64:usage error",
-            " 65:invalid input file",
+            "0:done",
+            "3:failed, and there was nothing to roll back",
+            "4:refused, or not approved; nothing was touched",
+            "5:the plan is stale; nothing was touched",
+            "6:a host is locked by another run, or has processes from an earlier run that cannot be stopped",
+            "7:a host is unreachable, refused the login or was lost during the run",
+            "8:failed and rolled back, along with partly changed hosts of the same batch",
+            "9:failed or aborted; manual action is needed",
+            "64:usage error",
+            "65:invalid input file",
             "130, 143:stopped on request, at a safe point"
         })
+@Examples("""
+    # Plan, ask for approval, and run
+    rappel run etcd-rolling-restart -i hosts.yml
+    # Run a plan that has been reviewed
+    rappel run change.json --yes
+    # Every cluster of a fleet: first one, then a quarter at a time
+    rappel run etcd-defrag -i fleet.yml --each cluster --waves 1,25%
+    """)
 public final class RunCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec = CommandSpec.create();
@@ -70,12 +80,14 @@ public final class RunCommand implements Callable<Integer> {
     @Mixin
     private RolloutOptions rolloutOptions = new RolloutOptions();
 
+    @OptionGroup(Heading.FLEET)
     @Option(
             names = "--name",
             paramLabel = "NAME",
-            description = "Fleets: the name of the run, which its shards share. A run of that name is continued.")
+            description = "The name of the run, which its shards share. A run of that name is continued.")
     private @Nullable String name;
 
+    @OptionGroup(Heading.OUTPUT)
     @Option(
             names = "--metrics",
             paramLabel = "FILE",

@@ -2,6 +2,7 @@ package dev.rappel.cli.command;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.rappel.cli.fleet.FleetJsonView;
+import dev.rappel.cli.help.Examples;
 import dev.rappel.cli.session.History;
 import dev.rappel.cli.session.RunHistory;
 import dev.rappel.cli.terminal.CommandOutput;
@@ -31,6 +32,10 @@ import picocli.CommandLine.Spec;
             "Shows the state of the latest run, or of the named one, and lists earlier runs.",
             "The state is read from the local journal; no host is contacted."
         })
+@Examples("""
+    rappel status
+    rappel status 4GD --json
+    """)
 public final class RunStatusCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec = CommandSpec.create();

@@ -1,5 +1,6 @@
 package dev.rappel.cli.command;
 
+import dev.rappel.cli.help.Examples;
 import dev.rappel.cli.terminal.ExitCode;
 import dev.rappel.engine.playbook.read.PlaybookSchema;
 import dev.rappel.engine.registry.Modules;
@@ -18,6 +19,7 @@ import picocli.CommandLine.Spec;
             "For the YAML language server, save it to a file and reference it in the playbook's first line: #"
                     + " yaml-language-server: $schema=FILE"
         })
+@Examples("rappel schema > playbook.schema.json")
 public final class SchemaCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec = CommandSpec.create();

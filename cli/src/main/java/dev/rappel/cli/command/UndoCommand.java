@@ -1,5 +1,8 @@
 package dev.rappel.cli.command;
 
+import dev.rappel.cli.help.Examples;
+import dev.rappel.cli.help.OptionGroup;
+import dev.rappel.cli.help.OptionGroup.Heading;
 import dev.rappel.cli.session.AccessOptions;
 import dev.rappel.cli.session.ConnectingCommandOptions;
 import dev.rappel.cli.session.History;
@@ -32,6 +35,11 @@ import picocli.CommandLine.Spec;
                     + " that has changed since, or a missing backup, blocks it.",
             "The exit codes are the same as for `rappel run`."
         })
+@Examples("""
+    rappel undo
+    # Revert one host of an earlier run
+    rappel undo 4GD -l web2
+    """)
 public final class UndoCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec = CommandSpec.create();
@@ -42,12 +50,14 @@ public final class UndoCommand implements Callable<Integer> {
             description = "A run name, or its last three characters; see rappel status.")
     private @Nullable String name;
 
+    @OptionGroup(Heading.INVENTORY)
     @Option(
             names = {"-l", "--limit"},
             paramLabel = "PATTERN",
             description = "Revert only the hosts matching the pattern; @FILE reads one pattern per line.")
     private @Nullable String limit;
 
+    @OptionGroup(Heading.INVENTORY)
     @Option(
             names = {"-e", "--extra-vars"},
             paramLabel = "NAME=VALUE|@FILE",

@@ -1,5 +1,7 @@
 package dev.rappel.cli.fleet;
 
+import dev.rappel.cli.help.OptionGroup;
+import dev.rappel.cli.help.OptionGroup.Heading;
 import dev.rappel.cli.session.PlaybookOptions;
 import dev.rappel.engine.fleet.Shard;
 import dev.rappel.engine.plan.ClusterSelection;
@@ -9,6 +11,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** The options that divide an inventory into clusters, shared by {@code plan} and {@code run}. */
+@OptionGroup(Heading.FLEET)
 public final class FleetOptions {
     @Option(
             names = "--each",

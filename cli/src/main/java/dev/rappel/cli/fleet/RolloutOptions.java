@@ -1,5 +1,7 @@
 package dev.rappel.cli.fleet;
 
+import dev.rappel.cli.help.OptionGroup;
+import dev.rappel.cli.help.OptionGroup.Heading;
 import dev.rappel.cli.session.OptionValues;
 import dev.rappel.engine.fleet.RolloutPolicy;
 import dev.rappel.engine.fleet.WaveSizes;
@@ -10,12 +12,13 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** The options that set the pace of a fleet run, shared by {@code run} and {@code resume}. */
+@OptionGroup(Heading.FLEET)
 public final class RolloutOptions {
     @Option(
             names = "--waves",
             paramLabel = "SIZE,…",
             description =
-                    "Fleets: the clusters in each wave, as counts or percentages; the last size is repeated (default: 1,100%%).")
+                    "The clusters in each wave, as counts or percentages; the last size is repeated (default: 1,100%%).")
     private @Nullable String waves;
 
     @Mixin
@@ -24,21 +27,20 @@ public final class RolloutOptions {
     @Option(
             names = "--max-failed",
             paramLabel = "N",
-            description =
-                    "Fleets: how many clusters may fail after the first wave without stopping the run (default: 0).")
+            description = "How many clusters may fail after the first wave without stopping the run (default: 0).")
     private @Nullable Integer maxFailed;
 
     @Option(
             names = "--wave-soak",
             paramLabel = "TIME",
-            description = "Fleets: how long a wave must stay healthy before the next starts (default: 0s).")
+            description = "How long a wave must stay healthy before the next starts (default: 0s).")
     private @Nullable String soak;
 
     @Option(
             names = "--first-wave-timeout",
             paramLabel = "TIME",
             description =
-                    "Fleets: how long a shard waits for the first wave, or a part of the same cluster, in another shard (default: 2h).")
+                    "How long a shard waits for the first wave, or a part of the same cluster, in another shard (default: 2h).")
     private @Nullable String firstWaveTimeout;
 
     /** Returns a policy with the given options in place of its own. */

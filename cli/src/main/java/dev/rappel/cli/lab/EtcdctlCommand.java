@@ -1,5 +1,6 @@
 package dev.rappel.cli.lab;
 
+import dev.rappel.cli.help.Examples;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.lab.LabLifecycle;
 import dev.rappel.lab.process.LocalCommand;
@@ -20,8 +21,8 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "etcdctl",
         mixinStandardHelpOptions = true,
-        description = "Runs etcdctl against the cluster, with endpoints and certificates preset.",
-        footer = {"", "Example: rappel lab etcdctl endpoint status -w table"})
+        description = "Runs etcdctl against the cluster, with endpoints and certificates preset.")
+@Examples("rappel lab etcdctl endpoint status -w table")
 final class EtcdctlCommand implements Callable<Integer>, PassThroughCommand {
     @Spec
     private CommandSpec spec = CommandSpec.create();

@@ -1,5 +1,6 @@
 package dev.rappel.cli.lab;
 
+import dev.rappel.cli.help.Examples;
 import dev.rappel.cli.progress.CommandProgress;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.lab.LabFault;
@@ -23,15 +24,19 @@ import picocli.CommandLine.Spec;
         mixinStandardHelpOptions = true,
         description = "Injects a fault on a host, or undoes it.",
         footer = {
-            "",
-            "Host:    pause, kill, reboot, stop-sshd, refuse-ssh",
-            "Network: cut, cut-peers, cut-clients, cut-ports PORT,… slow-network DELAY, narrow-network BYTES",
-            "Disk:    fill PATH (requires lab up --small-disk), slow-disk BYTES",
-            "etcd:    broken-binary, kill-etcd, freeze-etcd",
-            "",
-            "Examples: rappel lab fault etcd2 cut-peers",
-            "          rappel lab fault etcd2 --undo        (all faults on etcd2)"
+            "Faults:",
+            "  Host     pause, kill, reboot, stop-sshd, refuse-ssh",
+            "  Network  cut, cut-peers, cut-clients, cut-ports PORT,…",
+            "           slow-network DELAY, narrow-network BYTES",
+            "  Disk     fill PATH (requires lab up --small-disk), slow-disk BYTES",
+            "  etcd     broken-binary, kill-etcd, freeze-etcd"
         })
+@Examples("""
+    rappel lab fault etcd2 cut-peers
+    rappel lab fault etcd3 slow-network 200ms
+    # Undo all faults on etcd2
+    rappel lab fault etcd2 --undo
+    """)
 final class FaultCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec = CommandSpec.create();

@@ -1,5 +1,6 @@
 package dev.rappel.cli.lab;
 
+import dev.rappel.cli.help.Examples;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -11,7 +12,6 @@ import picocli.CommandLine.Spec;
         name = "lab",
         mixinStandardHelpOptions = true,
         description = "Manages local hosts running real etcd, for rehearsing changes.",
-        synopsisSubcommandLabel = "COMMAND",
         subcommands = {
             LabUpCommand.class,
             LabStatusCommand.class,
@@ -22,6 +22,11 @@ import picocli.CommandLine.Spec;
             ReleaseStoreCommand.class,
             LabDownCommand.class
         })
+@Examples("""
+    rappel lab up --tls
+    rappel lab status
+    rappel lab down
+    """)
 public final class LabCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec = CommandSpec.create();

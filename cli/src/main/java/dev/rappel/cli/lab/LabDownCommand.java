@@ -1,5 +1,6 @@
 package dev.rappel.cli.lab;
 
+import dev.rappel.cli.help.Examples;
 import dev.rappel.cli.progress.CommandProgress;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.lab.LabLifecycle;
@@ -18,6 +19,10 @@ import picocli.CommandLine.Spec;
         name = "down",
         mixinStandardHelpOptions = true,
         description = "Removes a lab. Images and releases stay in the cache.")
+@Examples("""
+    rappel lab down
+    rappel lab down --name staging
+    """)
 final class LabDownCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec = CommandSpec.create();

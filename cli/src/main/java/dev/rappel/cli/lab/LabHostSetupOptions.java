@@ -1,5 +1,7 @@
 package dev.rappel.cli.lab;
 
+import dev.rappel.cli.help.OptionGroup;
+import dev.rappel.cli.help.OptionGroup.Heading;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.lab.host.HostOptions;
 import java.util.ArrayList;
@@ -8,6 +10,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** Options that give lab hosts an unusual configuration. */
+@OptionGroup(Heading.LAB_HOSTS)
 final class LabHostSetupOptions {
     @Option(names = "--user", paramLabel = "USER", description = "Login user (default: ops).")
     private String user = "ops";

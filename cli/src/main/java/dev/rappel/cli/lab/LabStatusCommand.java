@@ -1,5 +1,6 @@
 package dev.rappel.cli.lab;
 
+import dev.rappel.cli.help.Examples;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.lab.LabFault;
 import dev.rappel.lab.LabFaults;
@@ -26,6 +27,7 @@ import picocli.CommandLine.Spec;
         name = "status",
         mixinStandardHelpOptions = true,
         description = "Shows the hosts, members and faults of running labs.")
+@Examples("rappel lab status")
 final class LabStatusCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec = CommandSpec.create();

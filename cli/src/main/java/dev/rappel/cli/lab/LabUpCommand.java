@@ -1,5 +1,8 @@
 package dev.rappel.cli.lab;
 
+import dev.rappel.cli.help.Examples;
+import dev.rappel.cli.help.OptionGroup;
+import dev.rappel.cli.help.OptionGroup.Heading;
 import dev.rappel.cli.progress.CommandProgress;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.lab.LabLifecycle;
@@ -28,13 +31,17 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "up",
         mixinStandardHelpOptions = true,
-        description = "Boots hosts, starts an etcd cluster on them and writes an inventory.",
-        footer = {
-            "",
-            "The first start builds a host image and fetches etcd, which takes a minute or two; later starts take"
-                    + " seconds.",
-            "Example: rappel lab up --etcd 3.7.1 --members 3 --tls --config env"
+        description = {
+            "Boots hosts, starts an etcd cluster on them and writes an inventory.",
+            "The first start builds a host image and fetches etcd, which takes minutes; later starts take seconds."
         })
+@OptionGroup(Heading.LAB_CLUSTER)
+@Examples("""
+    # A cluster to downgrade
+    rappel lab up --tls --to 3.6.14
+    rappel lab up --name staging --etcd 3.6.14 --members 5 --config env
+    rappel lab up --hosts-only 2
+    """)
 final class LabUpCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec = CommandSpec.create();
@@ -106,6 +113,7 @@ final class LabUpCommand implements Callable<Integer> {
             description = "Extra etcd flag, without the dashes: --flag snapshot-count=10.")
     private Map<String, String> flags = new LinkedHashMap<>();
 
+    @OptionGroup(Heading.LAB_HOSTS)
     @Option(names = "--hosts-only", paramLabel = "N", description = "Create N hosts without etcd.")
     private @Nullable Integer hostsOnly;
 

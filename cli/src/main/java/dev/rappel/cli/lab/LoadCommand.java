@@ -1,6 +1,7 @@
 package dev.rappel.cli.lab;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.rappel.cli.help.Examples;
 import dev.rappel.cli.progress.CommandProgress;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.lab.LabLifecycle;
@@ -35,9 +36,10 @@ import picocli.CommandLine.Spec;
         description = {
             "Writes and reads through all members, then verifies every acknowledged write.",
             "Reports acknowledged and failed requests and the longest gaps. Exits with 3 if a write was lost.",
-            "In a lab with Patroni, also inserts rows into PostgreSQL and verifies them."
-        },
-        footer = {"", "Ctrl-C stops the load early; the writes made so far are still verified."})
+            "In a lab with Patroni, also inserts rows into PostgreSQL and verifies them.",
+            "Ctrl-C stops the load early; the writes made so far are still verified."
+        })
+@Examples("rappel lab load --for 2m --rate 200")
 final class LoadCommand implements Callable<Integer> {
     private static final int EXIT_WRITE_LOST = 3;
     private static final Duration POLL_INTERVAL = Duration.ofMillis(200);

@@ -1,5 +1,6 @@
 package dev.rappel.cli.lab;
 
+import dev.rappel.cli.help.Examples;
 import dev.rappel.cli.progress.CommandProgress;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.lab.process.CacheDirectory;
@@ -21,15 +22,16 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "releases",
         mixinStandardHelpOptions = true,
-        description = "Fetches etcd releases into the store, and lists the stored releases with their origin.",
-        footer = {
-            "",
-            "A release is taken from the store, then from the directory or mirror in RAPPEL_RELEASES, then from",
-            "etcd's official downloads, or else built from etcd's published Go modules (3.5.33, 3.5.36, 3.6.14,"
-                    + " 3.6.17,",
-            "3.6.18, 3.7.1, 3.7.4, 3.7.5).",
-            "Example: rappel lab releases 3.5.33 3.4.45"
+        description = {
+            "Fetches etcd releases into the store, and lists the stored releases with their origin.",
+            "A release is taken from the store, then from the directory or mirror in RAPPEL_RELEASES, then from etcd's"
+                    + " official downloads, or else built from etcd's published Go modules (3.5.33, 3.5.36, 3.6.14,"
+                    + " 3.6.17, 3.6.18, 3.7.1, 3.7.4, 3.7.5)."
         })
+@Examples("""
+    rappel lab releases
+    rappel lab releases 3.5.33 3.6.14
+    """)
 final class ReleaseStoreCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec = CommandSpec.create();

@@ -1,5 +1,6 @@
 package dev.rappel.cli.lab;
 
+import dev.rappel.cli.help.Examples;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.lab.LabLifecycle;
 import dev.rappel.lab.RunningLab;
@@ -13,6 +14,10 @@ import picocli.CommandLine.Parameters;
 
 /** {@code rappel lab ssh}: runs the system's OpenSSH client with the lab's configuration. */
 @Command(name = "ssh", mixinStandardHelpOptions = true, description = "Logs in to a lab host, or runs a command on it.")
+@Examples("""
+    rappel lab ssh etcd1
+    rappel lab ssh etcd1 sudo journalctl -u etcd -n 20
+    """)
 final class SshCommand implements Callable<Integer>, PassThroughCommand {
     @Mixin
     private LabNameOption lab = new LabNameOption();

@@ -1,6 +1,7 @@
 package dev.rappel.cli.rehearse;
 
 import dev.rappel.cli.command.PlaybookFinder;
+import dev.rappel.cli.help.Examples;
 import dev.rappel.cli.session.ConnectingCommandOptions;
 import dev.rappel.cli.session.PlaybookOptions;
 import dev.rappel.cli.session.StateDirectory;
@@ -36,24 +37,22 @@ import picocli.CommandLine.Spec;
             "Production is only read: each member's binaries, unit and configuration, one snapshot, and the plan.",
             "The twin is a lab that cannot reach production. It needs root and Docker; --capture does not."
         },
-        footer = {
-            "",
-            "Examples:",
-            "  rappel rehearse etcd-downgrade-3.7-to-3.6 -i prod.yml -e etcd_archive=FILE",
-            "  rappel rehearse --capture prod.bundle -i prod.yml",
-            "  rappel rehearse etcd-defrag --from prod.bundle --keep"
-        },
-        exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
-            "  0:the rehearsal passed, or the bundle was written",
-            "  3:the rehearsal failed",
-            "  4:the cluster cannot be copied, or the twin cannot be built on this machine",
-            "  7:a production host is unreachable or refused the login",
-            " 10:the rehearsal is incomplete: the twin did not perform every change",
-            " 64:usage error",
-            " 65:invalid input file, or a damaged bundle",
+            "0:the rehearsal passed, or the bundle was written",
+            "3:the rehearsal failed",
+            "4:the cluster cannot be copied, or the twin cannot be built on this machine",
+            "7:a production host is unreachable or refused the login",
+            "10:the rehearsal is incomplete: the twin did not perform every change",
+            "64:usage error",
+            "65:invalid input file, or a damaged bundle",
             "130, 143:stopped on request"
         })
+@Examples("""
+    rappel rehearse etcd-downgrade-3.7-to-3.6 -i prod.yml -e etcd_archive=FILE
+    # Capture production on the jump host, and rehearse on another machine
+    rappel rehearse --capture prod.bundle -i prod.yml
+    rappel rehearse etcd-defrag --from prod.bundle --keep
+    """)
 public final class RehearseCommand implements Callable<Integer> {
     private static final String DEFAULT_MEMBERS = "etcd";
 

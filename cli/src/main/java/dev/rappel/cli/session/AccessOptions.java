@@ -1,5 +1,7 @@
 package dev.rappel.cli.session;
 
+import dev.rappel.cli.help.OptionGroup;
+import dev.rappel.cli.help.OptionGroup.Heading;
 import dev.rappel.engine.inventory.InventoryVariable;
 import dev.rappel.engine.inventory.config.AnsibleConfig;
 import dev.rappel.engine.inventory.config.AnsibleSetting;
@@ -15,6 +17,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** The login and vault options. A plan saves them, and {@code run} and {@code resume} may override them. */
+@OptionGroup(Heading.CONNECTION)
 public final class AccessOptions {
     @Option(
             names = {"-u", "--user"},

@@ -1,5 +1,7 @@
 package dev.rappel.cli.session;
 
+import dev.rappel.cli.help.OptionGroup;
+import dev.rappel.cli.help.OptionGroup.Heading;
 import dev.rappel.engine.inventory.config.AnsibleConfig;
 import dev.rappel.engine.inventory.config.AnsibleConfigReader;
 import dev.rappel.engine.inventory.config.AnsibleSetting;
@@ -13,6 +15,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** The options that select Ansible's language and configuration. */
+@OptionGroup(Heading.PLAYBOOK)
 public final class AnsibleOptions {
     private static final Path DEFAULT_INVENTORY = Path.of("/etc/ansible/hosts");
 

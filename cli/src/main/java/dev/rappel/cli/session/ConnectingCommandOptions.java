@@ -1,5 +1,7 @@
 package dev.rappel.cli.session;
 
+import dev.rappel.cli.help.OptionGroup;
+import dev.rappel.cli.help.OptionGroup.Heading;
 import dev.rappel.cli.terminal.TerminalQuestions;
 import dev.rappel.engine.inventory.config.AnsibleConfig;
 import dev.rappel.engine.inventory.config.AnsibleSetting;
@@ -13,6 +15,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** Connection and output options shared by all commands that connect to hosts. */
+@OptionGroup(Heading.CONNECTION)
 public final class ConnectingCommandOptions {
     /** The default for {@code --forks}. Throughput peaks at about this many concurrent connections. */
     private static final int DEFAULT_FORKS = 40;
@@ -41,12 +44,14 @@ public final class ConnectingCommandOptions {
             description = "Prompt for the sudo password, once for all hosts.")
     private boolean askBecomePassword;
 
+    @OptionGroup(Heading.OUTPUT)
     @Option(
             names = {"-v", "--verbose"},
             description =
                     "Also show unchanged tasks, full diffs and the output of running commands. -vv and -vvv mean the same.")
     private boolean[] verbose = {};
 
+    @OptionGroup(Heading.OUTPUT)
     @Option(names = "--json", description = "Print JSON Lines on standard output.")
     private boolean json;
 

@@ -1,5 +1,7 @@
 package dev.rappel.cli.session;
 
+import dev.rappel.cli.help.OptionGroup;
+import dev.rappel.cli.help.OptionGroup.Heading;
 import dev.rappel.engine.inventory.config.AnsibleConfig;
 import dev.rappel.engine.inventory.config.AnsibleSetting;
 import dev.rappel.engine.plan.AccessSettings;
@@ -15,6 +17,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** Options for reading encrypted files and running inventory scripts. */
+@OptionGroup(Heading.VAULT)
 public final class InputOptions {
     private static final String PASSWORD_FILE_VARIABLE = "ANSIBLE_VAULT_PASSWORD_FILE";
 
@@ -38,6 +41,7 @@ public final class InputOptions {
             description = "Prompt for a vault password.")
     private boolean askPassword;
 
+    @OptionGroup(Heading.INVENTORY)
     @Option(
             names = "--script-timeout",
             paramLabel = "DURATION",

@@ -1,5 +1,7 @@
 package dev.rappel.cli.session;
 
+import dev.rappel.cli.help.OptionGroup;
+import dev.rappel.cli.help.OptionGroup.Heading;
 import dev.rappel.engine.inventory.InventoryVariable;
 import java.util.ArrayList;
 import java.util.List;
@@ -11,6 +13,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** Options that select hosts and set variables, shared by all commands that use an inventory. */
+@OptionGroup(Heading.INVENTORY)
 public final class InventoryOptions {
     @Option(
             names = {"-i", "--inventory"},

@@ -1,5 +1,7 @@
 package dev.rappel.cli.session;
 
+import dev.rappel.cli.help.OptionGroup;
+import dev.rappel.cli.help.OptionGroup.Heading;
 import dev.rappel.engine.inventory.Inventory;
 import dev.rappel.engine.inventory.InventoryVariable;
 import dev.rappel.engine.plan.AdHocTask;
@@ -25,6 +27,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
 /** Options that select hosts, variables and tasks, shared by all commands that read playbooks. */
+@OptionGroup(Heading.PLAYBOOK)
 public final class PlaybookOptions {
     @Mixin
     private InventoryOptions hosts = new InventoryOptions();

@@ -1,5 +1,7 @@
 package dev.rappel.cli.session;
 
+import dev.rappel.cli.help.OptionGroup;
+import dev.rappel.cli.help.OptionGroup.Heading;
 import dev.rappel.cli.terminal.CommandOutput;
 import dev.rappel.cli.terminal.TerminalQuestions;
 import dev.rappel.engine.run.RunSettings;
@@ -17,6 +19,7 @@ public sealed class RunOptions permits PlaybookRunOptions {
             description = "Do not ask for approval. Required without a terminal.")
     private boolean yes;
 
+    @OptionGroup(Heading.CONNECTION)
     @Option(
             names = "--reconnect",
             paramLabel = "TIME",

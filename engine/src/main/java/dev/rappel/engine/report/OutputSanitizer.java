@@ -64,7 +64,7 @@ public record OutputSanitizer(TerminalCapabilities terminal, KnownSecrets secret
      *
      * @param margin the number of cells that the caller puts before each line
      */
-    List<String> wrap(int margin, String prefix, String text) {
+    public List<String> wrap(int margin, String prefix, String text) {
         int available = terminal.width() - margin - width(prefix);
         List<String> lines = new ArrayList<>();
         StringBuilder line = new StringBuilder();
