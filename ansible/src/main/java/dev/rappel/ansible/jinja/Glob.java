@@ -1,17 +1,14 @@
 package dev.rappel.ansible.jinja;
 
+import dev.rappel.engine.text.syntax.GlobPattern;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Python's {@code glob}: a wildcard does not match a leading dot, and matches are in the order of the directory. */
 final class Glob {
-    private static final Pattern ELEMENT = Pattern.compile("\\[(!?+)(.[^\\]]*)]|.", Pattern.DOTALL);
 
     private Glob() {}
 
@@ -21,15 +18,17 @@ final class Glob {
     }
 
     private static Stream<String> expand(String pattern, Budget budget) {
-        if (pattern.chars().noneMatch(c -> "*?[".indexOf(c) >= 0)) {
+        if (!GlobPattern.isGlob(pattern)) {
             return Stream.of(pattern);
         }
         String name = PathFilters.basename(pattern);
-        Regex regex = Regex.compile(translate(name), false, false);
+        GlobPattern glob = GlobPattern.of(name);
         return expand(PathFilters.dirname(pattern), budget)
                 .flatMap(directory -> list(directory).stream()
-                        .filter(entry -> (name.startsWith(".") || !entry.startsWith("."))
-                                && regex.apply(entry, budget, Matcher::matches))
+                        .filter(entry -> {
+                            budget.spend(entry.length());
+                            return (name.startsWith(".") || !entry.startsWith(".")) && glob.matches(entry);
+                        })
                         .map(entry -> PathFilters.join(directory, entry)));
     }
 
@@ -39,20 +38,5 @@ final class Glob {
         } catch (IOException _) {
             return List.of();
         }
-    }
-
-    private static String translate(String name) {
-        return ELEMENT.matcher(name)
-                .results()
-                .map(element -> switch (element.group()) {
-                    case "*" -> ".*";
-                    case "?" -> ".";
-                    default ->
-                        element.group(2) == null
-                                ? Regex.escape(element.group())
-                                : (element.group(1).isEmpty() ? "[" : "[^")
-                                        + Regex.escape(element.group(2)).replace("\\-", "-") + "]";
-                })
-                .collect(Collectors.joining("", "(?s)", ""));
     }
 }

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.rappel.engine.text.syntax.PythonJson;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -17,24 +18,23 @@ final class JsonFilters {
         static final ObjectMapper INSTANCE = new ObjectMapper().enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
     }
 
-    /** @param indent the indentation of one level, or empty to write a single line */
-    private record Writer(Optional<String> indent, String comma, String colon, boolean sorted, boolean asciiOnly) {
+    private record Writer(PythonJson json, boolean sorted) {
         String write(Object value, String margin) {
-            String inner = margin + indent.orElse("");
+            String inner = json.innerMargin(margin);
             return switch (value) {
-                case String text -> quote(text);
+                case String text -> json.quote(text);
                 case Boolean truth -> truth.toString();
                 case Py.Constant constant when constant == Py.Constant.NONE -> "null";
                 case List<?> list ->
-                    enclose("[", list.stream().map(item -> write(item, inner)).toList(), "]", margin);
+                    enclose('[', list.stream().map(item -> write(item, inner)).toList(), ']', margin);
                 case Map<?, ?> map -> {
                     Stream<? extends Map.Entry<?, ?>> entries = map.entrySet().stream();
                     yield enclose(
-                            "{",
+                            '{',
                             (sorted ? entries.sorted((a, b) -> Py.compare(a.getKey(), b.getKey())) : entries)
-                                    .map(entry -> key(entry.getKey()) + colon + write(entry.getValue(), inner))
+                                    .map(entry -> key(entry.getKey()) + json.colon() + write(entry.getValue(), inner))
                                     .toList(),
-                            "}",
+                            '}',
                             margin);
                 }
                 default -> Printer.repr(value);
@@ -42,31 +42,15 @@ final class JsonFilters {
         }
 
         private String key(Object key) {
-            return quote(key instanceof String text ? text : write(key, ""));
+            return json.quote(key instanceof String text ? text : write(key, ""));
         }
 
-        private String enclose(String open, List<String> items, String close, String margin) {
-            String outer = indent.isEmpty() || items.isEmpty() ? "" : "\n" + margin;
-            String inner = outer.isEmpty() ? "" : outer + indent.orElse("");
+        private String enclose(char open, List<String> items, char close, String margin) {
+            int separator = json.comma().length() + json.innerMargin(margin).length();
             Budget.checkSize(items.stream()
-                    .mapToDouble(item -> item.length() + inner.length() + comma.length())
+                    .mapToDouble(item -> item.length() + separator)
                     .sum());
-            return open + inner + String.join(comma + inner, items) + outer + close;
-        }
-
-        private String quote(String text) {
-            StringBuilder out = new StringBuilder("\"");
-            text.chars().forEach(c -> {
-                int escape = "\"\\\n\r\t\b\f".indexOf(c);
-                if (escape >= 0) {
-                    out.append('\\').append("\"\\nrtbf".charAt(escape));
-                } else if (c < ' ' || (asciiOnly && c > '~')) {
-                    out.append("\\u%04x".formatted(c));
-                } else {
-                    out.append((char) c);
-                }
-            });
-            return out.append('"').toString();
+            return json.enclose(open, items, close, margin);
         }
     }
 
@@ -100,7 +84,7 @@ final class JsonFilters {
     }
 
     static String dump(Object value) {
-        return new Writer(Optional.empty(), ", ", ": ", false, true).write(value, "");
+        return new Writer(PythonJson.DEFAULT, false).write(value, "");
     }
 
     private static String write(
@@ -114,15 +98,14 @@ final class JsonFilters {
         if (sorted) {
             arguments.evaluation().keyTypes().requireSortable(value);
         }
-        return new Writer(
-                        indent == Py.Constant.NONE
-                                ? Optional.empty()
-                                : Optional.of(" ".repeat(Math.clamp(Py.integer(indent), 0, MAX_INDENT))),
-                        Py.string(separators.get(0)),
-                        Py.string(separators.get(1)),
-                        sorted,
-                        Py.isTrue(arguments.keyword("ensure_ascii", true)))
-                .write(value, "");
+        PythonJson json = new PythonJson(
+                indent == Py.Constant.NONE
+                        ? Optional.empty()
+                        : Optional.of(" ".repeat(Math.clamp(Py.integer(indent), 0, MAX_INDENT))),
+                Py.string(separators.get(0)),
+                Py.string(separators.get(1)),
+                Py.isTrue(arguments.keyword("ensure_ascii", true)));
+        return new Writer(json, sorted).write(value, "");
     }
 
     private static Object parse(String text) {

@@ -1,5 +1,7 @@
 package dev.rappel.ansible.jinja;
 
+import dev.rappel.engine.text.syntax.PythonRegex;
+import dev.rappel.engine.text.syntax.Substitution;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -18,7 +20,9 @@ final class Regexes {
         tests.put("match", test(Matcher::lookingAt));
         tests.put("search", test(Matcher::find));
         tests.put("regex", test(Matcher::find));
-        filters.put("regex_escape", (value, _) -> Regex.escape(Printer.str(value)));
+        filters.put(
+                "regex_escape",
+                (value, _) -> Printer.str(value).replaceAll("[()\\[\\]{}?*+\\-|^$\\\\.&~#\\s]", "\\\\$0"));
         filters.put("regex_replace", Regexes::replace);
         filters.put("regex_search", Regexes::search);
         filters.put("regex_findall", Regexes::findAll);
@@ -34,11 +38,12 @@ final class Regexes {
         String pattern = arguments.string("pattern");
         String replacement = arguments.string("replacement", "");
         Regex regex = Regex.compile(pattern, arguments.flag("ignorecase"), arguments.flag("multiline"));
+        Substitution substitution = new Substitution(regex.pattern(), replacement);
         long limit = arguments.integer("count", 0);
         return regex.apply(Printer.str(value), arguments.evaluation().budget(), matcher -> {
             StringBuilder out = new StringBuilder();
             for (long count = 0; (limit == 0 || count < limit) && matcher.find(); count++) {
-                matcher.appendReplacement(out, Matcher.quoteReplacement(regex.expand(replacement, matcher)));
+                matcher.appendReplacement(out, Matcher.quoteReplacement(substitution.expand(matcher)));
                 Budget.checkSize(out.length());
             }
             return matcher.appendTail(out).toString();
@@ -56,7 +61,8 @@ final class Regexes {
             return groups.isEmpty()
                     ? matcher.group()
                     : Py.list(groups.stream()
-                            .map(group -> Py.orNone(regex.group(matcher, group).orElse(null))));
+                            .map(group ->
+                                    Py.orNone(PythonRegex.group(matcher, group).orElse(null))));
         });
     }
 

@@ -1,5 +1,6 @@
 package dev.rappel.ansible.jinja;
 
+import dev.rappel.engine.text.syntax.ShellWords;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
@@ -44,7 +45,7 @@ final class TextFilters {
         filters.put("indent", TextFilters::indent);
         filters.put("quote", (value, _) -> {
             String text = value == Py.Constant.NONE ? "" : Printer.str(value);
-            return text.matches("[\\w@%+=:,./-]+") ? text : "'" + text.replace("'", "'\"'\"'") + "'";
+            return ShellWords.isPlain(text) ? text : "'" + text.replace("'", "'\"'\"'") + "'";
         });
         filters.put("comment", TextFilters::comment);
     }

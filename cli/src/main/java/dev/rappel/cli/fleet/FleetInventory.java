@@ -16,11 +16,11 @@ import dev.rappel.engine.inventory.pattern.HostPattern;
 import dev.rappel.engine.module.Sha256;
 import dev.rappel.engine.plan.ClusterSelection;
 import dev.rappel.engine.plan.Plan;
-import dev.rappel.engine.plan.PlanRequest;
 import dev.rappel.engine.plan.check.LocalInputs;
 import dev.rappel.engine.playbook.model.Play;
 import dev.rappel.engine.text.DiagnosticCollector;
 import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.text.syntax.ShellWords;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
@@ -115,7 +115,7 @@ final class FleetInventory {
         String pattern = Stream.concat(
                         input.request().limit().stream(), hosts.stream().map("!"::concat))
                 .collect(Collectors.joining(","));
-        return PlanRequest.quote(List.of("-l", pattern));
+        return ShellWords.join(List.of("-l", pattern));
     }
 
     /** Returns the {@code -l} option that selects what is selected now, except a cluster. */

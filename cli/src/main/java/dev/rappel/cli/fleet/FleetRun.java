@@ -28,11 +28,11 @@ import dev.rappel.engine.fleet.Rollout;
 import dev.rappel.engine.fleet.RolloutPolicy;
 import dev.rappel.engine.fleet.Shard;
 import dev.rappel.engine.plan.Plan;
-import dev.rappel.engine.plan.PlanRequest;
 import dev.rappel.engine.plan.resolve.WriteScope;
 import dev.rappel.engine.run.TimeSource;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.text.QuantityText;
+import dev.rappel.engine.text.syntax.ShellWords;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.LinkedHashSet;
@@ -322,7 +322,7 @@ public final class FleetRun {
 
         /** Returns the arguments without the marked secrets, which the log does not hold. */
         private String arguments(FleetEntry.Started start) {
-            return PlanRequest.quote(start.request().arguments().stream()
+            return ShellWords.join(start.request().arguments().stream()
                     .map(output.secrets()::unseal)
                     .map(output.secrets().declaredOnly()::mask)
                     .toList());

@@ -10,7 +10,6 @@ import dev.rappel.engine.fleet.FleetPlan;
 import dev.rappel.engine.fleet.RecordedFleet;
 import dev.rappel.engine.fleet.RolloutPolicy;
 import dev.rappel.engine.plan.Plan;
-import dev.rappel.engine.plan.PlanRequest;
 import dev.rappel.engine.plan.planner.ObservedResult;
 import dev.rappel.engine.platform.Threads;
 import dev.rappel.engine.report.EventText;
@@ -20,6 +19,7 @@ import dev.rappel.engine.report.OutputSanitizer;
 import dev.rappel.engine.run.TimeSource;
 import dev.rappel.engine.text.DiagnosticCollector;
 import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.text.syntax.ShellWords;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.ZoneId;
@@ -133,7 +133,7 @@ final class FleetTextView implements FleetView {
 
     @Override
     public void saved(Path file) {
-        print(List.of("Saved. Run it: rappel run " + style.text(PlanRequest.quote(List.of(file.toString())))));
+        print(List.of("Saved. Run it: rappel run " + style.text(ShellWords.quote(file.toString()))));
     }
 
     @Override

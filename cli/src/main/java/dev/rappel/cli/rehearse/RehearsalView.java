@@ -7,10 +7,10 @@ import dev.rappel.cli.terminal.CommandOutput;
 import dev.rappel.cli.terminal.OutputCapabilities;
 import dev.rappel.engine.event.EventJson;
 import dev.rappel.engine.inventory.InventoryVariable;
-import dev.rappel.engine.plan.PlanRequest;
 import dev.rappel.engine.report.OutputSanitizer;
 import dev.rappel.engine.report.RehearsalSummary;
 import dev.rappel.engine.text.QuantityText;
+import dev.rappel.engine.text.syntax.ShellWords;
 import dev.rappel.lab.twin.Bundle;
 import dev.rappel.lab.twin.Manifest;
 import dev.rappel.lab.twin.Twin;
@@ -61,7 +61,7 @@ record RehearsalView(CommandOutput output) {
         rows(
                 "next",
                 List.of("rappel rehearse PLAYBOOK --from "
-                        + PlanRequest.quote(List.of(bundle.path().toString()))));
+                        + ShellWords.quote(bundle.path().toString())));
     }
 
     void stage(Stage stage, String title) {

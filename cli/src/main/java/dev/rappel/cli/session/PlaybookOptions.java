@@ -11,6 +11,7 @@ import dev.rappel.engine.playbook.model.TagSelection;
 import dev.rappel.engine.text.DiagnosticCollector;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.text.SecretMasker;
+import dev.rappel.engine.text.syntax.ShellWords;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -186,7 +187,7 @@ public final class PlaybookOptions {
         }
         arguments.add("--ansible");
         return "read it with `--ansible`" + (values.isEmpty() ? "" : ", filling in the `-e` values") + ": `rappel "
-                + PlanRequest.quote(arguments) + "`";
+                + ShellWords.join(arguments) + "`";
     }
 
     public PlanRequest toRequest(List<Path> playbooks, boolean become) {

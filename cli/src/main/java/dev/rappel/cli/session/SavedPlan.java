@@ -13,6 +13,7 @@ import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.text.KnownSecrets;
 import dev.rappel.engine.text.SecretMasker;
 import dev.rappel.engine.text.SecretsFile;
+import dev.rappel.engine.text.syntax.ShellWords;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -102,7 +103,7 @@ public record SavedPlan(Path file, Plan plan) {
         if (!variableNames(given.hosts().extra()).containsAll(variableNames(List.of(masked)))
                 || given.hosts().extra().isEmpty()) {
             throw SecretsFile.missing(file)
-                    .help("restore it, or pass this again with its value: " + PlanRequest.quote(List.of("-e", masked)));
+                    .help("restore it, or pass this again with its value: " + ShellWords.join(List.of("-e", masked)));
         }
     }
 

@@ -3,11 +3,11 @@ package dev.rappel.engine.command;
 import dev.rappel.engine.module.MemberData;
 import dev.rappel.engine.module.MemberData.Location;
 import dev.rappel.engine.module.MemberData.Reset;
+import dev.rappel.engine.text.syntax.GlobPattern;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiPredicate;
-import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -91,8 +91,7 @@ public final class ResetFinder {
     }
 
     private static boolean matches(String glob, String name) {
-        String regex = Pattern.quote(glob).replace("*", "\\E.*\\Q").replace("?", "\\E.\\Q");
-        return name.matches(regex);
+        return GlobPattern.withoutClasses(glob).matches(name);
     }
 
     private static List<String> split(String path) {

@@ -1,7 +1,7 @@
 package dev.rappel.engine.event;
 
 import dev.rappel.engine.module.RollbackRecipe;
-import dev.rappel.engine.plan.PlanRequest;
+import dev.rappel.engine.text.syntax.ShellWords;
 import java.util.List;
 
 /**
@@ -27,7 +27,7 @@ public record NextCommand(Purpose purpose, List<String> arguments, List<Rollback
 
     /** Returns the shell command line. */
     public String line() {
-        return "rappel " + PlanRequest.quote(arguments);
+        return "rappel " + ShellWords.join(arguments);
     }
 
     /** Whether the command reads the journal of the run that suggests it. */

@@ -13,6 +13,7 @@ import dev.rappel.engine.value.EmbeddedPosition;
 import dev.rappel.engine.value.EvaluationResult;
 import dev.rappel.engine.value.NameBindings;
 import dev.rappel.engine.value.NameScope;
+import dev.rappel.engine.value.SecretTexts;
 import dev.rappel.engine.value.Value;
 import dev.rappel.engine.value.ValueType;
 import dev.rappel.engine.value.YamlNode;
@@ -137,7 +138,7 @@ public final class CelExpression implements Expression {
         for (NameScope.Declared name : names.values()) {
             switch (bindings.find(name.name())) {
                 case NameBindings.Unknown() -> unknown.add(CelAttributePattern.fromQualifiedIdentifier(name.name()));
-                case NameBindings.Known(Value value) -> secret |= CelValueConverter.holdsSecret(value);
+                case NameBindings.Known(Value value) -> secret |= SecretTexts.isIn(value);
                 case NameBindings.Absent() -> {}
             }
             secret |= name.type() instanceof ValueType.Secret;

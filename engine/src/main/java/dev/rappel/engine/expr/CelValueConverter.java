@@ -175,14 +175,4 @@ final class CelValueConverter {
                         "return a string, a number, a boolean, a list or a mapping");
         };
     }
-
-    /** Whether a value contains a secret at any depth. */
-    static boolean holdsSecret(Value value) {
-        return switch (value) {
-            case Value.Secret _ -> true;
-            case Value.ListValue items -> items.items().stream().anyMatch(CelValueConverter::holdsSecret);
-            case Value.MapValue fields -> fields.fields().values().stream().anyMatch(CelValueConverter::holdsSecret);
-            case Value.Scalar _, Value.Nothing _ -> false;
-        };
-    }
 }

@@ -1,6 +1,8 @@
 package dev.rappel.engine.inventory;
 
+import dev.rappel.engine.text.syntax.PythonJson;
 import dev.rappel.engine.value.NamedSecrets;
+import dev.rappel.engine.value.PythonPrinter;
 import dev.rappel.engine.value.Value;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -89,9 +91,7 @@ public final class AnsibleInventoryView {
     }
 
     private static String json(Value value) {
-        StringBuilder out = new StringBuilder();
-        PythonPrinter.json(value, 0, out);
-        return out.toString();
+        return PythonPrinter.json(value, new PythonJson(Optional.of("    "), ",", ": ", false), true);
     }
 
     /**
@@ -134,7 +134,7 @@ public final class AnsibleInventoryView {
         vars(values).fields().entrySet().stream()
                 .sorted(Map.Entry.comparingByKey(PythonPrinter.BY_CODE_POINTS))
                 .forEach(variable -> lines.add(
-                        line("{" + variable.getKey() + " = " + PythonPrinter.text(variable.getValue()) + "}", depth)));
+                        line("{" + variable.getKey() + " = " + PythonPrinter.str(variable.getValue()) + "}", depth)));
     }
 
     private static String line(String name, int depth) {

@@ -1,10 +1,10 @@
 package dev.rappel.engine.plan;
 
 import dev.rappel.engine.inventory.config.AnsibleConfig;
+import dev.rappel.engine.text.syntax.ShellWords;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
 
 /**
  * The command-line options that a plan was created with.
@@ -79,7 +79,7 @@ public record PlanRequest(
      * this request.
      */
     public String quotedArguments() {
-        return quote(arguments());
+        return ShellWords.join(arguments());
     }
 
     /** Returns the arguments that repeat this request, unquoted. */
@@ -102,15 +102,5 @@ public record PlanRequest(
         }
         arguments.addAll(access.arguments());
         return arguments;
-    }
-
-    /** Joins arguments into a line for a POSIX shell. */
-    public static String quote(List<String> arguments) {
-        return arguments.stream().map(PlanRequest::quoted).collect(Collectors.joining(" "));
-    }
-
-    /** Quotes one argument for a POSIX shell. */
-    private static String quoted(String argument) {
-        return argument.matches("[\\w@%+=:,./-]+") ? argument : "'" + argument.replace("'", "'\\''") + "'";
     }
 }

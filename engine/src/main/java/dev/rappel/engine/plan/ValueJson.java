@@ -13,6 +13,7 @@ import dev.rappel.engine.text.SecretMasker;
 import dev.rappel.engine.value.DataSize;
 import dev.rappel.engine.value.DurationText;
 import dev.rappel.engine.value.FileMode;
+import dev.rappel.engine.value.SecretTexts;
 import dev.rappel.engine.value.Value;
 import dev.rappel.engine.value.VersionNumber;
 import java.util.LinkedHashMap;
@@ -72,21 +73,7 @@ public final class ValueJson {
 
     /** Serializes a value with its secrets, as input for a keyed digest. */
     public static String revealing(Value value) {
-        return UNMASKED.write(reveal(value)).toString();
-    }
-
-    private static Value reveal(Value value) {
-        return switch (value) {
-            case Value.Secret secret -> reveal(secret.reveal());
-            case Value.ListValue(var items) ->
-                new Value.ListValue(items.stream().map(ValueJson::reveal).toList());
-            case Value.MapValue(var fields) -> {
-                SequencedMap<String, Value> revealed = new LinkedHashMap<>(fields);
-                revealed.replaceAll((_, field) -> reveal(field));
-                yield new Value.MapValue(revealed);
-            }
-            case Value.Scalar _, Value.Nothing _ -> value;
-        };
+        return UNMASKED.write(SecretTexts.reveal(value)).toString();
     }
 
     public TextNode text(String text) {

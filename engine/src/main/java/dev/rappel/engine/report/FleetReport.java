@@ -4,8 +4,8 @@ import dev.rappel.engine.event.NextCommand;
 import dev.rappel.engine.fleet.ClusterRecord;
 import dev.rappel.engine.fleet.FleetEntry;
 import dev.rappel.engine.fleet.RecordedFleet;
-import dev.rappel.engine.plan.PlanRequest;
 import dev.rappel.engine.text.QuantityText;
+import dev.rappel.engine.text.syntax.ShellWords;
 import java.time.Duration;
 import java.time.ZoneId;
 import java.util.List;
@@ -30,7 +30,7 @@ public final class FleetReport {
                         HtmlTemplate.title(fleet.request().plan().request()) + " on "
                                 + QuantityText.count(clusters.size(), "cluster"),
                         fleet.name(),
-                        PlanRequest.quote(fleet.request().arguments()),
+                        ShellWords.join(fleet.request().arguments()),
                         HtmlTemplate.timestamp(start.at(), zone),
                         OutputSanitizer.time(
                                 Duration.between(start.at(), fleet.state().last())),

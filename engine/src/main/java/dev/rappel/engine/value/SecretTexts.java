@@ -1,5 +1,7 @@
 package dev.rappel.engine.value;
 
+import java.util.LinkedHashMap;
+import java.util.SequencedMap;
 import java.util.function.Consumer;
 
 /** Extracts the secret strings from values, for masking. */
@@ -36,5 +38,20 @@ public final class SecretTexts {
             case Value.ListValue(var items) -> items.forEach(i -> maskAll(i, mask));
             case Value.MapValue(var fields) -> fields.values().forEach(f -> maskAll(f, mask));
         }
+    }
+
+    /** Returns a value with every secret in it replaced by its plain value. */
+    public static Value reveal(Value value) {
+        return switch (value) {
+            case Value.Secret secret -> reveal(secret.reveal());
+            case Value.ListValue(var items) ->
+                new Value.ListValue(items.stream().map(SecretTexts::reveal).toList());
+            case Value.MapValue(var fields) -> {
+                SequencedMap<String, Value> revealed = new LinkedHashMap<>(fields);
+                revealed.replaceAll((_, field) -> reveal(field));
+                yield new Value.MapValue(revealed);
+            }
+            case Value.Scalar _, Value.Nothing _ -> value;
+        };
     }
 }

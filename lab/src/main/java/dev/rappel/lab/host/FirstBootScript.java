@@ -1,5 +1,6 @@
 package dev.rappel.lab.host;
 
+import dev.rappel.engine.text.syntax.ShellWords;
 import java.util.Optional;
 
 /**
@@ -24,8 +25,8 @@ final class FirstBootScript {
                 install -m 644 "ssh_host_${key}_key.pub" "/etc/ssh/ssh_host_${key}_key.pub"
             done
             """);
-        s.append("user=").append(quoted(options.user())).append('\n');
-        s.append("shell=").append(quoted(options.shell())).append('\n');
+        s.append("user=").append(ShellWords.singleQuote(options.user())).append('\n');
+        s.append("shell=").append(ShellWords.singleQuote(options.shell())).append('\n');
         s.append("""
             id "$user" >/dev/null 2>&1 || useradd --create-home "$user"
             usermod --shell "$shell" --password '*' "$user"
@@ -51,7 +52,7 @@ final class FirstBootScript {
             s.append(HardenedHostScript.SCRIPT);
         }
         if (options.behindJump()) {
-            s.append("gateway=").append(quoted(gateway)).append('\n');
+            s.append("gateway=").append(ShellWords.singleQuote(gateway)).append('\n');
             s.append("""
                 cat >/etc/nftables.conf <<EOF
                 #!/usr/sbin/nft -f
@@ -101,9 +102,5 @@ final class FirstBootScript {
             s.append("install -d -m 700 /root/.ssh\n");
             s.append("install -m 600 authorized_keys /root/.ssh/authorized_keys\n");
         }
-    }
-
-    static String quoted(String text) {
-        return "'" + text.replace("'", "'\\''") + "'";
     }
 }

@@ -1,5 +1,6 @@
 package dev.rappel.lab.host;
 
+import dev.rappel.engine.text.syntax.ShellWords;
 import java.util.List;
 
 /** Puts a lab on a Docker network without a route out, and configures each host before it boots. */
@@ -20,7 +21,7 @@ public interface Isolation {
     record BootScript(String script, List<String> arguments) {
         String text() {
             StringBuilder text = new StringBuilder("set --");
-            arguments.forEach(argument -> text.append(' ').append(FirstBootScript.quoted(argument)));
+            arguments.forEach(argument -> text.append(' ').append(ShellWords.singleQuote(argument)));
             return text + "\n" + script;
         }
     }

@@ -1,7 +1,7 @@
 package dev.rappel.lab.twin;
 
-import dev.rappel.engine.plan.PlanRequest;
 import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.text.syntax.ShellWords;
 import java.io.ByteArrayOutputStream;
 import java.io.EOFException;
 import java.io.IOException;
@@ -13,7 +13,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarConstants;
@@ -159,7 +158,7 @@ public final class Bundle {
         return Failure.of(Failure.Kind.INVALID, "cannot read the bundle " + path)
                 .why(e instanceof EOFException ? "it is truncated" : String.valueOf(cause.getMessage()))
                 .help("copy it again, or replace it: rappel rehearse --capture %s -i INVENTORY"
-                        .formatted(PlanRequest.quote(List.of(path.toString()))))
+                        .formatted(ShellWords.quote(path.toString())))
                 .cause(e);
     }
 }

@@ -1,8 +1,7 @@
 package dev.rappel.modules;
 
-import java.util.ArrayList;
+import dev.rappel.engine.text.syntax.ShellWords;
 import java.util.List;
-import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
@@ -13,10 +12,9 @@ import java.util.regex.Pattern;
  * FILE} would succeed without creating the file.
  */
 public final class CommandLineSplitter {
-    private static final Set<Character> ESCAPED_IN_QUOTES = Set.of('"', '\\', '$', '`');
 
-    private static final Pattern VARIABLE = Pattern.compile("\\{?[A-Za-z_]");
-    private static final Pattern HOME = Pattern.compile("/|\\s|$");
+    private static final Pattern VARIABLE = Pattern.compile("\\$\\{?[A-Za-z_]");
+    private static final Pattern HOME = Pattern.compile("~(?:/|\\s|$)");
 
     /**
      * Shell operators at the start of an argument. Inside an argument they may be part of a URL,
@@ -24,17 +22,7 @@ public final class CommandLineSplitter {
      */
     private static final Pattern OPERATOR = Pattern.compile("[|<>&]|[0-9]>");
 
-    private final String argument;
-    private final String line;
-    private final List<String> words = new ArrayList<>();
-    private final StringBuilder word = new StringBuilder();
-    private boolean inWord;
-    private int at;
-
-    private CommandLineSplitter(String argument, String line) {
-        this.argument = argument;
-        this.line = line;
-    }
+    private CommandLineSplitter() {}
 
     /**
      * Splits at whitespace. Single and double quotes group characters, and a backslash escapes the
@@ -45,119 +33,48 @@ public final class CommandLineSplitter {
      *     shell
      */
     public static List<String> split(String argument, String line) {
-        CommandLineSplitter words = new CommandLineSplitter(argument, line);
-        while (words.at < line.length()) {
-            words.step();
+        ShellWords split = ShellWords.split(line, ShellWords.Dialect.POSIX);
+        for (ShellWords.Word word : split.words()) {
+            if (isAt(OPERATOR, line, word.span().start())) {
+                throw needsShell(argument, "`|`, `>` or `&&`");
+            } else if (isAt(HOME, line, word.span().start())) {
+                throw needsShell(argument, "`~/`");
+            } else if (word.expansions().stream().anyMatch(at -> isAt(VARIABLE, line, at))) {
+                throw needsShell(argument, "`$NAME`");
+            }
         }
-        words.end();
-        if (words.words.isEmpty()) {
+        if (split.words().isEmpty()) {
             throw new IllegalArgumentException("`" + argument + "` is empty");
         }
-        return List.copyOf(words.words);
+        return complete("`" + argument + "`", split);
     }
 
-    private void step() {
-        char c = line.charAt(at++);
-        switch (c) {
-            case ' ', '\t', '\n', '\r' -> end();
-            case '\'' -> {
-                inWord = true;
-                word.append(line, at, closing('\''));
-                at = closing('\'') + 1;
-            }
-            case '"' -> {
-                inWord = true;
-                doubleQuoted();
-            }
-            case '\\' -> {
-                inWord = true;
-                escaped();
-            }
-            default -> {
-                if (c == '$' || (c == '~' && !inWord)) {
-                    rejectExpansion(c);
-                }
-                if (!inWord
-                        && OPERATOR.matcher(line).region(at - 1, line.length()).lookingAt()) {
-                    throw needsShell("`|`, `>` or `&&`");
-                }
-                inWord = true;
-                word.append(c);
-            }
-        }
+    /** Splits as Ansible does, with Python's {@code shlex.split}. Shell syntax is literal, and the result may be empty. */
+    public static List<String> splitLikeAnsible(String line) {
+        return complete("the command", ShellWords.split(line, ShellWords.Dialect.SHLEX));
     }
 
-    /** Rejects variable and tilde expansion. The message omits the text, which may be secret. */
-    private void rejectExpansion(char c) {
-        if ((c == '$' ? VARIABLE : HOME).matcher(line).region(at, line.length()).lookingAt()) {
-            throw needsShell(c == '$' ? "`$NAME`" : "`~/`");
-        }
-    }
-
-    private IllegalArgumentException needsShell(String syntax) {
-        return new IllegalArgumentException("shell syntax such as "
-                + syntax
-                + " is not interpreted in `"
-                + argument
-                + "`: use "
-                + (argument.equals("cmd") ? "`shell:` instead of `command:`" : "`sh -c '…'`")
-                + ", or single-quote the text to pass it literally");
-    }
-
-    private void doubleQuoted() {
-        while (at < line.length()) {
-            char c = line.charAt(at++);
-            if (c == '"') {
-                return;
-            }
-            if (c == '\\' && at < line.length()) {
-                char next = line.charAt(at);
-                if (next == '\n') {
-                    at++;
-                    continue;
-                }
-                if (ESCAPED_IN_QUOTES.contains(next)) {
-                    word.append(next);
-                    at++;
-                    continue;
-                }
-            }
-            if (c == '$') {
-                rejectExpansion(c);
-            }
-            word.append(c);
-        }
-        throw unclosedQuote('"');
-    }
-
-    private void escaped() {
-        if (at == line.length()) {
+    private static List<String> complete(String subject, ShellWords split) {
+        if (split.hasTrailingBackslash()) {
+            throw new IllegalArgumentException(subject + " ends with a backslash; write `\\\\` for a literal one");
+        } else if (split.unclosed().isPresent()) {
             throw new IllegalArgumentException(
-                    "`" + argument + "` ends with a backslash; write `\\\\` for a literal one");
+                    subject + " has an unclosed " + split.unclosed().get().text() + " quote");
         }
-        char next = line.charAt(at++);
-        if (next != '\n') {
-            word.append(next);
-        }
+        return split.texts();
     }
 
-    private int closing(char quote) {
-        int end = line.indexOf(quote, at);
-        if (end < 0) {
-            throw unclosedQuote(quote);
-        }
-        return end;
+    private static boolean isAt(Pattern pattern, String line, int offset) {
+        return pattern.matcher(line).region(offset, line.length()).lookingAt();
     }
 
-    private IllegalArgumentException unclosedQuote(char quote) {
-        return new IllegalArgumentException("`" + argument + "` has an unclosed " + quote + " quote");
-    }
-
-    private void end() {
-        if (inWord) {
-            words.add(word.toString());
-            word.setLength(0);
-            inWord = false;
-        }
+    /** The message omits the line, which may be secret. */
+    private static IllegalArgumentException needsShell(String argument, String syntax) {
+        return new IllegalArgumentException(
+                "shell syntax such as %s is not interpreted in `%s`: use %s, or single-quote the text to pass it literally"
+                        .formatted(
+                                syntax,
+                                argument,
+                                argument.equals("cmd") ? "`shell:` instead of `command:`" : "`sh -c '…'`"));
     }
 }

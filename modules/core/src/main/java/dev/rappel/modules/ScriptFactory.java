@@ -36,11 +36,6 @@ public final class ScriptFactory {
         return texts.map(Value.Text::new).toArray(Value[]::new);
     }
 
-    /** Quotes a word for a command that is printed for the operator to run. */
-    public static String quote(String word) {
-        return word.matches("[\\w@%+=:,./-]+") ? word : "'" + word.replace("'", "'\\''") + "'";
-    }
-
     /** Loads a script from a resource in the package of the given class. */
     public static String text(Class<?> owner, String file) {
         return ShellResource.text(owner, file);

@@ -1,11 +1,11 @@
 package dev.rappel.engine.inventory.config;
 
-import dev.rappel.engine.inventory.HostLineSplitter;
 import dev.rappel.engine.inventory.InventoryErrorCode;
 import dev.rappel.engine.text.Diagnostic;
 import dev.rappel.engine.text.DiagnosticCollector;
 import dev.rappel.engine.text.SourceSpan;
 import dev.rappel.engine.text.SourceText;
+import dev.rappel.engine.text.syntax.ShellWords;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -178,13 +178,12 @@ public final class AnsibleConfigReader {
     }
 
     private List<String> sshArguments(Found found) {
-        HostLineSplitter split = HostLineSplitter.split(new SourceText("ssh arguments", found.value()).all());
+        ShellWords split = ShellWords.split(found.value(), ShellWords.Dialect.SHLEX_WITH_COMMENTS);
         if (split.unclosed().isPresent()) {
             problems.add(error(found, "has an unclosed quote").help("close it"));
             return List.of();
         }
-        ConfiguredSshArguments arguments = ConfiguredSshArguments.of(
-                split.words().stream().map(HostLineSplitter.Word::text).toList(), workingDirectory);
+        ConfiguredSshArguments arguments = ConfiguredSshArguments.of(split.texts(), workingDirectory);
         if (arguments.weakened()) {
             warnAboutHostKeys(found);
         }

@@ -1,5 +1,6 @@
 package dev.rappel.engine.inventory.config;
 
+import dev.rappel.engine.text.syntax.ShellWords;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -45,9 +46,6 @@ record ConfiguredSshArguments(String text, boolean weakened) {
             }
         }
         return new ConfiguredSshArguments(
-                kept.stream()
-                        .map(word -> "'" + word.replace("'", "'\\''") + "'")
-                        .collect(Collectors.joining(" ")),
-                weakened);
+                kept.stream().map(ShellWords::singleQuote).collect(Collectors.joining(" ")), weakened);
     }
 }

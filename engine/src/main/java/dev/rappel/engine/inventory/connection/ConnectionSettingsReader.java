@@ -1,7 +1,6 @@
 package dev.rappel.engine.inventory.connection;
 
 import dev.rappel.engine.inventory.Host;
-import dev.rappel.engine.inventory.HostLineSplitter;
 import dev.rappel.engine.inventory.HostNameAndPort;
 import dev.rappel.engine.inventory.InventoryErrorCode;
 import dev.rappel.engine.inventory.JinjaRenderer;
@@ -10,7 +9,7 @@ import dev.rappel.engine.inventory.VariableLayers;
 import dev.rappel.engine.inventory.VaultDetector;
 import dev.rappel.engine.text.Diagnostic;
 import dev.rappel.engine.text.DiagnosticCollector;
-import dev.rappel.engine.text.SourceText;
+import dev.rappel.engine.text.syntax.ShellWords;
 import dev.rappel.engine.value.Value;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -251,12 +250,12 @@ final class ConnectionSettingsReader {
     }
 
     private List<String> words(Found found, String text) {
-        HostLineSplitter split = HostLineSplitter.split(new SourceText(found.name(), text).all());
+        ShellWords split = ShellWords.split(text, ShellWords.Dialect.SHLEX_WITH_COMMENTS);
         if (split.unclosed().isPresent()) {
             reportInvalid(
                     found, InventoryErrorCode.BAD_CONNECTION, "has an unclosed quote", "close it on the same line");
         }
-        return split.words().stream().map(HostLineSplitter.Word::text).toList();
+        return split.texts();
     }
 
     private Optional<Duration> timeout() {

@@ -9,6 +9,7 @@ import dev.rappel.engine.inventory.pattern.HostPattern.Positions;
 import dev.rappel.engine.inventory.pattern.HostPattern.Sign;
 import dev.rappel.engine.text.Diagnostic;
 import dev.rappel.engine.text.DiagnosticCollector;
+import dev.rappel.engine.text.syntax.GlobPattern;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -212,7 +213,7 @@ final class HostPatternReader {
     }
 
     private Part createPart(Sign sign, String name, Optional<Positions> positions, Piece piece) {
-        Names names = NameGlob.isGlob(name) ? new Names.Like(name) : new Names.Exactly(name);
+        Names names = GlobPattern.isGlob(name) ? new Names.Like(name) : new Names.Exactly(name);
         return new Part(sign, name, names, positions, textPositions.at(piece.from(), piece.to()));
     }
 
@@ -288,7 +289,7 @@ final class HostPatternReader {
      * comma-separated.
      */
     private static boolean isIpv6Glob(String name) {
-        return NameGlob.isGlob(name)
+        return GlobPattern.isGlob(name)
                 && name.chars().allMatch(c -> Character.digit(c, 16) >= 0 || ":*?[].-!".indexOf(c) >= 0);
     }
 

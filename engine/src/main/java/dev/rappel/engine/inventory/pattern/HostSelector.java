@@ -11,6 +11,7 @@ import dev.rappel.engine.inventory.pattern.HostPattern.Positions;
 import dev.rappel.engine.inventory.pattern.HostPattern.Sign;
 import dev.rappel.engine.text.Diagnostic;
 import dev.rappel.engine.text.DiagnosticCollector;
+import dev.rappel.engine.text.syntax.GlobPattern;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -96,7 +97,7 @@ final class HostSelector {
         boolean known = switch (part.names()) {
             case Names.Exactly(String name) -> matchName(name, found);
             case Names.Like(String glob) -> {
-                NameGlob matcher = NameGlob.of(glob);
+                GlobPattern matcher = GlobPattern.of(glob);
                 yield matchPattern(matcher::matches, found);
             }
             case Names.Matching(String regex) -> matching(regex, part, found);

@@ -1,5 +1,7 @@
 package dev.rappel.engine.inventory.pattern;
 
+import dev.rappel.engine.text.syntax.PythonRegex;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 
@@ -29,87 +31,22 @@ final class NameRegex {
         this.pattern = pattern;
     }
 
-    /**
-     * @throws PatternSyntaxException if the expression is invalid
-     */
+    /** @throws PatternSyntaxException if the expression is invalid */
     static NameRegex of(String python) {
-        try {
-            return new NameRegex(Pattern.compile(forJava(python), Pattern.UNICODE_CHARACTER_CLASS));
-        } catch (StackOverflowError e) {
-            throw new PatternSyntaxException("nested too deeply", python, -1);
-        }
+        return new NameRegex(PythonRegex.compile(python, Pattern.UNICODE_CHARACTER_CLASS));
     }
 
     boolean matches(String name) {
-        try {
-            return pattern.matcher(new Counted(name, new Steps())).lookingAt();
-        } catch (StackOverflowError e) {
-            throw new TooSlow();
-        }
-    }
-
-    /** Translates Python's named groups, {@code \Z} and character classes to Java syntax. */
-    private static String forJava(String python) {
-        StringBuilder java = new StringBuilder();
-        boolean inSet = false;
-        int setBegin = 0;
-        for (int i = 0; i < python.length(); i++) {
-            char c = python.charAt(i);
-            if (c == '\\' && i + 1 < python.length()) {
-                char next = python.charAt(++i);
-                java.append(c).append(next == 'Z' && !inSet ? 'z' : next);
-            } else if (inSet) {
-                boolean member = c == '[' || c == '&' || (c == ']' && i == setBegin);
-                inSet = c != ']' || i == setBegin;
-                if (member) {
-                    java.append('\\');
-                }
-                java.append(c);
-            } else if (c == '[') {
-                inSet = true;
-                java.append(c);
-                if (i + 1 < python.length() && python.charAt(i + 1) == '^') {
-                    java.append('^');
-                    i++;
-                }
-                setBegin = i + 1;
-            } else if (python.startsWith("(?P<", i)) {
-                java.append("(?");
-                i += 2;
-            } else {
-                java.append(c);
-            }
-        }
-        return java.toString();
-    }
-
-    private static final class Steps {
-        private int taken;
-    }
-
-    /** A character sequence that counts accesses to enforce the step limit. */
-    private record Counted(CharSequence name, Steps steps) implements CharSequence {
-        @Override
-        public int length() {
-            return name.length();
-        }
-
-        @Override
-        public char charAt(int index) {
-            if (++steps.taken > MAX_STEPS) {
+        AtomicInteger steps = new AtomicInteger();
+        Runnable countStep = () -> {
+            if (steps.incrementAndGet() > MAX_STEPS) {
                 throw new TooSlow();
             }
-            return name.charAt(index);
-        }
-
-        @Override
-        public CharSequence subSequence(int start, int end) {
-            return new Counted(name.subSequence(start, end), steps);
-        }
-
-        @Override
-        public String toString() {
-            return name.toString();
+        };
+        try {
+            return PythonRegex.meteredMatcher(pattern, name, countStep).lookingAt();
+        } catch (StackOverflowError e) {
+            throw new TooSlow();
         }
     }
 }

@@ -1,7 +1,6 @@
 package dev.rappel.engine.inventory.read;
 
 import dev.rappel.engine.inventory.HostGroup;
-import dev.rappel.engine.inventory.HostLineSplitter;
 import dev.rappel.engine.inventory.HostNameAndPort;
 import dev.rappel.engine.inventory.InventoryErrorCode;
 import dev.rappel.engine.inventory.InventoryVariable;
@@ -14,6 +13,7 @@ import dev.rappel.engine.text.Diagnostic;
 import dev.rappel.engine.text.DiagnosticCollector;
 import dev.rappel.engine.text.SourceSpan;
 import dev.rappel.engine.text.SourceText;
+import dev.rappel.engine.text.syntax.ShellWords;
 import dev.rappel.engine.value.Value;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -180,10 +180,10 @@ final class IniInventoryReader {
     }
 
     private void host(SourceSpan line) {
-        HostLineSplitter split = HostLineSplitter.split(line);
+        ShellWords split = ShellWords.split(line, ShellWords.Dialect.SHLEX_WITH_COMMENTS);
         if (split.unclosed().isPresent()) {
             hideLines();
-            boolean quote = !split.unclosed().get().text().equals("\\");
+            boolean quote = !split.hasTrailingBackslash();
             problems.add(Diagnostic.error(
                             InventoryErrorCode.BAD_HOST_LINE,
                             quote ? "unclosed quote" : "trailing backslash",
@@ -195,12 +195,15 @@ final class IniInventoryReader {
                                     : "remove the backslash, or escape it with a second one"));
             return;
         }
-        HostLineSplitter.Word name = split.words().getFirst();
+        ShellWords.Word name = split.words().getFirst();
         split.words().forEach(IniInventoryReader::hide);
-        split.cut().ifPresent(cut -> cutWarning(split, cut));
+        split.comment()
+                .filter(comment ->
+                        comment.start() == split.words().getLast().span().end())
+                .ifPresent(cut -> cutWarning(split, cut));
         List<DraftHost> hosts = draft.hosts(name.text(), name::part, group);
         Map<String, SourceSpan> seen = new LinkedHashMap<>();
-        for (HostLineSplitter.Word word : split.words().subList(1, split.words().size())) {
+        for (ShellWords.Word word : split.words().subList(1, split.words().size())) {
             if (word.text().indexOf('=') <= 0) {
                 badWord(split, word, line);
                 return;
@@ -217,7 +220,7 @@ final class IniInventoryReader {
         }
     }
 
-    private static void hide(HostLineSplitter.Word word) {
+    private static void hide(ShellWords.Word word) {
         int equals = word.text().indexOf('=');
         if (equals > 0) {
             SecretConnectionVariables.hide(
@@ -226,8 +229,8 @@ final class IniInventoryReader {
         }
     }
 
-    private void cutWarning(HostLineSplitter split, SourceSpan cut) {
-        HostLineSplitter.Word last = split.words().getLast();
+    private void cutWarning(ShellWords split, SourceSpan cut) {
+        ShellWords.Word last = split.words().getLast();
         String value = last.text().substring(last.text().indexOf('=') + 1);
         boolean secret = SecretConnectionVariables.contains(
                 last.text().substring(0, Math.max(0, last.text().indexOf('='))));
@@ -246,8 +249,8 @@ final class IniInventoryReader {
      * Reports one error for the rest of the line, since later words probably belong to the same
      * mistake.
      */
-    private void badWord(HostLineSplitter split, HostLineSplitter.Word word, SourceSpan line) {
-        List<HostLineSplitter.Word> words = split.words();
+    private void badWord(ShellWords split, ShellWords.Word word, SourceSpan line) {
+        List<ShellWords.Word> words = split.words();
         int next = words.indexOf(word) + 1;
         boolean spaceAroundEquals = word.text().startsWith("=")
                 || (next < words.size() && words.get(next).text().startsWith("="));
@@ -259,7 +262,7 @@ final class IniInventoryReader {
         } else {
             help = "write one host per line, and quote values that contain spaces: `name=\"two words\"`";
         }
-        HostLineSplitter.Word last = spaceAroundEquals && next < words.size() ? words.getLast() : word;
+        ShellWords.Word last = spaceAroundEquals && next < words.size() ? words.getLast() : word;
         hideLines();
         problems.add(Diagnostic.error(
                         InventoryErrorCode.BAD_HOST_LINE,
@@ -268,7 +271,7 @@ final class IniInventoryReader {
                 .help(help));
     }
 
-    private void hostVariable(HostLineSplitter.Word word, List<DraftHost> hosts, Map<String, SourceSpan> seen) {
+    private void hostVariable(ShellWords.Word word, List<DraftHost> hosts, Map<String, SourceSpan> seen) {
         int equals = word.text().indexOf('=');
         String name = word.text().substring(0, equals);
         String value = word.text().substring(equals + 1);

@@ -8,13 +8,13 @@ import dev.rappel.engine.text.Diagnostic;
 import dev.rappel.engine.text.DiagnosticCollector;
 import dev.rappel.engine.text.SourceSpan;
 import dev.rappel.engine.text.SourceText;
+import dev.rappel.engine.text.syntax.ShellWords;
 import dev.rappel.engine.value.Value;
 import dev.rappel.engine.value.YamlNode;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.OptionalInt;
 
 /**
  * Parses the argument of {@code -e}: space-separated {@code name=value} pairs (quoted if they
@@ -38,14 +38,10 @@ public final class ExtraVariables {
         }
         VariableFile.hidePasswords(source);
         List<InventoryVariable> variables = new ArrayList<>();
-        for (SourceSpan word : words(source)) {
-            OptionalInt open = openQuote(word.text());
-            if (open.isPresent()) {
-                problems.add(unclosed(word, open.getAsInt()));
-            } else {
-                pair(word, variables, problems);
-            }
-        }
+        ShellWords split = ShellWords.split(source.all(), ShellWords.Dialect.QUOTES_ONLY);
+        int complete = split.words().size() - (split.unclosed().isPresent() ? 1 : 0);
+        split.words().subList(0, complete).forEach(word -> pair(word.span(), variables, problems));
+        split.unclosed().ifPresent(quote -> problems.add(unclosed(quote)));
         return variables;
     }
 
@@ -94,48 +90,8 @@ public final class ExtraVariables {
         return c == '"' || c == '\'';
     }
 
-    private static OptionalInt openQuote(String word) {
-        int open = -1;
-        for (int i = 0; i < word.length(); i++) {
-            char c = word.charAt(i);
-            if (open < 0 && isQuote(c)) {
-                open = i;
-            } else if (open >= 0 && c == word.charAt(open)) {
-                open = -1;
-            }
-        }
-        return open < 0 ? OptionalInt.empty() : OptionalInt.of(open);
-    }
-
-    private static Diagnostic unclosed(SourceSpan word, int quote) {
-        return Diagnostic.error(PlaybookErrorCode.EXTRA_VARIABLE, "unclosed quote", word.part(quote, quote + 1))
+    private static Diagnostic unclosed(SourceSpan quote) {
+        return Diagnostic.error(PlaybookErrorCode.EXTRA_VARIABLE, "unclosed quote", quote)
                 .help("close the quote, or give the value as a mapping: `-e '{\"NAME\": \"it is\"}'`");
-    }
-
-    /** Splits on unquoted whitespace, as a shell does. An unclosed quote extends to the end. */
-    private static List<SourceSpan> words(SourceText source) {
-        List<SourceSpan> words = new ArrayList<>();
-        String text = source.text();
-        int start = -1;
-        char quote = 0;
-        for (int i = 0; i < text.length(); i++) {
-            char c = text.charAt(i);
-            boolean blank = quote == 0 && Character.isWhitespace(c);
-            if (blank && start >= 0) {
-                words.add(source.span(start, i));
-                start = -1;
-            } else if (!blank && start < 0) {
-                start = i;
-            }
-            if (quote == 0 && isQuote(c)) {
-                quote = c;
-            } else if (c == quote) {
-                quote = 0;
-            }
-        }
-        if (start >= 0) {
-            words.add(source.span(start, text.length()));
-        }
-        return words;
     }
 }

@@ -1,6 +1,6 @@
 package dev.rappel.engine.ssh.config;
 
-import dev.rappel.engine.ssh.keys.NamePattern;
+import dev.rappel.engine.text.syntax.GlobPattern;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -42,8 +42,8 @@ record HostPatterns(Set<String> names, List<String> wildcards) {
         } catch (IOException unreadable) {
             return Optional.empty();
         }
-        Map<Boolean, List<String>> literal =
-                patterns.stream().collect(Collectors.partitioningBy(NamePattern::isLiteral));
+        Map<Boolean, List<String>> literal = patterns.stream()
+                .collect(Collectors.partitioningBy(pattern -> !pattern.contains("*") && !pattern.contains("?")));
         return Optional.of(new HostPatterns(
                 Set.copyOf(literal.getOrDefault(true, List.of())), literal.getOrDefault(false, List.of())));
     }
@@ -52,7 +52,9 @@ record HostPatterns(Set<String> names, List<String> wildcards) {
     List<String> matching(String name) {
         return Stream.concat(
                         Stream.of(name).filter(names::contains),
-                        wildcards.stream().filter(pattern -> NamePattern.matches(pattern, name)))
+                        wildcards.stream()
+                                .filter(pattern ->
+                                        GlobPattern.withoutClasses(pattern).matches(name)))
                 .toList();
     }
 }

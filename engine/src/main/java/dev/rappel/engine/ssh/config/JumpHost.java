@@ -1,5 +1,6 @@
 package dev.rappel.engine.ssh.config;
 
+import dev.rappel.engine.text.syntax.ShellWords;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -127,9 +128,9 @@ public record JumpHost(String host, Optional<String> user, OptionalInt port, Lis
      * Splits a command into arguments. Returns an empty list if the command uses any shell syntax other than quoting.
      */
     private static List<String> split(String command) {
-        return command.matches(".*[|&;<>$`\\\\(){}*].*")
-                ? List.of()
-                : SshConfigWords.of(command.startsWith("exec ") ? command.substring(5) : command);
+        ShellWords split = ShellWords.split(
+                command.startsWith("exec ") ? command.substring(5) : command, ShellWords.Dialect.QUOTES_ONLY);
+        return split.unclosed().isPresent() || command.matches(".*[|&;<>$`\\\\(){}*].*") ? List.of() : split.texts();
     }
 
     /** Returns a key that is equal for identical hops. */

@@ -4,6 +4,7 @@ import dev.rappel.engine.platform.Threads;
 import dev.rappel.engine.ssh.keys.KnownHosts;
 import dev.rappel.engine.ssh.keys.PublicKeyBlob;
 import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.text.syntax.ShellWords;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -37,9 +38,12 @@ public record KnownHostsCommand(String text, SshConfigTokens tokens) {
                 'K', presented.map(PublicKeyBlob::base64).orElse("NONE"),
                 'f', presented.map(PublicKeyBlob::fingerprint).orElse("NONE"),
                 't', presented.flatMap(PublicKeyBlob::type).orElse("NONE"));
-        List<String> arguments = SshConfigWords.of(text).stream()
-                .map(word -> tokens.expand(word, additional))
-                .toList();
+        ShellWords split = ShellWords.split(text, ShellWords.Dialect.QUOTES_ONLY);
+        List<String> arguments = split.unclosed().isPresent()
+                ? List.of()
+                : split.texts().stream()
+                        .map(word -> tokens.expand(word, additional))
+                        .toList();
         Process process = null;
         try {
             process = new ProcessBuilder(arguments)

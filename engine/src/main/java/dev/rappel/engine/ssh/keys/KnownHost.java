@@ -1,5 +1,6 @@
 package dev.rappel.engine.ssh.keys;
 
+import dev.rappel.engine.text.syntax.GlobPattern;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -74,11 +75,11 @@ public record KnownHost(Path file, int line, Marker marker, String hosts, String
         for (String pattern : hosts.toLowerCase(Locale.ROOT).split(",", -1)) {
             if (pattern.startsWith("!")) {
                 // A negated pattern wins regardless of its position.
-                if (NamePattern.matches(pattern.substring(1), name)) {
+                if (GlobPattern.withoutClasses(pattern.substring(1)).matches(name)) {
                     return false;
                 }
             } else {
-                matched |= NamePattern.matches(pattern, name);
+                matched |= GlobPattern.withoutClasses(pattern).matches(name);
             }
         }
         return matched;

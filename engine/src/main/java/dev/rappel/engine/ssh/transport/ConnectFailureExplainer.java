@@ -10,6 +10,7 @@ import dev.rappel.engine.ssh.keys.KnownHosts;
 import dev.rappel.engine.ssh.keys.PrivateKeyFiles;
 import dev.rappel.engine.ssh.keys.PublicKeyBlob;
 import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.text.syntax.ShellWords;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -47,7 +48,7 @@ public record ConnectFailureExplainer(
     String sshCommand() {
         List<String> words = new ArrayList<>(List.of("ssh"));
         for (String argument : arguments) {
-            words.add(quoted(argument));
+            words.add(ShellWords.quote(argument));
         }
         if (settings.port() != 22) {
             words.add("-p");
@@ -55,17 +56,13 @@ public record ConnectFailureExplainer(
         }
         if (settings.user().matches(".*[\\\\$].*")) {
             // Recent OpenSSH versions accept Windows domain users only as a configuration option.
-            words.addAll(List.of("-o", quoted("User=" + settings.user())));
-            words.add(quoted(settings.alias()));
+            words.addAll(List.of("-o", ShellWords.quote("User=" + settings.user())));
+            words.add(ShellWords.quote(settings.alias()));
         } else {
             // Use the alias, because Host blocks may match on it.
-            words.add(quoted(settings.user() + "@" + settings.alias()));
+            words.add(ShellWords.quote(settings.user() + "@" + settings.alias()));
         }
         return String.join(" ", words);
-    }
-
-    static String quoted(String word) {
-        return word.matches("[A-Za-z0-9_@%+=:,./~-]+") ? word : "'" + word.replace("'", "'\\''") + "'";
     }
 
     /** Returns the failure for an unsupported route in the ssh configuration. */
@@ -97,7 +94,7 @@ public record ConnectFailureExplainer(
                         + "address"
                         + (family.isEmpty() ? "" : ", which AddressFamily requires"))
                 .help("getent ahosts "
-                        + quoted(settings.address())
+                        + ShellWords.quote(settings.address())
                         + " must return an address; or set ansible_host to the IP address");
     }
 
@@ -124,7 +121,7 @@ public record ConnectFailureExplainer(
         SourceAddress source = settings.source();
         return failure(SshReason.NO_ROUTE)
                 .why(source.equals(SourceAddress.ANY) ? reason : reason + " (" + source + ")")
-                .help("check the route with: ip route get " + quoted(settings.address()));
+                .help("check the route with: ip route get " + ShellWords.quote(settings.address()));
     }
 
     Failure unresponsive(Duration limit) {
@@ -240,9 +237,9 @@ public record ConnectFailureExplainer(
                         + (first.file().equals(KnownHostsCommand.SOURCE)
                                 ? "update the source that KnownHostsCommand reads"
                                 : "ssh-keygen -R "
-                                        + quoted(nameIn(first))
+                                        + ShellWords.quote(nameIn(first))
                                         + " -f "
-                                        + quoted(first.file().toString())
+                                        + ShellWords.quote(first.file().toString())
                                         + "; then "
                                         + addKeyCommand(presented))
                         + ". If not, someone may be intercepting the connection")
@@ -287,9 +284,9 @@ public record ConnectFailureExplainer(
         return "ssh-keyscan -t "
                 + shortType(presented)
                 + (settings.port() == 22 ? " " : " -p " + settings.port() + " ")
-                + quoted(settings.address())
+                + ShellWords.quote(settings.address())
                 + " >> "
-                + quoted(settings.userKnownHosts().get(0).toString());
+                + ShellWords.quote(settings.userKnownHosts().get(0).toString());
     }
 
     private static String shortType(PublicKeyBlob key) {
@@ -398,7 +395,7 @@ public record ConnectFailureExplainer(
 
     private String loginHelp(Keyring keys, List<String> tried) {
         if (!keys.locked().isEmpty()) {
-            return "ssh-add " + quoted(keys.locked().get(0).toString());
+            return "ssh-add " + ShellWords.quote(keys.locked().get(0).toString());
         }
         List<Path> existing =
                 settings.identityFiles().stream().filter(Files::exists).toList();
@@ -407,7 +404,7 @@ public record ConnectFailureExplainer(
                 .filter(PrivateKeyFiles::isSecurityKey)
                 .findFirst();
         if (device.isPresent()) {
-            return "ssh-add " + quoted(device.get().toString());
+            return "ssh-add " + ShellWords.quote(device.get().toString());
         }
         Optional<Path> key = existing.stream().filter(f -> !keys.isUnusable(f)).findFirst();
         if (key.isEmpty() && !existing.isEmpty()) {
@@ -424,9 +421,7 @@ public record ConnectFailureExplainer(
         }
         jump.ifPresent(j -> words.addAll(List.of("-o", "ProxyJump=" + j)));
         words.add(settings.user() + "@" + settings.address());
-        return String.join(
-                        " ", words.stream().map(ConnectFailureExplainer::quoted).toList())
-                + ", or set ansible_user to another user";
+        return ShellWords.join(words) + ", or set ansible_user to another user";
     }
 
     private static String seconds(Duration time) {

@@ -2,6 +2,7 @@ package dev.rappel.engine.ssh.transport;
 
 import dev.rappel.engine.ssh.config.SshSettings;
 import dev.rappel.engine.ssh.config.SshTarget;
+import dev.rappel.engine.text.syntax.ShellWords;
 import java.io.File;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
@@ -61,7 +62,6 @@ record ControlMasterConnection(List<String> arguments, String host) {
         List<String> command = new ArrayList<>(List.of("ssh", "-o", "BatchMode=yes"));
         command.addAll(arguments);
         command.addAll(List.of("-W", "[" + next.address() + "]:" + next.port(), "--", host));
-        return String.join(
-                " ", command.stream().map(ConnectFailureExplainer::quoted).toList());
+        return ShellWords.join(command);
     }
 }

@@ -6,6 +6,7 @@ import dev.rappel.engine.ssh.keys.LoginKey;
 import dev.rappel.engine.ssh.keys.PrivateKeyFiles;
 import dev.rappel.engine.ssh.keys.PublicKeyBlob;
 import dev.rappel.engine.ssh.keys.SshAgent;
+import dev.rappel.engine.text.syntax.ShellWords;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -77,7 +78,7 @@ record Keyring(List<LoginKey> offered, List<Path> locked, List<String> notes) {
                 .ifPresent(l -> notes.add("keys from "
                         + l
                         + " (PKCS11Provider) must be loaded into the agent: ssh-add -s "
-                        + ConnectFailureExplainer.quoted(l)));
+                        + ShellWords.quote(l)));
         if (!settings.identitiesOnly() && agent.isPresent()) {
             SshAgent liveAgent = agent.get();
             for (SshAgent.Identity identity : agentKeys) {

@@ -2,6 +2,7 @@ package dev.rappel.engine.ssh.transport;
 
 import dev.rappel.engine.module.Script;
 import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.text.syntax.ShellWords;
 import dev.rappel.engine.value.Value;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -18,7 +19,7 @@ public final class ShellQuoting {
             throw Failure.of(Failure.Kind.INVALID, "cannot pass a string that contains a NUL character to a host")
                     .help("remove the NUL character from the value");
         }
-        return "'" + text.replace("'", "'\\''") + "'";
+        return ShellWords.singleQuote(text);
     }
 
     /**

@@ -1,15 +1,15 @@
 package dev.rappel.modules.command;
 
 import dev.rappel.engine.module.FreeForm;
+import dev.rappel.engine.text.syntax.ShellWords;
 import dev.rappel.engine.value.DefaultValue;
 import dev.rappel.engine.value.Doc;
 import dev.rappel.engine.value.ExampleValue;
 import dev.rappel.engine.value.FlattenedRecord;
 import dev.rappel.engine.value.MutuallyExclusive;
-import dev.rappel.modules.ScriptFactory;
+import dev.rappel.modules.CommandLineSplitter;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
 
 /** Arguments of Ansible's {@code command}. */
 @MutuallyExclusive(
@@ -33,7 +33,8 @@ public record AnsibleCommandArguments(
         implements AnsibleCommand {
 
     public AnsibleCommandArguments {
-        if (argv.orElseGet(() -> PythonWords.split(cmd.orElse(""))).isEmpty()) {
+        if (argv.orElseGet(() -> CommandLineSplitter.splitLikeAnsible(cmd.orElse("")))
+                .isEmpty()) {
             throw new IllegalArgumentException("the command is empty");
         }
     }
@@ -45,13 +46,12 @@ public record AnsibleCommandArguments(
 
     @Override
     public List<String> commandLine() {
-        return argv.orElseGet(() -> PythonWords.split(cmd.orElse("")));
+        return argv.orElseGet(() -> CommandLineSplitter.splitLikeAnsible(cmd.orElse("")));
     }
 
     @Override
     public String text() {
-        return cmd.orElseGet(
-                () -> commandLine().stream().map(ScriptFactory::quote).collect(Collectors.joining(" ")));
+        return cmd.orElseGet(() -> ShellWords.join(commandLine()));
     }
 
     @Override

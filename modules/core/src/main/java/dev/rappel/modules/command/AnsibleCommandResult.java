@@ -1,17 +1,16 @@
 package dev.rappel.modules.command;
 
 import dev.rappel.engine.module.ModuleCall;
+import dev.rappel.engine.text.syntax.ShellWords;
 import dev.rappel.engine.value.Value;
 import dev.rappel.modules.PythonTimeFormat;
 import dev.rappel.modules.ResultBuilder;
-import dev.rappel.modules.ScriptFactory;
 import dev.rappel.modules.command.CommandState.Ran;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
 /** Builds the result of a command with Ansible's fields. Roles compare its messages, so they are Ansible's too. */
 final class AnsibleCommandResult {
@@ -62,8 +61,7 @@ final class AnsibleCommandResult {
                     .put("rc", call.args().style().usesPython() ? NONE : new Value.Int(2))
                     .put("msg", "Unable to change directory before execution.");
         }
-        String line =
-                call.args().commandLine().stream().map(ScriptFactory::quote).collect(Collectors.joining(" "));
+        String line = ShellWords.join(call.args().commandLine());
         return output("", "")
                 .put("changed", false)
                 .put("failed", true)

@@ -5,6 +5,7 @@ import dev.rappel.engine.value.DefaultValue;
 import dev.rappel.engine.value.Doc;
 import dev.rappel.engine.value.ExampleValue;
 import dev.rappel.engine.value.FlattenedRecord;
+import dev.rappel.modules.CommandLineSplitter;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -29,7 +30,7 @@ public record AnsibleScriptArguments(
     private static final Pattern FIRST_WORD = Pattern.compile("(?s)\\s*(?:[^\\s'\"\\\\]|\\\\.|'[^']*'|\"[^\"]*\")++");
 
     public AnsibleScriptArguments {
-        if (PythonWords.split(cmd).isEmpty()) {
+        if (CommandLineSplitter.splitLikeAnsible(cmd).isEmpty()) {
             throw new IllegalArgumentException("`cmd` must start with the path of a script");
         }
         if (!context.chdir().isEmpty() && !context.chdir().startsWith("/")) {
@@ -39,7 +40,7 @@ public record AnsibleScriptArguments(
 
     /** The script's path on the control machine. */
     String path() {
-        return src.orElseGet(() -> PythonWords.split(cmd).getFirst());
+        return src.orElseGet(() -> CommandLineSplitter.splitLikeAnsible(cmd).getFirst());
     }
 
     @Override

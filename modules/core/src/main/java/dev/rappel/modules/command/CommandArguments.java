@@ -1,6 +1,7 @@
 package dev.rappel.modules.command;
 
 import dev.rappel.engine.module.FreeForm;
+import dev.rappel.engine.text.syntax.ShellWords;
 import dev.rappel.engine.value.Doc;
 import dev.rappel.engine.value.ExampleValue;
 import dev.rappel.engine.value.FlattenedRecord;
@@ -56,6 +57,6 @@ public record CommandArguments(
     private static String quoted(String word) {
         boolean plain =
                 !word.isEmpty() && word.chars().noneMatch(c -> Character.isWhitespace(c) || "'\"\\".indexOf(c) >= 0);
-        return plain ? word : "'" + word.replace("'", "'\\''").replace("\n", "⏎") + "'";
+        return plain ? word : ShellWords.singleQuote(word).replace("\n", "⏎");
     }
 }

@@ -1,12 +1,12 @@
 package dev.rappel.modules.packages;
 
+import dev.rappel.engine.text.syntax.GlobPattern;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -173,22 +173,16 @@ record AptRequest(List<String> command, List<String> targets, Set<String> named)
             }
             return database.packages().keySet().stream()
                     .filter(known -> name.contains(":") || !known.contains(":"))
-                    .filter(glob(name))
+                    .filter(GlobPattern.withoutClasses(name)::matches)
                     .toList();
         }
 
         boolean accepts(DpkgDatabase.Entry entry, DpkgDatabase database) {
             return switch (operator) {
-                case "=" -> glob(version).test(entry.version());
+                case "=" -> GlobPattern.withoutClasses(version).matches(entry.version());
                 case ">=" -> database.satisfied().contains(name + operator + version);
                 default -> true;
             };
-        }
-
-        private static Predicate<String> glob(String pattern) {
-            return Pattern.compile(
-                            Pattern.quote(pattern).replace("*", "\\E.*\\Q").replace("?", "\\E.\\Q"))
-                    .asMatchPredicate();
         }
     }
 }

@@ -90,7 +90,7 @@ public record AnsibleWaitForArguments(
     }
 
     private static Pattern compile(String regex) {
-        return PythonPattern.of("search_regex", regex, Pattern.MULTILINE).java();
+        return PythonPattern.of("search_regex", regex, Pattern.MULTILINE);
     }
 
     @Override

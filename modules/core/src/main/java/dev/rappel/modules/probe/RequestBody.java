@@ -1,11 +1,12 @@
 package dev.rappel.modules.probe;
 
+import dev.rappel.engine.text.syntax.PythonJson;
+import dev.rappel.engine.value.PythonPrinter;
+import dev.rappel.engine.value.SecretTexts;
 import dev.rappel.engine.value.Value;
-import java.math.BigDecimal;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -16,11 +17,14 @@ record RequestBody(String text, Optional<String> contentType) {
     private static final String FORM = "application/x-www-form-urlencoded";
 
     static RequestBody of(Optional<Value> body, String format) {
-        Value value = reveal(body.orElse(new Value.Nothing()));
+        Value value = SecretTexts.reveal(body.orElse(new Value.Nothing()));
         return switch (format.toLowerCase(Locale.ROOT)) {
             case "json" ->
                 new RequestBody(
-                        value instanceof Value.Text(String text) ? text : json(value), Optional.of("application/json"));
+                        value instanceof Value.Text(String text)
+                                ? text
+                                : PythonPrinter.json(value, PythonJson.DEFAULT, false),
+                        Optional.of("application/json"));
             case "form-urlencoded" -> new RequestBody(form(value), Optional.of(FORM));
             case "raw" ->
                 switch (value) {
@@ -32,41 +36,6 @@ record RequestBody(String text, Optional<String> contentType) {
                 };
             default -> throw new IllegalArgumentException("`body_format` must be `raw`, `json` or `form-urlencoded`");
         };
-    }
-
-    private static Value reveal(Value value) {
-        return value instanceof Value.Secret hidden ? hidden.reveal() : value;
-    }
-
-    private static String json(Value value) {
-        return switch (value) {
-            case Value.Secret hidden -> json(hidden.reveal());
-            case Value.Nothing _ -> "null";
-            case Value.Bool(boolean truth, var _) -> Boolean.toString(truth);
-            case Value.Int _, Value.Decimal _ -> string(value);
-            case Value.Scalar scalar -> quote(scalar.written());
-            case Value.ListValue(List<Value> items) ->
-                items.stream().map(RequestBody::json).collect(Collectors.joining(", ", "[", "]"));
-            case Value.MapValue(var fields) ->
-                fields.entrySet().stream()
-                        .map(field -> quote(field.getKey()) + ": " + json(field.getValue()))
-                        .collect(Collectors.joining(", ", "{", "}"));
-        };
-    }
-
-    private static String quote(String text) {
-        StringBuilder quoted = new StringBuilder("\"");
-        text.chars().forEach(c -> {
-            int escape = "\"\\\n\r\t\b\f".indexOf(c);
-            if (escape >= 0) {
-                quoted.append('\\').append("\"\\nrtbf".charAt(escape));
-            } else if (c < ' ' || c > '~') {
-                quoted.append("\\u").append(HexFormat.of().toHexDigits((char) c));
-            } else {
-                quoted.append((char) c);
-            }
-        });
-        return quoted.append('"').toString();
     }
 
     private static String form(Value body) {
@@ -85,13 +54,13 @@ record RequestBody(String text, Optional<String> contentType) {
         }
         return pairs.stream()
                 .flatMap(pair -> items(pair.getLast()).stream()
-                        .filter(value -> !(reveal(value) instanceof Value.Nothing))
+                        .filter(value -> !(value instanceof Value.Nothing))
                         .map(value -> encode(pair.getFirst()) + "=" + encode(value)))
                 .collect(Collectors.joining("&"));
     }
 
     private static List<Value> items(Value value) {
-        return reveal(value) instanceof Value.ListValue(List<Value> items) ? items : List.of(value);
+        return value instanceof Value.ListValue(List<Value> items) ? items : List.of(value);
     }
 
     private static String encode(Value value) {
@@ -102,26 +71,11 @@ record RequestBody(String text, Optional<String> contentType) {
 
     /** Python's {@code str} of a scalar. */
     private static String string(Value value) {
-        return switch (reveal(value)) {
-            case Value.Bool(boolean truth, var _) -> truth ? "True" : "False";
-            case Value.Int(long number, var _) -> Long.toString(number);
-            case Value.Decimal decimal -> decimal.isLongWhole() ? decimal.written() : floatText(decimal.number());
+        return switch (value) {
+            case Value.Bool _, Value.Int _, Value.Decimal _ -> PythonPrinter.str(value);
             case Value.Scalar scalar -> scalar.written();
             default ->
                 throw new IllegalArgumentException("the fields of a form's `body` must be scalars or lists of scalars");
         };
-    }
-
-    private static String floatText(double number) {
-        if (!Double.isFinite(number) || number == 0) {
-            return Double.toString(number);
-        }
-        BigDecimal decimal = BigDecimal.valueOf(number).stripTrailingZeros();
-        int exponent = decimal.precision() - decimal.scale() - 1;
-        if (exponent < -4 || exponent >= 16) {
-            return decimal.movePointLeft(exponent).stripTrailingZeros().toPlainString()
-                    + String.format(Locale.ROOT, "e%+03d", exponent);
-        }
-        return decimal.toPlainString() + (decimal.scale() > 0 ? "" : ".0");
     }
 }

@@ -5,6 +5,9 @@ import dev.rappel.engine.module.LocalFileReader;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.ModuleSpec;
 import dev.rappel.engine.module.ObservationMethod;
+import dev.rappel.engine.text.syntax.PythonJson;
+import dev.rappel.engine.value.PythonPrinter;
+import dev.rappel.engine.value.SecretTexts;
 import dev.rappel.engine.value.Value;
 import dev.rappel.modules.file.path.ExpandedPath;
 import dev.rappel.modules.file.path.HostQueries;
@@ -72,7 +75,7 @@ public final class AnsibleCopyModule extends PathModule<AnsibleCopyArguments, Co
         Optional<Path> source = args.src().map(Path::of);
         LocalFile file;
         if (args.content().isPresent() && (args.decrypt() || source.isEmpty())) {
-            Value text = PythonText.of(args.content().get());
+            Value text = contentText(args.content().get());
             file = new LocalFile(
                     FileContent.Inline.of(call.secret().contains("content") ? new Value.Secret(text) : text),
                     CONTENT_MODE);
@@ -87,5 +90,18 @@ public final class AnsibleCopyModule extends PathModule<AnsibleCopyArguments, Co
     @Override
     void plan(PathPlan plan, CopyOperation operation, ModuleCall<AnsibleCopyArguments> call) throws BlockedException {
         operation.plan(plan);
+    }
+
+    /** Returns JSON for a list or mapping, and Python's {@code str} otherwise; a secret if any part is one. */
+    private static Value contentText(Value content) {
+        Value plain = SecretTexts.reveal(content);
+        Value text = new Value.Text(
+                switch (plain) {
+                    case Value.Bool _ -> PythonPrinter.str(plain);
+                    case Value.Int _, Value.Decimal _ -> PythonPrinter.json(plain, PythonJson.DEFAULT, false);
+                    case Value.Scalar scalar -> scalar.written();
+                    default -> PythonPrinter.json(plain, PythonJson.DEFAULT, false);
+                });
+        return SecretTexts.isIn(content) ? new Value.Secret(text) : text;
     }
 }

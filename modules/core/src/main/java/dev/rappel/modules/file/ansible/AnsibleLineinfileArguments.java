@@ -1,5 +1,6 @@
 package dev.rappel.modules.file.ansible;
 
+import dev.rappel.engine.text.syntax.Substitution;
 import dev.rappel.engine.value.DefaultValue;
 import dev.rappel.engine.value.Doc;
 import dev.rappel.engine.value.ExampleValue;
@@ -7,7 +8,6 @@ import dev.rappel.engine.value.FlattenedRecord;
 import dev.rappel.engine.value.MutuallyExclusive;
 import dev.rappel.engine.value.Value;
 import dev.rappel.modules.file.edit.LineinfileArguments;
-import dev.rappel.modules.file.edit.Substitution;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -62,7 +62,7 @@ public record AnsibleLineinfileArguments(
                 new Substitution(
                                 pattern.orElseThrow(() -> new IllegalArgumentException("`backrefs` needs `regexp`")),
                                 text)
-                        .check();
+                        .check("line");
             }
         } else if (line.isEmpty() && regexp.isEmpty() && searchString.isEmpty()) {
             throw new IllegalArgumentException("`state: absent` needs `line`, `regexp` or `search_string`");

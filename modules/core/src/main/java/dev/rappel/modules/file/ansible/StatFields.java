@@ -1,5 +1,6 @@
 package dev.rappel.modules.file.ansible;
 
+import dev.rappel.engine.text.syntax.PythonRepr;
 import dev.rappel.engine.value.Value;
 import dev.rappel.modules.ResultBuilder;
 import dev.rappel.modules.file.path.ModeFields;
@@ -63,7 +64,7 @@ final class StatFields {
         stat.put("device_type", device(Long.parseLong(status[9], 16), Long.parseLong(status[10], 16)));
         for (int i = 0; i < TIMES.size(); i++) {
             double seconds = Double.parseDouble(status[11 + i]);
-            stat.put(TIMES.get(i), new Value.Decimal(seconds, PythonText.decimal(seconds)));
+            stat.put(TIMES.get(i), new Value.Decimal(seconds, PythonRepr.of(seconds)));
         }
         for (String access : List.of("readable", "writeable", "executable")) {
             stat.put(access, output.value(access).isPresent());

@@ -60,8 +60,8 @@ public record BlockinfileArguments(
         if ((marker + markerBegin + markerEnd).contains("\n")) {
             throw new IllegalArgumentException("a marker must be a single line");
         }
-        insertafter.ifPresent(r -> PythonPattern.of("insertafter", r));
-        insertbefore.ifPresent(r -> PythonPattern.of("insertbefore", r));
+        insertafter.ifPresent(r -> PythonPattern.of("insertafter", r, 0));
+        insertbefore.ifPresent(r -> PythonPattern.of("insertbefore", r, 0));
     }
 
     @Override

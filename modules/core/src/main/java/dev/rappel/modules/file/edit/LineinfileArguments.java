@@ -1,5 +1,6 @@
 package dev.rappel.modules.file.edit;
 
+import dev.rappel.engine.text.syntax.Substitution;
 import dev.rappel.engine.value.DefaultValue;
 import dev.rappel.engine.value.Doc;
 import dev.rappel.engine.value.ExampleValue;
@@ -7,6 +8,9 @@ import dev.rappel.engine.value.FlattenedRecord;
 import dev.rappel.engine.value.MutuallyExclusive;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /** Arguments of {@code lineinfile}, with Ansible's names and semantics. */
@@ -48,6 +52,9 @@ public record LineinfileArguments(
         boolean firstmatch)
         implements TextEditArguments {
 
+    /** A backreference or escape in {@code line}. Unlike in a {@link Substitution}, any other backslash is literal. */
+    private static final Pattern REFERENCE = Pattern.compile("\\\\(?:[1-9][0-9]?|g<\\w+>|[\\\\nt])");
+
     public LineinfileArguments {
         if (line.isEmpty()
                 && (state == State.PRESENT || regexp.or(() -> searchString).isEmpty())) {
@@ -65,12 +72,15 @@ public record LineinfileArguments(
         if (backrefs && regexp.isEmpty()) {
             throw new IllegalArgumentException("`backrefs` needs `regexp`");
         }
-        Optional<PythonPattern> pattern = regexp.map(r -> PythonPattern.of("regexp", r));
+        Optional<Pattern> pattern = regexp.map(r -> PythonPattern.of("regexp", r, 0));
         if (backrefs) {
-            pattern.ifPresent(p -> p.check(line.orElse("")));
+            pattern.ifPresent(p -> REFERENCE
+                    .matcher(line.orElse(""))
+                    .results()
+                    .forEach(reference -> new Substitution(p, reference.group()).check("line")));
         }
-        insertafter.ifPresent(r -> PythonPattern.of("insertafter", r));
-        insertbefore.ifPresent(r -> PythonPattern.of("insertbefore", r));
+        insertafter.ifPresent(r -> PythonPattern.of("insertafter", r, 0));
+        insertbefore.ifPresent(r -> PythonPattern.of("insertbefore", r, 0));
     }
 
     @Override
@@ -82,10 +92,10 @@ public record LineinfileArguments(
     public String edit(String text) {
         TextLines lines = new TextLines(text);
         String own = line.orElse("").replaceFirst("\r?\n$", "");
-        Optional<PythonPattern> wanted =
-                regexp.map(r -> PythonPattern.of("regexp", r)).or(() -> searchString.map(PythonPattern::literal));
+        Optional<Pattern> wanted = regexp.map(r -> PythonPattern.of("regexp", r, 0))
+                .or(() -> searchString.map(s -> Pattern.compile(s, Pattern.LITERAL)));
         int[] found = IntStream.range(0, lines.count())
-                .filter(at -> wanted.map(w -> w.matches(lines.whole(at)))
+                .filter(at -> wanted.map(w -> w.matcher(lines.whole(at)).find())
                         .orElse(!adds() && lines.get(at).equals(own)))
                 .toArray();
         if (state == State.ABSENT) {
@@ -94,7 +104,7 @@ public record LineinfileArguments(
             }
         } else if (found.length > 0) {
             int at = firstmatch ? found[0] : found[found.length - 1];
-            lines.set(at, backrefs ? wanted.orElseThrow().expand(lines.whole(at), own) : own);
+            lines.set(at, backrefs ? expand(own, wanted.orElseThrow(), lines.whole(at)) : own);
         } else if (!backrefs) {
             int place = lines.place(insertafter, insertbefore, firstmatch);
             // As in Ansible, so that the same line can appear in each section of a file.
@@ -104,6 +114,14 @@ public record LineinfileArguments(
             }
         }
         return lines.toString();
+    }
+
+    private static String expand(String line, Pattern pattern, String matched) {
+        MatchResult match = pattern.matcher(matched).results().findFirst().orElseThrow();
+        return REFERENCE
+                .matcher(line)
+                .replaceAll(reference ->
+                        Matcher.quoteReplacement(new Substitution(pattern, reference.group()).expand(match)));
     }
 
     /** Whether the line should be present. */

@@ -1,5 +1,6 @@
 package dev.rappel.modules.file.edit;
 
+import dev.rappel.engine.text.syntax.Substitution;
 import dev.rappel.engine.value.Doc;
 import dev.rappel.engine.value.ExampleValue;
 import dev.rappel.engine.value.FlattenedRecord;

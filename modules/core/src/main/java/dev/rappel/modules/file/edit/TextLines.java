@@ -3,6 +3,7 @@ package dev.rappel.modules.file.edit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /** An editable list of lines that preserves each line's terminator. */
 final class TextLines {
@@ -72,10 +73,10 @@ final class TextLines {
         if (anchor.equals("BOF") || anchor.equals("EOF")) {
             return anchor.equals("BOF") ? 0 : count();
         }
-        PythonPattern pattern = PythonPattern.of("insertafter", anchor);
+        Pattern pattern = PythonPattern.of("insertafter", anchor, 0);
         int place = count();
         for (int at = 0; at < count(); at++) {
-            if (pattern.matches(whole(at))) {
+            if (pattern.matcher(whole(at)).find()) {
                 place = after.isPresent() ? at + 1 : at;
                 if (first) {
                     break;

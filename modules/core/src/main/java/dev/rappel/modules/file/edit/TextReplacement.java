@@ -1,5 +1,6 @@
 package dev.rappel.modules.file.edit;
 
+import dev.rappel.engine.text.syntax.Substitution;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -14,7 +15,7 @@ public record TextReplacement(String regexp, String replacement, String after, S
     private static final String SECTION = "subsection";
 
     public TextReplacement {
-        new Substitution(compile("regexp", regexp, Pattern.MULTILINE), replacement).check();
+        new Substitution(compile("regexp", regexp, Pattern.MULTILINE), replacement).check("replace");
         var _ = compile("after", after, Pattern.DOTALL);
         var _ = compile("before", before, Pattern.DOTALL);
     }

@@ -1,15 +1,15 @@
 package dev.rappel.modules.file.find;
 
+import dev.rappel.engine.text.syntax.GlobPattern;
 import dev.rappel.engine.value.Value;
 import dev.rappel.modules.file.edit.PythonPattern;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.MatchResult;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
 /** Decides which entries {@code find} reports. */
 final class FindFilter {
@@ -19,12 +19,9 @@ final class FindFilter {
     private static final Map<String, Long> BYTES =
             Map.of("", 1L, "b", 1L, "k", 1L << 10, "m", 1L << 20, "g", 1L << 30, "t", 1L << 40);
 
-    /** A token of a shell pattern: a character class with its negation and members, or any other character. */
-    private static final Pattern GLOB_TOKEN = Pattern.compile("\\[(!?+)(.[^\\]]*)]|.", Pattern.DOTALL);
-
     private final FindArguments args;
-    private final List<Pattern> patterns;
-    private final List<Pattern> excludes;
+    private final List<Predicate<String>> patterns;
+    private final List<Predicate<String>> excludes;
 
     FindFilter(FindArguments args) {
         this.args = args;
@@ -53,8 +50,8 @@ final class FindFilter {
                 && (!entry.is("f") || isWithin(args.size().map(FindFilter::bytes), (double) entry.size()));
     }
 
-    private static boolean matches(List<Pattern> patterns, String name) {
-        return patterns.stream().anyMatch(pattern -> pattern.matcher(name).lookingAt());
+    private static boolean matches(List<Predicate<String>> patterns, String name) {
+        return patterns.stream().anyMatch(pattern -> pattern.test(name));
     }
 
     private static boolean isWithin(Optional<Double> limit, double value) {
@@ -90,32 +87,17 @@ final class FindFilter {
         };
     }
 
-    static List<Pattern> compile(String argument, Value value, boolean regex) {
+    static List<Predicate<String>> compile(String argument, Value value, boolean regex) {
         return texts(argument, value).stream()
-                .map(text -> regex
-                        ? PythonPattern.of(argument, text, Pattern.UNICODE_CHARACTER_CLASS)
-                                .java()
-                        : PythonPattern.of(argument, globToRegex(text), Pattern.DOTALL)
-                                .java())
+                .map(text -> compile(argument, text, regex))
                 .toList();
     }
 
-    private static String globToRegex(String glob) {
-        return GLOB_TOKEN
-                .matcher(glob)
-                .results()
-                .map(FindFilter::tokenToRegex)
-                .collect(Collectors.joining("", "", "\\Z"));
-    }
-
-    private static String tokenToRegex(MatchResult token) {
-        if (token.group(2) != null) {
-            return (token.group(1).isEmpty() ? "[" : "[^") + token.group(2).replaceAll("[\\\\^]", "\\\\$0") + "]";
+    private static Predicate<String> compile(String argument, String text, boolean regex) {
+        if (!regex) {
+            return GlobPattern.of(text)::matches;
         }
-        return switch (token.group()) {
-            case "*" -> ".*";
-            case "?" -> ".";
-            default -> token.group().replaceAll("\\p{Punct}", "\\\\$0");
-        };
+        Pattern pattern = PythonPattern.of(argument, text, Pattern.UNICODE_CHARACTER_CLASS);
+        return name -> pattern.matcher(name).lookingAt();
     }
 }

@@ -103,7 +103,7 @@ class TextEditTest {
             value = {
                 "regexp: a                      | needs `line`",
                 "line: a, regexp: '(a'          | `regexp` is not a valid regular expression: unclosed group",
-                "line: '\\2', regexp: (a), backrefs: true | the group `2`, which is not defined in `regexp`",
+                "line: '\\2', regexp: (a), backrefs: true | the group `2`, which is not defined in the pattern",
                 "line: '\\g<n>', regexp: (a), backrefs: true | the group `n`, which",
                 "line: a, backrefs: true        | `backrefs` needs `regexp`",
                 "line: \"a\\nb\"                   | use `blockinfile`",

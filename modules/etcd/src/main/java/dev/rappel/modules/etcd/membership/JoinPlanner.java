@@ -4,7 +4,7 @@ import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.text.Failure;
-import dev.rappel.modules.ScriptFactory;
+import dev.rappel.engine.text.syntax.ShellWords;
 import dev.rappel.modules.etcd.certificates.LocalCertificateDirectory;
 import dev.rappel.modules.etcd.cluster.ClusterQuery;
 import dev.rappel.modules.etcd.cluster.ClusterState;
@@ -414,7 +414,7 @@ record JoinPlanner(
     }
 
     static String moveCommand(String path) {
-        return "mv -T " + ScriptFactory.quote(path) + " " + ScriptFactory.quote(path + ".old");
+        return "mv -T " + ShellWords.quote(path) + " " + ShellWords.quote(path + ".old");
     }
 
     /** Returns the data and WAL paths of the host's own unit; {@code etcd.leave} moves no others aside. */

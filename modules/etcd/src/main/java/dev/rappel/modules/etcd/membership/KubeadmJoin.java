@@ -1,6 +1,6 @@
 package dev.rappel.modules.etcd.membership;
 
-import dev.rappel.modules.ScriptFactory;
+import dev.rappel.engine.text.syntax.ShellWords;
 import dev.rappel.modules.etcd.config.ParsedPodManifest;
 import dev.rappel.modules.etcd.host.member.DiscoveredMember;
 
@@ -29,6 +29,6 @@ final class KubeadmJoin {
             this node's API server has no etcd without the member. To give it a new one, run this playbook again \
             without etcd_remove. To retire the node, run `kubectl delete node %s`, and on the node `kubeadm reset`, \
             which also deletes the kept data\
-            """.formatted(ScriptFactory.quote(node));
+            """.formatted(ShellWords.quote(node));
     }
 }

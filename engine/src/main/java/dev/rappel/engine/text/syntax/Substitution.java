@@ -1,4 +1,4 @@
-package dev.rappel.modules.file.edit;
+package dev.rappel.engine.text.syntax;
 
 import java.util.Map;
 import java.util.regex.MatchResult;
@@ -14,18 +14,27 @@ public record Substitution(Pattern pattern, String replacement) {
     private static final Map<String, String> CHARACTERS =
             Map.of("a", "\007", "b", "\b", "f", "\f", "n", "\n", "r", "\r", "t", "\t", "v", "\013", "\\", "\\");
 
-    /** Throws {@link IllegalArgumentException} if the replacement has an invalid escape or group reference. */
-    public void check() {
+    /**
+     * Validates the replacement.
+     *
+     * @param argument its name, for messages
+     * @throws IllegalArgumentException if it has an invalid escape or group reference
+     */
+    public void check(String argument) {
         Matcher empty =
                 Pattern.compile(pattern.pattern() + "|", pattern.flags()).matcher("");
         var _ = empty.find();
-        var _ = expand(empty);
+        try {
+            var _ = expand(empty);
+        } catch (IllegalArgumentException e) {
+            throw new IllegalArgumentException("`" + argument + "` " + e.getMessage(), e);
+        }
     }
 
     /** The text after a substitution, and the number of matches. */
     public record Result(String text, int count) {}
 
-    Result apply(String text) {
+    public Result apply(String text) {
         Matcher plain = pattern.matcher(text);
         // After an empty match, Python tries a longer one at the same position, whereas Java skips a character.
         Matcher advancing = Pattern.compile("(?:" + pattern.pattern() + ")(?!\\G)", pattern.flags())
@@ -44,21 +53,22 @@ public record Substitution(Pattern pattern, String replacement) {
     }
 
     /** Returns the replacement for one match. */
-    public String expand(Matcher match) {
+    public String expand(MatchResult match) {
         return ESCAPE.matcher(replacement).replaceAll(escape -> Matcher.quoteReplacement(resolve(escape, match)));
     }
 
-    private static String resolve(MatchResult escape, Matcher match) {
+    private static String resolve(MatchResult escape, MatchResult match) {
         if (escape.group(1) != null) {
             return Character.toString(Integer.parseInt(escape.group(1), 8));
         }
         String character = escape.group(4);
         if (character == null) {
-            return PythonPattern.groupValue("replace", match, escape.group(escape.group(2) == null ? 3 : 2));
+            return PythonRegex.group(match, escape.group(escape.group(2) == null ? 3 : 2))
+                    .orElse("");
         }
         if (character.matches("[A-Za-z]?") && !CHARACTERS.containsKey(character)) {
             throw new IllegalArgumentException(
-                    "`replace` has the invalid escape `" + escape.group() + "`; write `\\\\` for a backslash");
+                    "has the invalid escape `" + escape.group() + "`; write `\\\\` for a backslash");
         }
         return CHARACTERS.getOrDefault(character, escape.group());
     }
