@@ -66,7 +66,7 @@ final class ManualFactsTest {
     void every_playbook_and_variable_is_on_the_page_of_a_service() throws IOException {
         StringBuilder pages = new StringBuilder();
         for (Path file : ManualTest.files("docs", ".md").toList()) {
-            if (file.getFileName().toString().matches("(etcd|kubernetes|patroni)\\.md")) {
+            if (file.getFileName().toString().matches("(etcd|etcd-variables|kubernetes|patroni)\\.md")) {
                 pages.append(Files.readString(file));
             }
         }
@@ -94,15 +94,15 @@ final class ManualFactsTest {
     @Test
     void every_command_and_exit_code_is_described() throws IOException {
         StringBuilder manual = new StringBuilder();
-        for (Path page : ManualTest.pages().toList()) {
-            manual.append(Files.readString(page));
+        for (Path file : ManualTest.pages().toList()) {
+            manual.append(Files.readString(file));
         }
         assertThat(commands(Main.commandLine(), "rappel"))
                 .hasSizeGreaterThan(15)
                 .allMatch(command -> manual.toString().contains("| `" + command));
-        String running = Files.readString(ManualTest.TOP.resolve("docs/running.md"));
+        String page = Files.readString(ManualTest.TOP.resolve("docs/commands.md"));
         for (ExitCode code : ExitCode.values()) {
-            assertThat(running).containsPattern("(?m)^\\|[0-9, ]*\\b" + code.number() + "\\b");
+            assertThat(page).containsPattern("(?m)^\\|[0-9, ]*\\b" + code.number() + "\\b");
         }
     }
 

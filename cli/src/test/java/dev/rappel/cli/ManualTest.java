@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 
 import dev.rappel.lab.LabFault;
 import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -14,6 +16,8 @@ import java.util.Optional;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import picocli.CommandLine;
@@ -24,7 +28,10 @@ import picocli.CommandLine;
  */
 final class ManualTest {
     static final Path TOP = Path.of("..");
-    private static final Pattern LINK = Pattern.compile("\\]\\(([^)\\s]+)\\)");
+    private static final Pattern LINK = Pattern.compile("(?:\\]\\(|<img src=\")([^)\\s\"]+)[)\"]");
+
+    /** A YAML or INI example that is a whole file: its first line is a comment with the name. */
+    private static final Pattern FILE = Pattern.compile("(?ms)^```(?:yaml|ini)\\n(# (\\S+\\.(?:yml|ini))\\n.*?)^```$");
 
     /** Lines that are set apart, and what stands between backticks. */
     private static final Pattern CODE = Pattern.compile("(?ms)^```.*?^```$|^(?: {4}|#  +)\\S[^\\n]*$|`[^`\\n]+`");
@@ -71,9 +78,41 @@ final class ManualTest {
         }
     }
 
+    @Test
+    void the_index_lists_every_page() throws IOException {
+        Path index = TOP.resolve("docs/README.md");
+        assertThat(LINK.matcher(Files.readString(index)).results().map(link -> index.resolveSibling(link.group(1))))
+                .containsAll(
+                        files("docs", ".md").filter(page -> !page.equals(index)).toList());
+    }
+
+    @Test
+    void every_complete_example_passes_the_check(@TempDir Path directory) throws IOException {
+        Path inventory = TOP.resolve("inventories/etcd-tls.yml");
+        int checked = 0;
+        for (Path page : pages().toList()) {
+            for (MatchResult example :
+                    FILE.matcher(Files.readString(page)).results().toList()) {
+                Path file = Files.writeString(directory.resolve(example.group(2)), example.group(1));
+                StringWriter output = new StringWriter();
+                int status = Main.commandLine()
+                        .setOut(new PrintWriter(output))
+                        .setErr(new PrintWriter(output))
+                        .execute("check", file.toString(), "-i", inventory.toString());
+                assertThat(status)
+                        .as("%s in %s: %s", example.group(2), page, output)
+                        .isZero();
+                checked++;
+            }
+        }
+        assertThat(checked).isGreaterThan(5);
+    }
+
     /** Headings as GitHub makes links of them. */
     private static List<String> anchors(Path page) throws IOException {
-        return Files.readAllLines(page).stream()
+        return Files.readString(page)
+                .replaceAll("(?ms)^```.*?^```$", "")
+                .lines()
                 .filter(line -> line.startsWith("#"))
                 .map(line -> line.replaceFirst("^#+ ", "")
                         .toLowerCase(Locale.ROOT)

@@ -61,7 +61,7 @@ final class NameCheck {
             "duration",
             "filesize");
 
-    private static final Set<String> MACROS = Set.of("has", "all", "exists", "exists_one", "filter", "map");
+    static final Set<String> MACROS = Set.of("has", "all", "exists", "exists_one", "filter", "map");
 
     private final NameScope scope;
     private final SubexpressionSpans layout;
