@@ -12,8 +12,6 @@
   <name>Rappel :: dist</name>
 
   <properties>
-    <!-- With false, only the image that ./rappel runs is built. -->
-    <rappel.packages>true</rappel.packages>
     <maven.build.timestamp.format>yyyy-MM-dd'T'HH:mm:ss.SSS'Z'</maven.build.timestamp.format>
   </properties>
 
@@ -87,10 +85,13 @@
               <executable>${java.home}/bin/java</executable>
               <classpathScope>compile</classpathScope>
               <arguments>
+                <argument>-XX:TieredStopAtLevel=1</argument>
+                <argument>-XX:+UseSerialGC</argument>
                 <argument>-classpath</argument>
                 <classpath/>
                 <argument>dev.rappel.dist.PackageBuild</argument>
                 <argument>${project.basedir}/..</argument>
+                <argument>${build.output}</argument>
                 <argument>${project.version}</argument>
                 <argument>${project.build.outputTimestamp}</argument>
                 <argument>${maven.build.timestamp}</argument>

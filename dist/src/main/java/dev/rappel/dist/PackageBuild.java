@@ -22,22 +22,22 @@ public final class PackageBuild {
     private PackageBuild() {}
 
     /**
-     * @param args the project directory, the version, the timestamp for all files, the start time
-     *     of the build, and whether to build packages
+     * @param args the project directory, each module's output directory, the version, the timestamp for all files,
+     *     the start time of the build, and whether to build packages
      */
     public static void main(String[] args) throws Exception {
         Path project = Path.of(args[0]).toRealPath();
-        String version = args[1];
-        Instant time = Instant.parse(args[2]);
+        String version = args[2];
+        Instant time = Instant.parse(args[3]);
         Path target = project.resolve("dist/target");
         Path image = Files.createTempDirectory(target, IMAGE + "-");
-        new ProductImage(project, image).build(version, time);
+        new ProductImage(project, args[1], image).build(version, time);
         makeCurrent(target, image);
         // ./rappel compares against this time, so that a source saved during the build causes a
         // rebuild.
         Files.setLastModifiedTime(
-                Files.write(target.resolve("built"), new byte[0]), FileTime.from(Instant.parse(args[3])));
-        if (Boolean.parseBoolean(args[4])) {
+                Files.write(target.resolve("built"), new byte[0]), FileTime.from(Instant.parse(args[4])));
+        if (Boolean.parseBoolean(args[5])) {
             packages(project, image, version, time);
         }
     }

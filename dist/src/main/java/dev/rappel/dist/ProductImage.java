@@ -26,15 +26,18 @@ final class ProductImage {
 
     private final Path project;
     private final Path target;
+    private final Path cli;
     private final Path root;
     private final Path home;
 
     /**
+     * @param output each module's output directory, such as {@code target}
      * @param root an empty directory for the image
      */
-    ProductImage(Path project, Path root) {
+    ProductImage(Path project, String output, Path root) {
         this.project = project;
-        this.target = project.resolve("dist/target");
+        this.target = project.resolve("dist").resolve(output);
+        this.cli = project.resolve("cli").resolve(output);
         this.root = root;
         this.home = root.resolve("lib/rappel");
     }
@@ -73,7 +76,6 @@ final class ProductImage {
             sources.map(Path::toString).sorted().forEach(arguments::add);
         }
         run("javac", arguments.toArray(String[]::new));
-        Path cli = project.resolve("cli/target");
         List<Path> jars = new ArrayList<>(List.of(classes, cli.resolve("rappel-cli-" + version + ".jar")));
         for (String jar :
                 Files.readString(cli.resolve("libraries.classpath")).strip().split(":", -1)) {
