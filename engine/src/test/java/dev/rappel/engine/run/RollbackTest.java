@@ -291,8 +291,8 @@ final class RollbackTest {
         assertThat(trial.hosts.done()).endsWith("h1 again b", "h1 again a");
         assertThat(end.failure().orElseThrow().evidence()).contains("a does not stay up", "b does not stay up");
         assertThat(end.failure().orElseThrow().why())
-                .contains("b does not stay up")
-                .doesNotContain("a script ended with status");
+                .isEqualTo("it was told to; then: rolling back \"keep\" failed: b does not stay up;"
+                        + " rolling back \"keep\" failed: a does not stay up");
         assertThat(end.failure().orElseThrow().help()).isEqualTo("check h1 manually; tell it otherwise");
     }
 

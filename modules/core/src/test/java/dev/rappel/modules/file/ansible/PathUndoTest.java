@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.rappel.engine.module.Sha256;
 import dev.rappel.engine.module.Undo;
+import dev.rappel.engine.value.Value;
 import dev.rappel.modules.LoopbackServer;
 import dev.rappel.modules.file.archive.AnsibleUnarchiveModule;
 import dev.rappel.modules.file.download.AnsibleGetUrlModule;
@@ -148,7 +149,7 @@ class PathUndoTest extends UndoFixture {
         sh("printf %s '" + KEY + "' > key");
         Undo undo = change(copy, "dest: @/key, content: hunter2");
         assertThat(undo.toString())
-                .doesNotContain("Secret[", "hunter2")
+                .doesNotContain(Value.Secret.MASK, "hunter2")
                 .doesNotContain(Sha256.of("hunter2".getBytes(StandardCharsets.UTF_8)))
                 .doesNotContain(Sha256.of(KEY.getBytes(StandardCharsets.UTF_8)));
         assertThat(inspect(undo)).containsExactly("applied @/key");
