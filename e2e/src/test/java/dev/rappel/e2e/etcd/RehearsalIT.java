@@ -33,7 +33,6 @@ import org.junit.jupiter.api.Test;
 /** Rehearses on twins of a lab that stands for production, and checks that production notices nothing but reads. */
 @LabTest
 @Tag("versions")
-@Tag("slow")
 final class RehearsalIT {
     private static final String TWIN = "it-rehearsal-twin";
     private static final String PASSWORD = "correct-horse-7";
@@ -112,6 +111,7 @@ final class RehearsalIT {
         assertThat(rappel(roll, "report").err()).contains("no runs found");
     }
 
+    @Tag("slow")
     @Test
     void a_bundle_is_rehearsed_elsewhere_and_nothing_leaves_the_twin() throws Exception {
         TestRoll roll = production(ClusterSpec.of(3, OLD).style(ConfigStyle.FILE));
@@ -187,6 +187,7 @@ final class RehearsalIT {
         assertThat(LabLifecycle.ofThisUser().names()).doesNotContain(TWIN);
     }
 
+    @Tag("slow")
     @Test
     void an_upgrade_is_rolled_back_with_the_captured_binaries_and_a_kept_twin_is_upgraded_again() throws Exception {
         TestRoll roll = production(ClusterSpec.of(3, NEW).style(ConfigStyle.WRAPPER));
@@ -208,6 +209,7 @@ final class RehearsalIT {
         assertThat(Operator.exec(roll, "etcd1", "etcd --version")).contains(NEW.toString());
     }
 
+    @Tag("slow")
     @Test
     void a_cluster_with_a_learner_and_authentication_is_copied() throws Exception {
         TestRoll roll = production(ClusterSpec.of(1, OLD).withLearner());
@@ -224,6 +226,7 @@ final class RehearsalIT {
         assertThat(result.out()).contains("Rehearsal passed").containsPattern("etcd2 .* learner");
     }
 
+    @Tag("slow")
     @Test
     void a_memory_limit_that_the_old_version_exceeds_fails_the_rehearsal() throws Exception {
         TestRoll roll = production(ClusterSpec.of(3, OLD).style(ConfigStyle.DROPIN));
@@ -271,6 +274,7 @@ final class RehearsalIT {
         assertThat(roll.directory()).isDirectoryNotContaining("glob:**bundle*");
     }
 
+    @Tag("slow")
     @Test
     void an_outage_fails_the_rehearsal() throws Exception {
         TestRoll roll = production(ClusterSpec.of(3, OLD));
@@ -290,6 +294,7 @@ final class RehearsalIT {
         assertThat(result.out()).contains("Rehearsal failed", "lost its quorum");
     }
 
+    @Tag("slow")
     @Test
     void a_pending_restart_makes_only_a_playbook_that_would_perform_it_incomplete() throws Exception {
         TestRoll roll = production(ClusterSpec.of(1, OLD).style(ConfigStyle.ENV));
