@@ -1,0 +1,42 @@
+name: Slow tests
+
+on:
+  schedule:
+    - cron: "17 2 * * *"
+  workflow_dispatch:
+    inputs:
+      seed:
+        description: The seed of an earlier run; empty for a new one
+
+permissions:
+  contents: read
+
+jobs:
+  test:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 360
+    strategy:
+      fail-fast: false
+      matrix:
+        shard: [versions, maintenance, other]
+    steps:
+      - uses: actions/checkout@v4
+      - uses: actions/setup-java@v4
+        with:
+          distribution: temurin
+          java-version: "25"
+      - uses: actions/setup-go@v5
+        with:
+          go-version: "1.26"
+          cache: false
+      - uses: mamba-org/setup-micromamba@v2
+      - name: Run the shard as root, which the labs need
+        env:
+          SHARD: ${{ matrix.shard }}
+          SEED: ${{ inputs.seed }}
+        run: sudo env "PATH=$PATH" "JAVA_HOME=$JAVA_HOME" .ci/slow "$SHARD" "$SEED"
+      - if: failure()
+        uses: actions/upload-artifact@v4
+        with:
+          name: reports-${{ matrix.shard }}
+          path: "**/target/*-reports"
