@@ -19,7 +19,6 @@ import dev.rappel.engine.event.Event;
 import dev.rappel.engine.event.EventJson;
 import dev.rappel.engine.event.NextCommand;
 import dev.rappel.engine.event.NextCommands;
-import dev.rappel.engine.event.RecordedRun;
 import dev.rappel.engine.plan.Plan;
 import dev.rappel.engine.plan.planner.ObservedResult;
 import dev.rappel.engine.report.BlockedPlanText;
@@ -36,6 +35,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import picocli.CommandLine.Model.CommandSpec;
 
 /**
@@ -94,10 +94,9 @@ final class PlanAndRun {
     }
 
     /** Prints which run the command is about. */
-    void announce(String verb, RecordedRun previous) {
+    void announce(Function<RecordedRunText, String> line) {
         if (!output.json()) {
-            output.text(List.of(
-                    verb + " " + RecordedRunText.forStandardOutput(secrets()).line(previous), ""));
+            output.text(List.of(line.apply(RecordedRunText.forStandardOutput(secrets())), ""));
         }
     }
 

@@ -76,6 +76,11 @@ record RecordedRunText(OutputSanitizer style, ZoneId zone) {
             case RecordedRun.State.Ended(Optional<Failure> failure) ->
                 failure.map(Failure::what).orElse("done");
         };
-        return style.line(run.name() + "  " + run.plan().line() + ": " + state);
+        return title(run) + ": " + style.line(state);
+    }
+
+    /** Returns the name of a run and what it ran. */
+    String title(RecordedRun run) {
+        return style.line(run.name() + "  " + run.plan().line());
     }
 }

@@ -105,7 +105,7 @@ public final class ResumeCommand implements Callable<Integer> {
         if (named.run().isUndo()) {
             throw Failure.of(Failure.Kind.REFUSED, "no run to resume").why("the undo has finished");
         }
-        run.announce("resuming", previous.run());
+        run.announce(text -> "resuming " + text.line(previous.run()));
         SavedPlan plan = new SavedPlan(previous.journal(), previous.run().plan());
         return run.execute(
                 plan.playbooks(),

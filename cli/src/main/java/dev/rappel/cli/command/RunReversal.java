@@ -42,14 +42,15 @@ final class RunReversal {
                             "Nothing to undo: " + chain.getFirst().run().name() + " has no reversible changes left."));
             return ExitCode.DONE;
         }
-        run.announce("undoing", chain.getFirst().run());
+        // Without its state, which a resumed run may have superseded.
+        run.announce(text -> "undoing " + text.title(chain.getFirst().run()));
         return execute(given, limit, latest.run().undoableHosts());
     }
 
     /** Continues an undo that was stopped, has failed or was killed. */
     ExitCode resume(PlaybookOptions given) throws Failure, InterruptedException {
         List<String> hosts = chain.getLast().run().plan().resumed().undoing();
-        run.announce("resuming", chain.getLast().run());
+        run.announce(text -> "resuming " + text.line(chain.getLast().run()));
         return execute(given, Optional.of(String.join(",", hosts)), hosts);
     }
 

@@ -285,6 +285,7 @@ final class RollServiceIT {
                 .replace(directory.toString(), "SITE")
                 // Whether this line wraps depends on the length of the temporary directory's name.
                 .replaceAll("journal\\n +SITE", "journal SITE")
+                .replaceAll("\\n +journal SITE", "   journal SITE")
                 .replace(site.sshConfig().toString(), "LAB/ssh_config")
                 .replaceAll("20\\d\\d-\\d\\d-\\d\\dT[0-9:.]+Z", "TIME")
                 .replaceAll("\\d{8}-\\d{6}-[0-9A-Z]{3}\\b", "RUN")

@@ -47,6 +47,9 @@ public final class EventText implements RunText {
     /** The source locations of unnamed tasks, by play and task number. */
     private final Map<List<Integer>, String> unnamed = new HashMap<>();
 
+    /** The latest order of each partition. */
+    private final Map<Optional<String>, Event.OrderDecided> orders = new HashMap<>();
+
     private int play;
     private int hostWidth;
 
@@ -142,7 +145,8 @@ public final class EventText implements RunText {
     }
 
     private List<String> order(Event.OrderDecided order) {
-        if (order.hosts().size() < 2) {
+        Event.OrderDecided previous = orders.put(order.part(), order);
+        if (order.hosts().size() < 2 || (previous != null && continues(previous, order))) {
             return List.of();
         }
         String last =
@@ -150,6 +154,14 @@ public final class EventText implements RunText {
                         ? ""
                         : "   last: " + names(order.last());
         return List.of(style.paint(TextStyle.FAINT, part(order.part()) + "order: " + names(order.hosts()) + last));
+    }
+
+    /** Whether an order only lists the hosts that remain of the previous one. */
+    private static boolean continues(Event.OrderDecided previous, Event.OrderDecided order) {
+        int done = previous.hosts().size() - order.hosts().size();
+        return previous.play() == order.play()
+                && done >= 0
+                && previous.hosts().subList(done, previous.hosts().size()).equals(order.hosts());
     }
 
     private String part(Optional<String> part) {

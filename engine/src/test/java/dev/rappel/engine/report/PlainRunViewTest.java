@@ -88,6 +88,14 @@ final class PlainRunViewTest {
     }
 
     @Test
+    void the_order_is_printed_again_only_if_it_changes() {
+        for (String hosts : List.of("a b c d", "b c d", "d c")) {
+            view.on(new Event.OrderDecided(Instant.EPOCH, 0, Optional.empty(), List.of(hosts.split(" ")), List.of()));
+        }
+        assertThat(written()).containsExactly("order: a b c d", "order: d c");
+    }
+
+    @Test
     void a_terminal_wraps_between_fields_before_it_splits_one() {
         OutputSanitizer narrow = new OutputSanitizer(
                 new TerminalCapabilities(false, StandardCharsets.UTF_8, 40, true), new KnownSecrets());

@@ -123,6 +123,7 @@ public final class MemberStopModule implements Module<MemberStopArguments, Membe
     public Value.MapValue act(HostAccess host, ModuleCall<MemberStopArguments> call, Act act)
             throws Failure, InterruptedException {
         MemberScripts.all(host, act.subject() + " was not stopped", act.steps());
+        host.reportOutcome(act.subject() + " stopped");
         return ModuleCall.nothing();
     }
 
