@@ -4,5 +4,5 @@ reply: |
   tool=none
   me=0
 err: |
-  there is neither apt-get, dnf nor zypper
-fails: "cannot plan the package changes: there is neither apt-get, dnf nor zypper"
+  no supported package manager found (apt-get, dnf, zypper)
+fails: "cannot plan the package changes: no supported package manager found (apt-get, dnf, zypper)"

@@ -117,7 +117,7 @@ final class UndoCommandTest {
     void a_missing_backup_blocks_the_plan() throws Exception {
         run(List.of(EDIT), "-e", "rappel_undo_runs=0").expect(0);
 
-        assertThat(rappel("undo", "-y").expect(4).text()).contains("the backup of", "is gone");
+        assertThat(rappel("undo", "-y").expect(4).text()).contains("the backup of", "is missing");
         assertThat(read("two.conf")).isEqualTo("new\n");
     }
 

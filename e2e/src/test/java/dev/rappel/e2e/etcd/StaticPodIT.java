@@ -193,7 +193,7 @@ final class StaticPodIT {
         try {
             var restarted = playbook("run", "etcd-rolling-restart.yml", "-y", "-e", "etcd_restart_all=true");
             assertSucceeds(restarted);
-            assertThat(restarted.out().lines().filter(line -> line.contains("the API server was without etcd")))
+            assertThat(restarted.out().lines().filter(line -> line.contains("the API server had no etcd endpoint")))
                     .singleElement()
                     .asString()
                     .contains("etcd2", "systemd-socket-proxyd could not reach");

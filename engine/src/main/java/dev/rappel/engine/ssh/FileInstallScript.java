@@ -75,7 +75,7 @@ final class FileInstallScript {
           rights "$part"
           trap 'exit 1' HUP INT TERM PIPE
           "$1"
-          [ "$(stat -c %s "$part")" = "$size" ] || fail "not all of it arrived"
+          [ "$(stat -c %s "$part")" = "$size" ] || fail "the upload is incomplete"
           if [ "$owner" ]; then said=$(chown "$owner" "$part" 2>&1) || fail "$said"; fi
           said=$(chmod "$mode" "$part" 2>&1) || fail "$said"
           selinux=

@@ -32,7 +32,7 @@ for address in $addresses; do
     case $(ip route get "$address") in
         "local "*) ;;
         *" dev twin0 "*)
-            ping -n -q -c 1 -w 10 "$address" >/dev/null || fail "the twin's member at $address does not answer"
+            ping -n -q -c 1 -w 10 "$address" >/dev/null || fail "the twin's member at $address is unreachable"
             ;;
         *) fail "the route to $address leaves the twin" ;;
     esac

@@ -104,7 +104,7 @@ public final class UndoBlockers {
         if (!lost.isEmpty()) {
             return blocked(
                     entry,
-                    "the backup of " + String.join(", ", lost) + " is gone",
+                    "the backup of " + String.join(", ", lost) + " is missing",
                     "revert this change with a playbook, or exclude the host with -l");
         }
         return modified.isEmpty()

@@ -105,17 +105,17 @@ delay() {
 }
 
 case $verb:$fault in
-can:slow-network) netem || grep -q ' tun$' /proc/misc || no "this kernel has neither netem nor tunnels to delay packets with" ;;
+can:slow-network) netem || grep -q ' tun$' /proc/misc || no "cannot delay packets: the kernel supports neither netem nor TUN devices" ;;
 can:narrow-network)
-    tc qdisc add dev lo root tbf rate 1gbit burst 1mb latency 1ms 2>/dev/null || no "this kernel has no tbf: it cannot hold traffic to a rate"
+    tc qdisc add dev lo root tbf rate 1gbit burst 1mb latency 1ms 2>/dev/null || no "cannot limit bandwidth: the kernel does not support the tbf qdisc"
     tc qdisc del dev lo root ;;
-can:cut-*) nft list tables >/dev/null 2>&1 || no "this kernel has no nftables" ;;
+can:cut-*) nft list tables >/dev/null 2>&1 || no "the kernel does not support nftables" ;;
 can:slow-disk)
-    disk >/dev/null || no "what Docker keeps this host on is no disk whose speed can be limited"
-    old_groups || [ -w /sys/fs/cgroup/cgroup.subtree_control ] || no "this kernel gives the host no say over its disk's speed" ;;
+    disk >/dev/null || no "cannot throttle the disk: Docker's storage is not on a block device"
+    old_groups || [ -w /sys/fs/cgroup/cgroup.subtree_control ] || no "cannot throttle the disk: the cgroup I/O controller is not available to the host" ;;
 can:fill-disk)
-    [ -e "$4" ] || no "there is no $4 on the host"
-    [ "$(mount_of "$4")" != / ] || no "$4 is on this machine's own disk, which is not filled; give the host a small disk there" ;;
+    [ -e "$4" ] || no "$4 does not exist on the host"
+    [ "$(mount_of "$4")" != / ] || no "refusing to fill $4, which is on this machine's own disk; create the lab with --small-disk $4=SIZE" ;;
 can:*) ;;
 
 make:cut-off) cut fault_cut_off drop drop ;;

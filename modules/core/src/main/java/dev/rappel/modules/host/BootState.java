@@ -68,14 +68,14 @@ public record BootState(String id, boolean root, String system, List<String> nee
         echo "system=$(systemctl is-system-running 2>/dev/null)"
         if [ "$needed" = true ]; then
           for f in /run/reboot-required /run/reboot-needed; do
-            [ ! -e "$f" ] || echo "needs=$f is there"
+            [ ! -e "$f" ] || echo "needs=$f exists"
           done
           echo "kernel=$(uname -r)"
           for f in /boot/vmlinuz-[0-9]* /boot/Image-[0-9]*; do
             [ ! -e "$f" ] || echo "installed=${f#*-}"
           done
           ! command -v dnf > /dev/null || case $(dnf -q needs-restarting -r 2>/dev/null) in
-          *"Reboot is required"*) echo "needs=dnf says so" ;;
+          *"Reboot is required"*) echo "needs=dnf needs-restarting reports it" ;;
           esac
         fi
         echo units

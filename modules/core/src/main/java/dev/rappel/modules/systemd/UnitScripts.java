@@ -207,7 +207,7 @@ final class UnitScripts {
                   systemctl restart -- "$u" || exit
                   sleep 0.5
                   load
-                  [ "$state" = active ] || { echo "$u does not stay up" >&2; exit 1; }
+                  [ "$state" = active ] || { echo "$u did not stay active" >&2; exit 1; }
                   remember
                   IFS=" $nl"
                   [ ! -s "$with" ] || systemctl start -- $(cat "$with") || exit

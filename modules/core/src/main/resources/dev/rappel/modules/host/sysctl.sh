@@ -2,7 +2,7 @@
 # $1 is the operation; its parameters are listed at each one.
 operation=$1
 shift
-command -v sysctl > /dev/null || { echo 'this host has no sysctl' >&2; exit 127; }
+command -v sysctl > /dev/null || { echo 'sysctl is not installed' >&2; exit 127; }
 case $operation in
 read) # names; also reports whether the first one can be set
   for name in "$@"; do

@@ -130,7 +130,7 @@ restore-policy) restore_policy ;;
 request-refresh) mkdir -p ${pending%/*} && : > $pending ;;
 cancel-refresh) rm -f $pending ;;
 sources) # text; prints the one-line source files that contain it
-  [ -d /etc/apt ] || { echo 'this host has no apt' >&2; exit 127; }
+  [ -d /etc/apt ] || { echo 'apt is not installed' >&2; exit 127; }
   [ ! -e $pending ] || echo pending
   set +f
   grep -lsF -e "$1" /etc/apt/sources.list /etc/apt/sources.list.d/*.list

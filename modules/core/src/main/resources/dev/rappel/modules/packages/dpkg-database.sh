@@ -1,7 +1,7 @@
 # shellcheck shell=sh
 # Prints what dpkg and apt's state files know, without starting apt. The parameters are constraints: NAME>=VERSION.
 if [ ! -f /var/lib/dpkg/status ] || ! command -v apt-get > /dev/null; then
-  echo 'this host has no apt-get' >&2
+  echo 'apt-get is not installed' >&2
   exit 127
 fi
 stamp=/var/lib/apt/periodic/update-success-stamp

@@ -271,7 +271,7 @@ case $what/$tool in
 busy/*) busy ;;
 back/*) back "$@" ;;
 */none)
-  echo "there is neither apt-get, dnf nor zypper" >&2
+  echo "no supported package manager found (apt-get, dnf, zypper)" >&2
   exit 127
   ;;
 age/*)

@@ -20,5 +20,5 @@ while :; do
   sleep 0.1
 done
 journalctl -q --no-pager -o cat -n 10 -u "$unit" >&2
-echo "$unit stopped when it was reloaded" >&2
+echo "$unit exited during the reload" >&2
 exit 1

@@ -235,7 +235,7 @@ class FilesHereTest {
         ModuleCall<CopyArguments> call = content("app.conf", "bad\n", "0644", Optional.of("grep -q good %s"));
         assertThatThrownBy(() -> Rounds.run(host, copy, call))
                 .isInstanceOf(Failure.class)
-                .hasMessageContaining("does not accept the new file");
+                .hasMessageContaining("rejected the new file");
         assertThat(there).hasContent("good\n");
         ModuleCall<CopyArguments> good = content("app.conf", "very good\n", "0644", Optional.of("grep -q good %s"));
         var round = Rounds.run(host, copy, good);
@@ -423,7 +423,7 @@ class FilesHereTest {
         assertThat(Rounds.diff(host, copy, call)).isInstanceOf(Change.None.class);
         Files.writeString(source, "8");
         assertThatThrownBy(() -> Rounds.run(host, copy, call))
-                .hasStackTraceContaining("the 'validate' command does not accept");
+                .hasStackTraceContaining("the 'validate' command rejected");
         assertThat(dest).hasContent("7");
         Files.writeString(source, "78");
         Rounds.undo(host, Rounds.run(host, copy, call).undo());

@@ -358,7 +358,7 @@ class FilesIT {
                     Optional.empty(),
                     Optional.empty()));
             assertThatThrownBy(() -> Rounds.run(root, file, gone))
-                    .hasMessageContaining("/srv/root/data is mounted there");
+                    .hasMessageContaining("/srv/root/data is a mount point");
             assertThat(out("cat /srv/own/f /srv/root/data/f")).isEqualTo("precious\nprecious\n");
         } finally {
             out("umount /srv/root/data; rm -r /srv/own /srv/root");

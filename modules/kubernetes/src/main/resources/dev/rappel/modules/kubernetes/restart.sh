@@ -3,7 +3,7 @@
 grace=30 # the kubelet's own default
 old=$(processes "$1" | head -n 1)
 if [ "$2" != pod ]; then exec systemctl restart -- "$2"; fi
-systemctl -q is-active kubelet || { echo "kubelet is not running, so it would not start $1 again"; exit 1; }
+systemctl -q is-active kubelet || { echo "kubelet is not running, so it would not restart $1"; exit 1; }
 [ -z "$old" ] || kill "${old% *}"
 waited=0
 while [ $waited -lt $(($3 * 4)) ]; do
@@ -14,5 +14,5 @@ while [ $waited -lt $(($3 * 4)) ]; do
   # An API server waits a minute for its watchers to leave, while it no longer accepts connections.
   if [ -n "$new" ] && [ $waited = $((grace * 4)) ]; then kill -KILL "${new% *}"; fi
 done
-echo "the kubelet has not started $1 again after $3s; see journalctl -u kubelet"
+echo "kubelet did not restart $1 within $3s; see journalctl -u kubelet"
 exit 1

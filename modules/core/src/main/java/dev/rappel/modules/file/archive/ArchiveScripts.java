@@ -7,7 +7,7 @@ final class ArchiveScripts {
     private ArchiveScripts() {}
 
     private static final String NEEDS_UNZIP = """
-        command -v unzip >/dev/null || { echo "a zip needs 'unzip', which is not installed" >&2; exit 127; }
+        command -v unzip >/dev/null || { echo "unzip is not installed; it is required for zip archives" >&2; exit 127; }
         """;
 
     /**

@@ -47,7 +47,7 @@ final class DownloadScripts {
             printf '%s' "$wget" >"$1" &&
               printf '%s\\n' "$url" | wget -nv --tries=1 --config="$1" -O - -i -
           else
-            echo "this host has neither curl nor wget: install one of them, or send the file with 'copy'" >&2
+            echo "neither curl nor wget is installed: install one of them, or send the file with 'copy'" >&2
             return 127
           fi
         }
@@ -107,7 +107,7 @@ final class DownloadScripts {
         if [ -n "$url" ]; then
           want=$(get "$part.rc") || { rc=$?; clean; exit $rc; }
           want=$(printf '%s\\n' "$want" | published "$name" "$algorithm")
-          [ -n "$want" ] || fail "the file that 'checksum' names has no hash of $name"
+          [ -n "$want" ] || fail "the checksum file has no entry for $name"
         fi
         curl=$1 wget=$2 url=$3
         get "$part.rc" >"$part" || { rc=$?; clean; exit $rc; }
@@ -117,7 +117,7 @@ final class DownloadScripts {
           is=$("${algorithm}sum" <"$part") || exit
           is=${is%% *}
         fi
-        [ "${want:-$is}" = "$is" ] || fail "the server gave a file with the $algorithm $is, not $want"
+        [ "${want:-$is}" = "$is" ] || fail "checksum mismatch: got $algorithm $is, expected $want"
         { [ -z "$7" ] || chown -- "$7" "$part"; } && chmod -- "$6" "$part" || exit
         # Without -d uutils (Ubuntu since 25.10) flushes the whole machine.
         sync -d -- "$part" 2>/dev/null || :

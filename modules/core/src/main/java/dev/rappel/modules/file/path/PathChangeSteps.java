@@ -90,7 +90,7 @@ public final class PathChangeSteps {
         use_host_locale
         "$@" < /dev/null && exit
         rc=$?
-        echo "the 'validate' command does not accept the new file: status $rc; the old one is still in place" >&2
+        echo "the 'validate' command rejected the new file (exit status $rc); the file was not replaced" >&2
         exit $rc
         """;
 

@@ -5,7 +5,7 @@ directory=$1 subject=$2 source=$3 replaced=$4
 shift 4
 search "$notes" || exit 0
 if [ ! -f "$backup.original" ] || { [ "$replaced" -gt 0 ] && [ ! -f "$backup.tar" ]; }; then
-  [ ! -f "$backup.written" ] || { echo "the backup of $directory is gone" >&2; exit 1; }
+  [ ! -f "$backup.written" ] || { echo "the backup of $directory is missing" >&2; exit 1; }
   # The extraction has not begun.
   discard
   exit

@@ -4,7 +4,7 @@ exists "$1" || exit 0
 allocate "$1"
 findmnt -lno TARGET | while IFS= read -r mounted; do
   case $mounted/ in "$at/${1##*/}"/*)
-    echo "$mounted is mounted there: unmount it first" >&2
+    echo "$mounted is a mount point: unmount it first" >&2
     exit 1
     ;;
   esac

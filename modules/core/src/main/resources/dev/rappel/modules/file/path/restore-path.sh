@@ -34,7 +34,7 @@ elif [ "${before%%:*}" = link ]; then
   if is_superseded || { [ -L "$path" ] && ! is_as_written; }; then exit 0; fi
   make_way && make_link "$path" "${before#link:}" || exit
 else
-  echo "the backup of $path is gone" >&2
+  echo "the backup of $path is missing" >&2
   exit 1
 fi
 discard || exit

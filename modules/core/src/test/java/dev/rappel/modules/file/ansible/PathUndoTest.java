@@ -118,8 +118,8 @@ class PathUndoTest extends UndoFixture {
         sh("echo again > g; touch -d yesterday g; rm -r " + state + "/backup");
         assertThat(inspect(replaced)).containsExactly("no_backup @/f", "applied @/f");
         assertThat(inspect(removed)).contains("no_backup @/g");
-        assertThatThrownBy(() -> undo(replaced)).hasStackTraceContaining("is gone");
-        assertThatThrownBy(() -> undo(removed)).hasStackTraceContaining("is gone");
+        assertThatThrownBy(() -> undo(replaced)).hasStackTraceContaining("is missing");
+        assertThatThrownBy(() -> undo(removed)).hasStackTraceContaining("is missing");
         assertThat(sh("cat f g")).isEqualTo("newagain");
     }
 
@@ -212,7 +212,7 @@ class PathUndoTest extends UndoFixture {
         Undo undo = change(unarchive, EXTRACT);
         sh("find " + state + " -name '*.tar' -delete");
         assertThat(inspect(undo)).containsExactly("no_backup @/d/");
-        assertThatThrownBy(() -> undo(undo)).hasStackTraceContaining("is gone");
+        assertThatThrownBy(() -> undo(undo)).hasStackTraceContaining("is missing");
         assertThat(sh("cat d/old d/a | xargs")).isEqualTo("new a");
     }
 }

@@ -136,7 +136,7 @@ class GetUrlHereTest {
         Path file = Files.writeString(directory.resolve("f"), "old\n");
         LocalHost host = with(program);
         assertThatThrownBy(() -> Rounds.run(host, module, call("/", ", checksum: 'sha256:" + "0".repeat(64) + "'")))
-                .hasStackTraceContaining("the server gave a file with the sha256 " + Sha256.of(CONTENT));
+                .hasStackTraceContaining("checksum mismatch: got sha256 " + Sha256.of(CONTENT));
         assertThatThrownBy(() -> Rounds.run(host, module, call("/none", ", force: true")))
                 .hasStackTraceContaining("404");
         assertThat(file).hasContent("old\n");
@@ -185,10 +185,10 @@ class GetUrlHereTest {
         assertThat(Rounds.diff(with(), module, published("sha256"))).isInstanceOf(Change.Some.class);
         sums = "1".repeat(64) + "  app.tar\n";
         assertThatThrownBy(() -> Rounds.run(host, module, published("sha256")))
-                .hasStackTraceContaining("a file with the sha256 " + hash + ", not 111");
+                .hasStackTraceContaining("got sha256 " + hash + ", expected 111");
         sums = hash + "  other\n";
         assertThatThrownBy(() -> Rounds.run(host, module, published("sha256")))
-                .hasStackTraceContaining("has no hash of app.tar");
+                .hasStackTraceContaining("has no entry for app.tar");
         assertThat(directory.toFile().list()).containsExactly("f");
     }
 
@@ -232,7 +232,7 @@ class GetUrlHereTest {
     @Test
     void a_host_without_a_program_for_it_says_so() {
         assertThatThrownBy(() -> Rounds.run(with(), module, call("/", "")))
-                .hasStackTraceContaining("this host has neither curl nor wget");
+                .hasStackTraceContaining("neither curl nor wget is installed");
         assertThat(directory).isEmptyDirectory();
     }
 

@@ -93,7 +93,7 @@ class EditsHereTest {
         Path file = Files.writeString(directory.resolve("f"), "good\n");
         assertThatThrownBy(() ->
                         Rounds.run(host, lineinfile, line("line: bad, regexp: good, validate: 'grep -q good %s'")))
-                .hasMessageContaining("does not accept the new file");
+                .hasMessageContaining("rejected the new file");
         assertThat(file).hasContent("good\n");
     }
 

@@ -34,7 +34,7 @@ final class JournalExplainerTest {
     @Test
     void a_binary_older_than_its_data_suggests_a_cancelled_downgrade() {
         String log = """
-            why it ended right after its start
+            why it exited right after starting
             {"level":"fatal","msg":"discovery failed","error":"version \\"3.7.0\\" is not supported"}
             """;
         Failure failure = JournalExplainer.failure("n2", "etcd.service", new ScriptResult(3, log, ""));
@@ -106,9 +106,9 @@ final class JournalExplainerTest {
     void a_rollback_also_takes_the_reason_from_the_journal() {
         ScriptResult old = new ScriptResult(
                 3,
-                "why it ended right after its start\npanic: disk is gone\n",
-                "etcd.service: it ended right after its start");
-        assertThat(JournalExplainer.why(old)).isEqualTo("it ended right after its start: panic: disk is gone");
+                "why it exited right after starting\npanic: disk is gone\n",
+                "etcd.service: it exited right after starting");
+        assertThat(JournalExplainer.why(old)).isEqualTo("it exited right after starting: panic: disk is gone");
         ScriptResult other = new ScriptResult(4, "flanneld.service\nwhy it ran before\npanic: no lease\n", "");
         assertThat(JournalExplainer.why(other)).isEqualTo("flanneld.service: it ran before: panic: no lease");
     }
@@ -122,7 +122,7 @@ final class JournalExplainerTest {
     @Test
     void ignores_log_lines_of_the_previous_process() {
         String log = """
-            why it ended right after its start
+            why it exited right after starting
             {"level":"info","msg":"closed etcd server"}
             Starting etcd.service - etcd...
             panic: oh
@@ -137,7 +137,7 @@ final class JournalExplainerTest {
         assertThat(JournalExplainer.failure(
                         "n2",
                         "etcd.service",
-                        new ScriptResult(3, "why it ended right after its start\npanic: oh\n", "")))
-                .hasMessage("etcd.service on n2 is not serving: it ended right after its start: panic: oh");
+                        new ScriptResult(3, "why it exited right after starting\npanic: oh\n", "")))
+                .hasMessage("etcd.service on n2 is not serving: it exited right after starting: panic: oh");
     }
 }

@@ -177,7 +177,7 @@ final class MemberModulesIT {
         Failure failure = catchThrowableOfType(
                 Failure.class, () -> starts.act(host, start, change.acts().getFirst()));
         assertThat(failure).isNotNull();
-        assertThat(failure.why()).contains("ended right after its start").contains("3.7.0");
+        assertThat(failure.why()).contains("exited right after starting").contains("3.7.0");
 
         Undo.Steps startBack = (Undo.Steps) starts.undo(stale, start, change);
         assertThat(denial(checkpoint)).isEmpty();
@@ -301,11 +301,11 @@ final class MemberModulesIT {
         var _ = MemberScripts.one(host, "slow", MemberScripts.start(TIMEOUT, "slow.service", "30", "start"));
         assertThat(host.run(Script.of(SHOW, TIMEOUT)).out())
                 .contains("ActiveState=active", "NRestarts=0", "TimeoutStartUSec=3s");
-        assertThat(tooSlow("restart").why()).contains("it did not serve within 4 s");
+        assertThat(tooSlow("restart").why()).contains("it did not become ready within 4s");
         assertThat(host.run(Script.of(SHOW, TIMEOUT)).out())
                 .contains("ActiveState=inactive", "TimeoutStartUSec=3s", "NeedDaemonReload=no");
 
-        assertThat(tooSlow("back").why()).contains("it goes on starting");
+        assertThat(tooSlow("back").why()).contains("the unit is still starting");
         // The timeout override is removed even though nothing waits for the start any more.
         var _ = outputOf(
                 "timeout 20 sh -c 'until systemctl show slow | grep -q TimeoutStartUSec=3s;" + " do sleep 0.1; done'");
@@ -349,7 +349,7 @@ final class MemberModulesIT {
         var _ = outputOf("touch /run/broken");
         Failure failure =
                 catchThrowableOfType(Failure.class, () -> MemberScripts.one(host, "needed", started("restart")));
-        assertThat(failure.why()).contains("it ended right after its start");
+        assertThat(failure.why()).contains("it exited right after starting");
         assertThat(outputOf(states)).isEqualTo("failed inactive inactive inactive inactive ");
 
         var _ = MemberScripts.one(host, "needed", started("stop"));

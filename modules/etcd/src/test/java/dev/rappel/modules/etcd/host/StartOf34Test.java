@@ -26,9 +26,9 @@ final class StartOf34Test {
         Failure failure = JournalExplainer.failure(
                 "h1",
                 "etcd.service",
-                new ScriptResult(3, "why it ended right after its start\n" + Trace34.text(WITHOUT), ""));
+                new ScriptResult(3, "why it exited right after starting\n" + Trace34.text(WITHOUT), ""));
         assertThat(failure)
-                .hasMessage("etcd.service on h1 is not serving: it ended right after its start: invalid"
+                .hasMessage("etcd.service on h1 is not serving: it exited right after starting: invalid"
                         + " downgrade; (current version: 3.4.45 is lower than determined"
                         + " cluster version: 3.5).");
         assertThat(failure.evidence()).contains("set the initial cluster version to 3.5");

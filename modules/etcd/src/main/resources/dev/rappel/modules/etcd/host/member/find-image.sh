@@ -4,7 +4,7 @@
 has_image "$1" && exit 0
 if ! command -v ctr > /dev/null; then
   has_crictl && exit 0
-  echo "the host has neither crictl nor ctr"
+  echo "neither crictl nor ctr is installed"
   exit 3
 fi
 if containerd config dump 2>/dev/null | grep -q '^ *endpoint = \[.'; then exit 0; fi

@@ -5,7 +5,7 @@ if [ -f "$1" ]; then found=$1; else
   for f in "$1"*/etcd; do [ -x "$f" ] && found=$f; done
 fi
 if [ -z "$found" ]; then
-  echo "no staged program under $1*; its options were checked against the tables only"
+  echo "no staged binary under $1*; the options were only checked against the built-in tables"
   exit 0
 fi
 shift

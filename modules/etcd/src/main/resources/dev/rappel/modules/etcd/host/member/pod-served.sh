@@ -2,7 +2,7 @@
 # Fails with the member's last log lines if it has exited.
 find_manifest
 [ -z "$pid" ] || exit 0
-echo "why it exited right after its start"
+echo "why it exited right after starting"
 locate_logs "$manifest"
 log=$(pod_logs | head -n 1)
 [ -z "$log" ] || print_log "$log"

@@ -51,7 +51,7 @@ start_bridge() {
   for proxy in /usr/lib/systemd/systemd-socket-proxyd /lib/systemd/systemd-socket-proxyd ''; do [ ! -x "$proxy" ] || break; done
   [ -d "$pods/$uid" ] || return 0
   if [ -z "$proxy" ]; then
-    note="the API server was without etcd meanwhile, because systemd-socket-proxyd is not installed"
+    note="the API server had no etcd endpoint during the restart, because systemd-socket-proxyd is not installed"
     return 0
   fi
   for other in $(member_etcdctl member list | awk -F ', ' -v own="$(flag advertise-client-urls)" \
@@ -60,7 +60,7 @@ start_bridge() {
     stop_bridge
     printf '%s\n' "$1" > /run/$bridge_unit.sh
     if ! can_forward "$other"; then
-      note="the API server was without etcd meanwhile, because systemd-socket-proxyd could not reach $other"
+      note="the API server had no etcd endpoint during the restart, because systemd-socket-proxyd could not reach $other"
       [ ! -e /sys/fs/selinux/enforce ] || note="$note (SELinux may forbid it)"
       return 0
     fi
@@ -133,9 +133,9 @@ while [ -z "$why" ]; do
   fi
   # One failed start is tolerated: the bridge may have released the port too late.
   if [ -z "$pid" ] && [ "$(echo "$new_logs" | wc -l)" -gt 1 ]; then
-    why="it exited right after its start"
+    why="it exited right after starting"
   elif [ "$(now)" -ge "$end" ]; then
-    why="it did not serve in time; a member serves once a majority is running"
+    why="it did not become ready in time; a member needs a quorum to become ready"
   fi
 done
 rm -f -- "$replaced"

@@ -10,6 +10,6 @@ log=$(journalctl -q -o cat --no-pager -n 200 -u "$u" 2>/dev/null)
 systemctl --no-block stop "$u"
 # What requires it is stopped with it, and is to run again with the next start.
 mv -f "/run/rappel/requires/$u.done" "/run/rappel/requires/$u" 2>/dev/null
-printf 'why %s\n' "it ended right after its start"
+printf 'why %s\n' "it exited right after starting"
 printf '%s\n' "$log"
 exit 3

@@ -60,7 +60,7 @@ again() {
   said=$(timeout "$limit" systemctl start "$@" 2>&1)
   for d in "$@"; do
     case $(systemctl is-active "$d") in inactive | failed | deactivating)
-      printf '%s\nwhy it requires %s, and ran before that was stopped\n%s\n' "$d" "$u" "$said"
+      printf '%s\nwhy it was stopped as a dependent of %s and failed to start again\n%s\n' "$d" "$u" "$said"
       timeout 10 journalctl --sync 2>/dev/null
       journalctl -q -o cat --no-pager -n 20 -u "$d" 2>/dev/null
       exit 4
@@ -100,18 +100,18 @@ while :; do
     began=$t
     [ "$t" -ge "$end" ] || continue
     systemctl --no-block stop "$u"
-    echo "$u did not stop within $stops s"
+    echo "$u did not stop within ${stops}s"
     exit 1
   fi
   if [ "$main" != "$old" ] || [ "$job" = 0 ]; then
     case $active/$sub/$restarts in
     active/running/* | active/exited/*) break ;;
-    failed/* | */auto-restart/* | */*/[1-9]*) why="it ended right after its start"; break ;;
-    inactive/*) [ "$job" != 0 ] || { why="it ended by itself"; break; } ;;
+    failed/* | */auto-restart/* | */*/[1-9]*) why="it exited right after starting"; break ;;
+    inactive/*) [ "$job" != 0 ] || { why="it exited without an error"; break; } ;;
     esac
   fi
   if [ "$t" -ge $((began + $2)) ]; then
-    why="it did not serve within $2 s; a member serves once a majority does"
+    why="it did not become ready within $2s; a member needs a quorum to become ready"
     break
   fi
   [ -n "$patient" ] || [ "$t" -lt $((began + 2)) ] || patience "$(($2 + 10))s"
@@ -131,7 +131,7 @@ elif [ "$active" = activating ]; then
   # member serves; systemd before 231 keeps it until the host is started anew.
   patience infinity "ExecStartPost=-+/bin/sh -c 'rm -f $drop/99-rappel-start.conf; rmdir $drop; systemctl --no-block daemon-reload'"
   trap - EXIT
-  why="$why; it goes on starting"
+  why="$why; the unit is still starting"
 fi
 printf 'why %s\n' "$why"
 [ -z "$keep" ] || echo "$u: $why" >&2
