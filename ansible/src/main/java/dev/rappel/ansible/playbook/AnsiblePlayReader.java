@@ -198,6 +198,7 @@ final class AnsiblePlayReader {
             place.variables().play().add(playbook.files().variables(found));
             definitions.addAll(playbook.files().definitions(found));
         }
+        playbook.checkSpelling(definitions);
     }
 
     private static Optional<List<String>> evaluate(YamlNode name, StaticValues statics, Place place) {

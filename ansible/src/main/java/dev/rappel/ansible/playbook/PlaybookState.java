@@ -2,6 +2,8 @@ package dev.rappel.ansible.playbook;
 
 import dev.rappel.ansible.jinja.LocalFiles;
 import dev.rappel.ansible.vars.PlaybookVariables;
+import dev.rappel.engine.inventory.ConnectionVariables;
+import dev.rappel.engine.inventory.InventoryVariable;
 import dev.rappel.engine.playbook.model.PlaybookErrorCode;
 import dev.rappel.engine.playbook.model.Task;
 import dev.rappel.engine.playbook.read.PlaybookContext;
@@ -10,6 +12,7 @@ import dev.rappel.engine.text.DiagnosticCollector;
 import dev.rappel.engine.text.SourceSpan;
 import dev.rappel.engine.value.Vault;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -56,6 +59,11 @@ final class PlaybookState {
 
     YamlFiles files() {
         return files;
+    }
+
+    /** Warns about misspelled connection variables. */
+    void checkSpelling(List<InventoryVariable> definitions) {
+        definitions.forEach(variable -> ConnectionVariables.checkSpelling(variable, problems));
     }
 
     /** Whether {@code --tags} and {@code --skip-tags} select a task with these tags. */

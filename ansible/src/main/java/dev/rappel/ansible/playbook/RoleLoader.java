@@ -20,7 +20,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Loads roles with their variables and dependencies. */
-record RoleLoader(RoleFinder finder, YamlFiles files, StaticValues statics) {
+record RoleLoader(RoleFinder finder, PlaybookState playbook, StaticValues statics) {
 
     /** Loads a role that a play lists or another role depends on. */
     RoleUse load(YamlNode node, Place place) throws Refusal {
@@ -85,6 +85,8 @@ record RoleLoader(RoleFinder finder, YamlFiles files, StaticValues statics) {
         for (YamlNode dependency : Nodes.elements(meta, "dependencies")) {
             dependencies.add(load(dependency, place, Optional.of(role), chain));
         }
+        playbook.checkSpelling(YamlFiles.definitions(entry));
+        playbook.checkSpelling(YamlFiles.definitionsIn(params));
         Value identifying = UntypedDecoder.fromNode(Nodes.only(
                 entry, one -> Set.of("when", "tags", "vars").contains(one.key().text())));
         return new RoleUse(
@@ -109,14 +111,15 @@ record RoleLoader(RoleFinder finder, YamlFiles files, StaticValues statics) {
     /** Returns a file of the role's {@code meta} directory. */
     Optional<YamlNode.Mapping> metadata(Role role, String name) throws Refusal {
         Optional<Path> file = role.file("meta", name);
-        Optional<YamlNode> root = file.isPresent() ? files.document(file.get()) : Optional.empty();
+        Optional<YamlNode> root = file.isPresent() ? playbook.files().document(file.get()) : Optional.empty();
         return root.isPresent() ? Optional.of(Nodes.mapping(root.get(), "a role's metadata")) : Optional.empty();
     }
 
     private List<Layer> variables(Role role, String directory, String name, SourceSpan span) throws Refusal {
         List<Layer> layers = new ArrayList<>();
         for (Path file : role.variableFiles(directory, name)) {
-            layers.add(files.variables(file));
+            layers.add(playbook.files().variables(file));
+            playbook.checkSpelling(playbook.files().definitions(file));
         }
         if (layers.isEmpty() && !name.equals(RoleUse.EntryFiles.MAIN)) {
             throw new Refusal(YamlFiles.missing(role.path().resolve(directory) + "/" + name, span));

@@ -57,9 +57,7 @@ final class TaskExpander {
         this.roles = new RoleExpander(
                 this,
                 new RoleLoader(
-                        new RoleFinder(context.ansible(), playbookDirectory, playbook.files()),
-                        playbook.files(),
-                        statics));
+                        new RoleFinder(context.ansible(), playbookDirectory, playbook.files()), playbook, statics));
     }
 
     PlaybookState playbook() {
@@ -130,6 +128,7 @@ final class TaskExpander {
 
     private void expand(YamlNode.Mapping node, Place outer) throws Refusal {
         Place place = outer.inside(node);
+        playbook.checkSpelling(YamlFiles.definitions(node));
         if (isBlock(node)) {
             attempt(place, Nodes.start(node), () -> expandBlock(node, place));
             return;

@@ -10,6 +10,8 @@ import dev.rappel.ansible.vars.Evaluable;
 import dev.rappel.ansible.vars.HostScope;
 import dev.rappel.ansible.vars.Layer;
 import dev.rappel.ansible.vars.Templates;
+import dev.rappel.engine.inventory.VariableFile;
+import dev.rappel.engine.text.DiagnosticCollector;
 import dev.rappel.engine.value.Value;
 import dev.rappel.engine.value.YamlNode;
 import dev.rappel.engine.value.YamlNodes;
@@ -135,6 +137,13 @@ record VariableIncludes(TaskExpander expander) {
                         .map(Selection.Choice::target)
                         .distinct()
                         .toList();
+        if (namespace.isEmpty()) {
+            // Not through YamlFiles, which would make the plan depend on files that no host chooses.
+            possible.stream()
+                    .flatMap(String::lines)
+                    .forEach(file -> expander.playbook()
+                            .checkSpelling(VariableFile.read(Path.of(file), new DiagnosticCollector())));
+        }
         return new Included(
                 selection.key(), namespace, possible, expander.playbook().files());
     }

@@ -8,8 +8,8 @@ import dev.rappel.ansible.vars.HostScope;
 import dev.rappel.ansible.vars.JinjaExpression;
 import dev.rappel.ansible.vars.Layer;
 import dev.rappel.ansible.vars.Templates;
+import dev.rappel.engine.inventory.ConnectionVariables;
 import dev.rappel.engine.inventory.VariableOrigin;
-import dev.rappel.engine.inventory.connection.ConnectionSettings;
 import dev.rappel.engine.text.Diagnostic;
 import dev.rappel.engine.text.SourceSpan;
 import dev.rappel.engine.value.Value;
@@ -33,7 +33,7 @@ public final class Connection {
     /** Refuses a variable that would change a host's connection in the middle of a run. */
     public static void rejectChange(YamlNode.Entry variable) throws Refusal {
         String name = variable.key().text();
-        if (ConnectionSettings.VARIABLES.contains(name) && !PER_TASK.contains(name)) {
+        if (ConnectionVariables.NAMES.contains(name) && !PER_TASK.contains(name)) {
             throw Refusal.unsupported(
                             "setting `" + name + "` during a play",
                             variable.key().span())

@@ -1,7 +1,7 @@
 package dev.rappel.ansible.vars;
 
 import dev.rappel.ansible.jinja.Binding;
-import dev.rappel.engine.inventory.connection.ConnectionSettings;
+import dev.rappel.engine.inventory.ConnectionVariables;
 import dev.rappel.engine.text.Diagnostic;
 import dev.rappel.engine.value.Value;
 import java.util.Collection;
@@ -36,7 +36,7 @@ public final class Facts {
             if (!name.startsWith(PREFIX)) {
                 return isOtherFact(name) ? other(name, scope) : Optional.empty();
             }
-            return ConnectionSettings.VARIABLES.contains(name)
+            return ConnectionVariables.NAMES.contains(name)
                     ? Optional.empty()
                     : gathered(name.substring(PREFIX.length()), scope);
         }

@@ -6,11 +6,11 @@ import dev.rappel.cli.terminal.CommandOutput;
 import dev.rappel.engine.fleet.FleetRequest;
 import dev.rappel.engine.fleet.Revision;
 import dev.rappel.engine.fleet.Shard;
+import dev.rappel.engine.inventory.ConnectionVariables;
 import dev.rappel.engine.inventory.Host;
 import dev.rappel.engine.inventory.Inventory;
 import dev.rappel.engine.inventory.InventoryVariable;
 import dev.rappel.engine.inventory.cluster.Fleet;
-import dev.rappel.engine.inventory.connection.ConnectionSettings;
 import dev.rappel.engine.inventory.pattern.HostLimit;
 import dev.rappel.engine.inventory.pattern.HostPattern;
 import dev.rappel.engine.module.Sha256;
@@ -128,7 +128,7 @@ final class FleetInventory {
         List<Plan.FileHash> files = session.inputFiles(whole);
         // Passwords for the connection may be given again or differently, and change nothing on the hosts.
         List<InventoryVariable> variables = session.loaded().request().extra().stream()
-                .filter(variable -> !ConnectionSettings.VARIABLES.contains(variable.name()))
+                .filter(variable -> !ConnectionVariables.NAMES.contains(variable.name()))
                 .toList();
         List<Object> identity = List.of(
                 files.stream()

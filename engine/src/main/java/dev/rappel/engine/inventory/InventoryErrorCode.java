@@ -45,6 +45,7 @@ public enum InventoryErrorCode implements DiagnosticCode {
     ANSIBLE_CONFIG("R0237"),
     /** A setting in {@code ansible.cfg} that is invalid, or that cannot be ignored and is not supported. */
     BAD_ANSIBLE_CONFIG("R0238"),
+    MISSPELLED_CONNECTION_VARIABLE("R0239"),
 
     EMPTY_PATTERN("R0230"),
     BAD_REGEX("R0231"),

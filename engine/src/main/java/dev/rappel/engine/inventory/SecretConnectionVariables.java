@@ -53,13 +53,18 @@ public final class SecretConnectionVariables {
         Matcher found = ASSIGNED.matcher(text);
         while (found.find()) {
             if (NAMES.contains(found.group(1))) {
-                int end = found.end();
-                while (end < text.length() && text.charAt(end) != '\n' && text.charAt(end) != '\r') {
-                    end++;
-                }
-                source.hide(found.end(), end);
+                hideRestOfLine(source, found.end());
             }
         }
+    }
+
+    static void hideRestOfLine(SourceText source, int start) {
+        String text = source.text();
+        int end = start;
+        while (end < text.length() && text.charAt(end) != '\n' && text.charAt(end) != '\r') {
+            end++;
+        }
+        source.hide(start, end);
     }
 
     public static Value guard(String name, Value value) {

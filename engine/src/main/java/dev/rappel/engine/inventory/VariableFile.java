@@ -84,6 +84,7 @@ public final class VariableFile {
                             name, VaultDetector.guard(entry.key().span(), InventoryYamlParser.value(entry.value()))),
                     entry.key().span(),
                     Optional.of(entry.value())));
+            ConnectionVariables.checkSpelling(variables.getLast(), problems);
         }
         return variables;
     }

@@ -14,6 +14,9 @@ import java.util.Optional;
 public final class DidYouMean {
     private static final int MAX_NAME_LENGTH = 100;
 
+    private static final Comparator<Near> BEST_FIRST =
+            Comparator.comparingInt(Near::distance).thenComparing(Near::name);
+
     private DidYouMean() {}
 
     private record Near(String name, int distance) {}
@@ -21,6 +24,16 @@ public final class DidYouMean {
     /** Returns the best suggestion, if any name is close enough. */
     public static Optional<String> closest(String wrong, Collection<String> names) {
         return closest(wrong, names, 1).stream().findFirst();
+    }
+
+    /** Returns the closest name, if at most {@code edits} edits lead to it. */
+    public static Optional<String> within(int edits, String wrong, Collection<String> names) {
+        String folded = fold(wrong);
+        return names.stream()
+                .map(name -> new Near(name, distance(folded, fold(name), edits)))
+                .filter(near -> near.distance <= edits)
+                .min(BEST_FIRST)
+                .map(Near::name);
     }
 
     /** Returns up to {@code limit} suggestions, best first; ties are sorted alphabetically. */
@@ -35,7 +48,7 @@ public final class DidYouMean {
                 .filter(name -> !name.equals(wrong) && name.length() <= MAX_NAME_LENGTH)
                 .map(name -> new Near(name, distance(folded, fold(name), allowed)))
                 .filter(near -> near.distance <= allowed && isSimilar(folded, near))
-                .sorted(Comparator.comparingInt(Near::distance).thenComparing(Near::name))
+                .sorted(BEST_FIRST)
                 .limit(limit)
                 .map(Near::name)
                 .toList();

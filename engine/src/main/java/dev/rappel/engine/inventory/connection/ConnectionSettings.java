@@ -8,7 +8,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.Set;
 import java.util.function.UnaryOperator;
 
 /**
@@ -40,35 +39,6 @@ public record ConnectionSettings(
         List<String> arguments,
         Optional<Duration> timeout,
         boolean local) {
-    /** The names of all connection variables. */
-    public static final Set<String> VARIABLES = Set.of(
-            "ansible_become",
-            "ansible_become_method",
-            "ansible_become_pass",
-            "ansible_become_password",
-            "ansible_become_user",
-            "ansible_connection",
-            "ansible_host",
-            "ansible_host_key_checking",
-            "ansible_password",
-            "ansible_port",
-            "ansible_private_key_file",
-            "ansible_ssh_args",
-            "ansible_ssh_common_args",
-            "ansible_ssh_extra_args",
-            "ansible_ssh_host",
-            "ansible_ssh_host_key_checking",
-            "ansible_ssh_pass",
-            "ansible_ssh_password",
-            "ansible_ssh_port",
-            "ansible_ssh_private_key_file",
-            "ansible_ssh_timeout",
-            "ansible_ssh_user",
-            "ansible_sudo_pass",
-            "ansible_sudo_user",
-            "ansible_timeout",
-            "ansible_user");
-
     public ConnectionSettings {
         arguments = List.copyOf(arguments);
     }

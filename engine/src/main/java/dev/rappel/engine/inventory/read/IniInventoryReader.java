@@ -1,5 +1,6 @@
 package dev.rappel.engine.inventory.read;
 
+import dev.rappel.engine.inventory.ConnectionVariables;
 import dev.rappel.engine.inventory.HostGroup;
 import dev.rappel.engine.inventory.HostNameAndPort;
 import dev.rappel.engine.inventory.InventoryErrorCode;
@@ -301,8 +302,9 @@ final class IniInventoryReader {
         });
         VariableNameCheck.check(name, nameSpan, problems);
         SecretConnectionVariables.hide(name, valueSpan);
-        return new InventoryVariable(
-                name, SecretConnectionVariables.guard(name, VaultDetector.guard(nameSpan, read)), nameSpan);
+        InventoryVariable variable = new InventoryVariable(name, VaultDetector.guard(nameSpan, read), nameSpan);
+        ConnectionVariables.checkSpelling(variable, problems);
+        return variable;
     }
 
     private static Diagnostic brokenLiteral(String value, SourceSpan place) {

@@ -1,5 +1,6 @@
 package dev.rappel.engine.playbook.read;
 
+import dev.rappel.engine.inventory.ConnectionVariables;
 import dev.rappel.engine.inventory.InventoryVariable;
 import dev.rappel.engine.inventory.VariableFile;
 import dev.rappel.engine.playbook.check.VariableNameRules;
@@ -75,6 +76,7 @@ public final class ExtraVariables {
         if (VariableNameRules.check(key, "this variable", problems)) {
             variables.add(
                     new InventoryVariable(name.text(), new Value.Text(unquoted(text.substring(equals + 1))), name));
+            ConnectionVariables.checkSpelling(variables.getLast(), problems);
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.rappel.engine.playbook.read;
 
+import dev.rappel.engine.inventory.ConnectionVariables;
 import dev.rappel.engine.inventory.InventoryVariable;
 import dev.rappel.engine.inventory.VariableFile;
 import dev.rappel.engine.inventory.VariableLayers;
@@ -110,6 +111,7 @@ final class PlayVariablesReader {
                         .source()
                         .hide(entry.value().span().start(), entry.value().span().end());
             }
+            ConnectionVariables.checkSpelling(variable, problems);
             nodes.put(variable, entry.value());
             variables.add(variable);
         }

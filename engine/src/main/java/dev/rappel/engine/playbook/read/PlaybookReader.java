@@ -1,7 +1,7 @@
 package dev.rappel.engine.playbook.read;
 
+import dev.rappel.engine.inventory.ConnectionVariables;
 import dev.rappel.engine.inventory.InventoryVariable;
-import dev.rappel.engine.inventory.connection.ConnectionSettings;
 import dev.rappel.engine.playbook.check.KnownTagsAndVariables;
 import dev.rappel.engine.playbook.model.DiagnosticPhrases;
 import dev.rappel.engine.playbook.model.Play;
@@ -111,7 +111,9 @@ public final class PlaybookReader {
     private void checkExtra(Set<String> known, DiagnosticCollector found) {
         for (InventoryVariable variable : request.extra()) {
             boolean typed = variable.span().source().name().equals(ExtraVariables.COMMAND_LINE);
-            boolean builtIn = ConnectionSettings.VARIABLES.contains(variable.name());
+            // A misspelled connection variable has its own warning.
+            boolean builtIn = ConnectionVariables.NAMES.contains(variable.name())
+                    || ConnectionVariables.intendedName(variable).isPresent();
             if (typed && !builtIn && !known.contains(variable.name())) {
                 DidYouMean.question(variable.name(), known)
                         .filter(_ -> !request.modules().isSetting(variable.name()))

@@ -1,5 +1,6 @@
 package dev.rappel.engine.playbook.read;
 
+import dev.rappel.engine.inventory.ConnectionVariables;
 import dev.rappel.engine.inventory.InventoryVariable;
 import dev.rappel.engine.inventory.VariableLayers;
 import dev.rappel.engine.inventory.VariableOrigin;
@@ -73,7 +74,9 @@ final class TaskVariablesReader {
                 String name = entry.key().text();
                 Value value = UntypedDecoder.fromNode(entry.value());
                 SourceSpan place = entry.key().span();
-                written.put(new InventoryVariable(name, value, place), entry.value());
+                InventoryVariable variable = new InventoryVariable(name, value, place);
+                ConnectionVariables.checkSpelling(variable, problems);
+                written.put(variable, entry.value());
                 found.names().add(new NameScope.Declared(name, TypeInference.of(value), Optional.of(place)));
             }
         }

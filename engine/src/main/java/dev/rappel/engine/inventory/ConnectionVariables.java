@@ -1,0 +1,88 @@
+package dev.rappel.engine.inventory;
+
+import dev.rappel.engine.text.Diagnostic;
+import dev.rappel.engine.text.DiagnosticCollector;
+import dev.rappel.engine.text.DidYouMean;
+import dev.rappel.engine.text.SourceSpan;
+import dev.rappel.engine.value.Value;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** The names of the variables that configure a host's connection. */
+public final class ConnectionVariables {
+    public static final Set<String> NAMES = Set.of(
+            "ansible_become",
+            "ansible_become_method",
+            "ansible_become_pass",
+            "ansible_become_password",
+            "ansible_become_user",
+            "ansible_connection",
+            "ansible_host",
+            "ansible_host_key_checking",
+            "ansible_password",
+            "ansible_port",
+            "ansible_private_key_file",
+            "ansible_ssh_args",
+            "ansible_ssh_common_args",
+            "ansible_ssh_extra_args",
+            "ansible_ssh_host",
+            "ansible_ssh_host_key_checking",
+            "ansible_ssh_pass",
+            "ansible_ssh_password",
+            "ansible_ssh_port",
+            "ansible_ssh_private_key_file",
+            "ansible_ssh_timeout",
+            "ansible_ssh_user",
+            "ansible_sudo_pass",
+            "ansible_sudo_user",
+            "ansible_timeout",
+            "ansible_user");
+
+    /** Common guesses that are more than one typo away from the name that is meant. */
+    private static final Map<String, String> GUESSES = Map.of(
+            "ansible_username", "ansible_user",
+            "ansible_ssh_username", "ansible_user",
+            "ansible_pass", "ansible_password",
+            "ansible_passwd", "ansible_password",
+            "ansible_sudo_password", "ansible_become_password",
+            "ansible_key_file", "ansible_ssh_private_key_file",
+            "ansible_ssh_key_file", "ansible_ssh_private_key_file");
+
+    /** Two edits would reach Ansible's other variables, such as {@code ansible_su_user} or {@code ansible_user_id}. */
+    private static final int MAX_EDITS = 1;
+
+    private ConnectionVariables() {}
+
+    /** Warns if a variable is probably a misspelled connection variable, which would silently have no effect. */
+    public static void checkSpelling(InventoryVariable variable, DiagnosticCollector problems) {
+        intendedName(variable).ifPresent(meant -> problems.add(misspelled(variable, meant)));
+    }
+
+    /** Returns the connection variable of which this one is a near miss. */
+    public static Optional<String> intendedName(InventoryVariable variable) {
+        String name = variable.name();
+        // No connection setting is a collection, so a list such as `ansible_users` is the playbook's own.
+        if (NAMES.contains(name)
+                || variable.value() instanceof Value.ListValue
+                || variable.value() instanceof Value.MapValue) {
+            return Optional.empty();
+        }
+        return Optional.ofNullable(GUESSES.get(name.toLowerCase(Locale.ROOT)))
+                .or(() -> DidYouMean.within(MAX_EDITS, name, NAMES));
+    }
+
+    private static Diagnostic misspelled(InventoryVariable variable, String meant) {
+        SourceSpan name = variable.span();
+        if (SecretConnectionVariables.contains(meant)) {
+            SecretConnectionVariables.hideRestOfLine(name.source(), name.end() + 1);
+        }
+        return Diagnostic.warning(
+                        InventoryErrorCode.MISSPELLED_CONNECTION_VARIABLE,
+                        "`" + variable.name() + "` is not a connection variable",
+                        name)
+                .note("the connection does not use its value")
+                .help("did you mean `" + meant + "`?");
+    }
+}
