@@ -21,7 +21,13 @@ import java.util.stream.Stream;
  * @param host the host that the task runs for
  */
 record ApprovalCheck(
-        RunContext context, PlayPlan play, int task, int iteration, String host, CallResolution.Ready<?, ?> ready) {
+        RunLog log,
+        Approvals approvals,
+        PlayPlan play,
+        int task,
+        int iteration,
+        String host,
+        CallResolution.Ready<?, ?> ready) {
 
     /** Returns the acts that were not approved. */
     List<Act> unapproved(List<Act> needed) {
@@ -29,16 +35,15 @@ record ApprovalCheck(
             return List.of();
         }
         // A task that is known later is allowed anything, but this run may hold no lock.
-        if (!context.approval().scope().includes(WriteScope.of(ready))) {
+        if (!log.scope().includes(WriteScope.of(ready))) {
             return needed.stream().filter(act -> act.kind().changes()).toList();
         }
         Allowance allowance = allowance();
         if (allowance.unapproved(needed, Evidence.UNCHANGED).isEmpty()) {
             return List.of();
         }
-        List<Entry> changes = context.ownChangesOn(ready.on());
-        EvidenceCollector evidence = new EvidenceCollector(
-                play, task, ready, changes, failure(), context.settings().secrets());
+        List<Entry> changes = log.ownChangesOn(ready.on());
+        EvidenceCollector evidence = new EvidenceCollector(play, task, ready, changes, failure(), log.secrets());
         List<Act> unexplained = allowance.unapproved(needed, evidence.collect(needed, _ -> true));
         List<Act> unobserved = baseline()
                 .map(baseline -> allowance
@@ -52,19 +57,19 @@ record ApprovalCheck(
 
     /** Returns the failure for acts that were not approved. */
     Failure refusal(List<Act> unapproved) {
-        return new ApprovalRefusal(allowance(), context.settings().secrets())
-                .of(ready.title(), unapproved, context.state().isChanged());
+        return new ApprovalRefusal(allowance(), log.secrets())
+                .of(ready.title(), unapproved, log.state().isChanged());
     }
 
     /** A host also runs {@code always} after the failure of another host, or of the run being resumed. */
-    private Optional<ApprovalState.FailedTask> failure() {
-        Optional<ApprovalState.FailedTask> own = context.approval().lastFailure(host);
-        if (!context.ledger().isHandlingFailure(host)) {
+    private Optional<Approvals.FailedTask> failure() {
+        Optional<Approvals.FailedTask> own = approvals.lastFailure(host);
+        if (!log.ledger().isHandlingFailure(host)) {
             return own;
         }
         Place here = new Place(play.number(), task, iteration, host, ready.title());
-        return Optional.of(new ApprovalState.FailedTask(
-                here, own.filter(ApprovalState.FailedTask::unapproved).isPresent()));
+        return Optional.of(new Approvals.FailedTask(
+                here, own.filter(Approvals.FailedTask::unapproved).isPresent()));
     }
 
     private Allowance allowance() {
@@ -72,8 +77,6 @@ record ApprovalCheck(
     }
 
     private Optional<Baseline> baseline() {
-        return context.approval()
-                .baseline(play.number(), host)
-                .filter(baseline -> baseline.hasObserved(task, iteration, ready));
+        return approvals.baseline(play.number(), host).filter(baseline -> baseline.hasObserved(task, iteration, ready));
     }
 }

@@ -2,6 +2,7 @@ package dev.rappel.engine.run;
 
 import dev.rappel.engine.event.Event;
 import dev.rappel.engine.host.BackupIndex;
+import dev.rappel.engine.host.Hosts;
 import dev.rappel.engine.host.RunAs;
 import dev.rappel.engine.module.ScriptResult;
 import dev.rappel.engine.module.Step;
@@ -25,7 +26,11 @@ import java.util.Optional;
  * machine and user. A failure is reported but does not fail the run.
  */
 final class BackupRetention {
-    private final RunContext context;
+    private final RunLog log;
+    private final RunControl control;
+    private final TaskInputs inputs;
+    private final Hosts connections;
+    private final HostAliases machines;
     private final List<Play> plays;
 
     /**
@@ -36,8 +41,18 @@ final class BackupRetention {
     record ClosedChange(Event.TaskPlace place, String on, RunAs user, Undo undo) {}
 
     /** @param plays the plays whose variables set the policy */
-    BackupRetention(RunContext context, List<Play> plays) {
-        this.context = context;
+    BackupRetention(
+            RunLog log,
+            RunControl control,
+            TaskInputs inputs,
+            Hosts connections,
+            HostAliases machines,
+            List<Play> plays) {
+        this.log = log;
+        this.control = control;
+        this.inputs = inputs;
+        this.connections = connections;
+        this.machines = machines;
         this.plays = plays;
     }
 
@@ -57,7 +72,7 @@ final class BackupRetention {
     }
 
     private RetentionPolicy policy(int play, String host) throws Failure {
-        return new MemberFinder(context.calls(), plays.get(play), context.values())
+        return new MemberFinder(inputs.calls(), plays.get(play), inputs.values())
                 .settings()
                 .fromVariables(RetentionPolicy.class, host);
     }
@@ -67,11 +82,11 @@ final class BackupRetention {
         Map<String, Map<RunAs, List<ClosedChange>>> byMachine = new LinkedHashMap<>();
         for (ClosedChange change : changes) {
             byMachine
-                    .computeIfAbsent(context.machines().of(change.on()), _ -> new LinkedHashMap<>())
+                    .computeIfAbsent(machines.of(change.on()), _ -> new LinkedHashMap<>())
                     .computeIfAbsent(change.user(), _ -> new ArrayList<>())
                     .add(change);
         }
-        var _ = context.parallel().each(List.copyOf(byMachine.keySet()), machine -> {
+        var _ = control.parallel().each(List.copyOf(byMachine.keySet()), machine -> {
             applyOnMachine(byMachine.getOrDefault(machine, Map.of()).values());
             return machine;
         });
@@ -105,7 +120,7 @@ final class BackupRetention {
             report(last, "the backups for `rappel undo` were not pruned: " + invalid.why());
             return;
         }
-        Step prune = new Step.Run(BackupIndex.prune(context.ledger().origin(), policy));
+        Step prune = new Step.Run(BackupIndex.prune(log.ledger().origin(), policy));
         if (run(last, prune).filter(BackupIndex::hasDroppedRun).isPresent()) {
             report(
                     last,
@@ -119,7 +134,7 @@ final class BackupRetention {
     private Optional<ScriptResult> run(ClosedChange change, Step step) throws InterruptedException {
         String why;
         try {
-            ScriptResult reply = StepRunner.run(context.hosts().to(change.on(), change.user()), step);
+            ScriptResult reply = StepRunner.run(connections.to(change.on(), change.user()), step);
             if (reply.ok()) {
                 return Optional.of(reply);
             }
@@ -132,7 +147,6 @@ final class BackupRetention {
     }
 
     private void report(ClosedChange change, String text) {
-        context.emit(new Event.Message(
-                context.now(), change.place(), context.settings().secrets().mask(text), 0));
+        log.emit(new Event.Message(log.now(), change.place(), log.secrets().mask(text), 0));
     }
 }

@@ -40,8 +40,15 @@ final class BatchSchedule {
     /** Hosts that failed at a task; the batch stops there. */
     record Failures(int task, Map<String, Failure> byHost) {}
 
+    interface Factory {
+        BatchSchedule create(PlayGuards guards, List<String> hosts);
+    }
+
     private final PlayGuards guards;
-    private final RunContext context;
+    private final RunLog log;
+    private final RunControl control;
+    private final TaskInputs inputs;
+    private final HostTaskRun.Factory tasks;
     private final Play play;
     private final List<String> hosts;
     private final BatchInterruptions interruptions;
@@ -52,9 +59,18 @@ final class BatchSchedule {
     private final Set<String> ranAhead = new HashSet<>();
     private final Map<String, HostTaskRun> deferred = new ConcurrentHashMap<>();
 
-    BatchSchedule(PlayGuards guards, List<String> hosts) {
+    BatchSchedule(
+            RunLog log,
+            RunControl control,
+            TaskInputs inputs,
+            HostTaskRun.Factory tasks,
+            PlayGuards guards,
+            List<String> hosts) {
         this.guards = guards;
-        this.context = guards.context();
+        this.log = log;
+        this.control = control;
+        this.inputs = inputs;
+        this.tasks = tasks;
         this.play = guards.play();
         this.hosts = hosts;
         this.interruptions = new BatchInterruptions(guards.plan().turns());
@@ -94,7 +110,7 @@ final class BatchSchedule {
     List<BatchFailure.OpenBlock> openBlocks(String host, boolean failed) {
         int next = flow(host).next();
         boolean began = failed
-                || context.ledger().open(host).stream()
+                || log.ledger().open(host).stream()
                         .anyMatch(entry -> entry.place().isInTask(guards.plan().number(), next));
         return flow(host).openBlocks(began, failed);
     }
@@ -104,7 +120,7 @@ final class BatchSchedule {
         List<String> alone = List.of(host);
         flows.put(host, new BlockFlow(play.tasks(), block.always()));
         interruptions.admit(alone);
-        context.prompts().beginBatch(alone);
+        control.prompts().beginBatch(alone);
         while (flow(host).next() < block.end()) {
             Optional<Failures> failures = runTask(alone, flow(host).next());
             if (failures.isPresent()) {
@@ -133,7 +149,7 @@ final class BatchSchedule {
     }
 
     private boolean isStillDown(String host) {
-        return !context.ledger().awaited(host).isEmpty();
+        return !log.ledger().awaited(host).isEmpty();
     }
 
     private Optional<Failures> startStoppedMembers() throws InterruptedException {
@@ -188,28 +204,28 @@ final class BatchSchedule {
     private boolean hasMemberDown(String host, int task) {
         Predicate<Entry> upToTask = entry ->
                 entry.place().play() == guards.plan().number() && entry.place().task() <= task;
-        if (context.ledger().awaited(host).stream().anyMatch(upToTask)) {
+        if (log.ledger().awaited(host).stream().anyMatch(upToTask)) {
             return true;
         }
         // The ledger of a resumed run already has the later task that brought the member back.
-        return context.ledger().entries(host).reversed().stream()
+        return log.ledger().entries(host).reversed().stream()
                 .filter(upToTask.and(entry -> !entry.has(Entry.Mark.OUTDATED)))
                 .takeWhile(entry -> !entry.has(Entry.Mark.MEMBER_RETURNED))
                 .anyMatch(entry ->
-                        !context.ledger().isOwn(entry) && !entry.interruptions().isEmpty());
+                        !log.ledger().isOwn(entry) && !entry.interruptions().isEmpty());
     }
 
     private Optional<Failures> runTask(List<String> due, int number) throws InterruptedException {
-        context.stop().check();
+        control.stop().check();
         Task task = play.tasks().get(number);
         due.stream()
                 .filter(host -> !deferred.containsKey(host))
-                .forEach(host -> IncludeConditionEvaluator.enter(play, number, context.host(host), context.values()));
+                .forEach(host -> IncludeConditionEvaluator.enter(play, number, inputs.host(host), inputs.values()));
         List<String> executors = task.runOnce() ? once(task, number, due) : inTurnOrder(task, due);
         Parallel parallel = task.throttle().isPresent()
                 ? new Parallel(
-                        Math.min(task.throttle().getAsInt(), context.settings().forks()))
-                : context.parallel();
+                        Math.min(task.throttle().getAsInt(), control.settings().forks()))
+                : control.parallel();
         List<HostResult> results = parallel.each(executors, host -> runOn(host, task, number));
         Map<String, HostResult> resultByHost = new HashMap<>();
         IntStream.range(0, executors.size()).forEach(i -> resultByHost.put(executors.get(i), results.get(i)));
@@ -230,7 +246,7 @@ final class BatchSchedule {
                 }
                 case HostResult.Rescuable(var _, var values)
                 when flow(host).canRescue() -> {
-                    values.forEach((name, value) -> context.values().put(host, name, value));
+                    values.forEach((name, value) -> inputs.values().put(host, name, value));
                     flow(host).rescue();
                     reportRescue(host, number);
                 }
@@ -249,7 +265,7 @@ final class BatchSchedule {
     private List<String> inTurnOrder(Task task, List<String> due) {
         boolean takesTurns = !guards.plan().turns().isEmpty()
                 && task.delegateTo().isEmpty()
-                && context.calls().modules().module(task.module()).mayDisruptAnything(task.argumentSources());
+                && inputs.calls().modules().module(task.module()).mayDisruptAnything(task.argumentSources());
         return takesTurns ? interruptions.turns().begin(due) : due;
     }
 
@@ -260,7 +276,7 @@ final class BatchSchedule {
                 0,
                 host,
                 guards.plan().tasks().get(task).title());
-        context.emit(new Event.Progress(context.now(), place, "the failure is handled by `rescue`"));
+        log.progress(place, "the failure is handled by `rescue`");
     }
 
     /**
@@ -271,8 +287,8 @@ final class BatchSchedule {
         if (due.isEmpty() || doneOnce.contains(number)) {
             return List.of();
         }
-        return List.of(context.calls()
-                .runOnceHost(play, task, due.stream().map(context::host).toList(), context.values())
+        return List.of(inputs.calls()
+                .runOnceHost(play, task, due.stream().map(inputs::host).toList(), inputs.values())
                 .name());
     }
 
@@ -281,10 +297,10 @@ final class BatchSchedule {
      * stopped member, because the task that starts it may have been skipped.
      */
     private Optional<Failure> checkMembers(String host) {
-        if (!isDone(host) || context.ledger().isHandlingFailure(host)) {
+        if (!isDone(host) || log.ledger().isHandlingFailure(host)) {
             return Optional.empty();
         }
-        return context.ledger().awaited(host).stream()
+        return log.ledger().awaited(host).stream()
                 .filter(entry -> entry.place().play() <= guards.plan().number())
                 .flatMap(entry -> entry.interruptions().stream())
                 .filter(interruption -> interruption.down()
@@ -302,7 +318,7 @@ final class BatchSchedule {
      */
     private HostResult runOn(String host, Task task, int number) {
         HostTaskRun run = Objects.requireNonNullElseGet(
-                deferred.remove(host), () -> new HostTaskRun(guards, interruptions, task, number, host));
+                deferred.remove(host), () -> tasks.create(guards, interruptions, task, number, host));
         try {
             HostResult result = run.run();
             if (result instanceof HostResult.Deferred) {
@@ -312,8 +328,7 @@ final class BatchSchedule {
                     doneOnce.add(number);
                 }
                 for (String recipient : task.runOnce() ? hosts : List.of(host)) {
-                    run.learnedValues()
-                            .forEach((name, value) -> context.values().put(recipient, name, value));
+                    run.learnedValues().forEach((name, value) -> inputs.values().put(recipient, name, value));
                 }
             }
             return result instanceof HostResult.Failed failed && run.isRescuable()

@@ -2,12 +2,8 @@ package dev.rappel.engine.run;
 
 import dev.rappel.engine.ledger.Entry;
 import dev.rappel.engine.ledger.Interruption;
-import dev.rappel.engine.plan.PlayPlan;
 import dev.rappel.engine.plan.observe.AffectedMember;
-import dev.rappel.engine.plan.order.HostPartitions;
 import dev.rappel.engine.plan.resolve.CallResolution;
-import dev.rappel.engine.playbook.model.Play;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -22,32 +18,6 @@ final class ChangeHandles {
     private final Map<Long, CallResolution.Ready<?, ?>> calls = new ConcurrentHashMap<>();
     private final Map<MemberKey, AffectedMember> members = new ConcurrentHashMap<>();
     private final Map<Long, StartedProcess> processes = new ConcurrentHashMap<>();
-    private final Map<Integer, PlayGuards> guards = new ConcurrentHashMap<>();
-    private volatile List<Play> plays = List.of();
-
-    void setPlays(List<Play> all) {
-        plays = List.copyOf(all);
-    }
-
-    /** Returns the guards of a play that may not be the current one. */
-    PlayGuards guards(RunContext context, int number) {
-        return guards.computeIfAbsent(number, _ -> {
-            Play play = plays.get(number);
-            PlayPlan plan = context.state().plan().plays().get(number);
-            return new PlayGuards(
-                    context,
-                    play,
-                    plan,
-                    new PlannedInterruptions(play, plan, context.calls().modules()),
-                    HostPartitions.of(play, context.inventory(), context.values()),
-                    !context.state().plan().resumed().undoing().isEmpty()
-                            || play.strategy().isSerial(play.hosts().size()));
-        });
-    }
-
-    void use(PlayGuards current) {
-        guards.put(current.plan().number(), current);
-    }
 
     void put(Entry entry, CallResolution.Ready<?, ?> call) {
         calls.put(entry.id(), call);

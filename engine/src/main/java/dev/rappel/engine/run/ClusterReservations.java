@@ -32,6 +32,8 @@ import java.util.concurrent.locks.ReentrantLock;
 final class ClusterReservations {
     private static final Duration RETRY_INTERVAL = Duration.ofSeconds(1);
 
+    private final RunControl control;
+    private final Hosts hosts;
     private final MemberHosts memberHosts;
     private final HostClaim.Owner owner;
     private final Map<String, Slot> slots = new ConcurrentHashMap<>();
@@ -55,11 +57,13 @@ final class ClusterReservations {
         }
     }
 
-    /** @param runName one line that identifies the run to others */
-    ClusterReservations(Inventory inventory, Hosts hosts, String runName) {
+    ClusterReservations(RunControl control, Inventory inventory, Hosts hosts) {
+        this.control = control;
+        this.hosts = hosts;
 
         this.memberHosts = new MemberHosts(inventory, hosts);
-        this.owner = new HostClaim.Owner(UUID.randomUUID().toString(), runName);
+        this.owner = new HostClaim.Owner(
+                UUID.randomUUID().toString(), control.settings().holder());
     }
 
     /**
@@ -107,11 +111,11 @@ final class ClusterReservations {
                 .settings()
                 .fromVariables(ReservationSettings.class, member.host())
                 .timeout();
-        TimeSource time = play.context().time();
+        TimeSource time = control.time();
         TimeSource.Stopwatch watch = time.stopwatch();
         long reported = -1;
         while (true) {
-            Reservation attempt = new Reservation(play.context(), member.claimed(), owner, cluster.get());
+            Reservation attempt = new Reservation(control, hosts, member.claimed(), owner, cluster.get());
             TimeSource.Stopwatch attempting = time.stopwatch();
             slot.reservation = Optional.of(attempt);
             Reservation.Outcome outcome = attempt.acquire(member.host(), () -> {

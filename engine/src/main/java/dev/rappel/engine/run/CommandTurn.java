@@ -28,7 +28,10 @@ import java.util.Optional;
  * </ul>
  */
 final class CommandTurn implements AutoCloseable {
-    private final RunContext context;
+    private final RunLog log;
+    private final RunControl control;
+    private final TaskInputs inputs;
+    private final RunGuards runGuards;
     private final TaskGuards services;
     private final Event.TaskPlace place;
     private final CommandRules rules;
@@ -38,8 +41,17 @@ final class CommandTurn implements AutoCloseable {
     private boolean takesTurns;
     private List<AffectedMember> members = List.of();
 
-    CommandTurn(TaskGuards services, CallResolution.Ready<?, ?> ready) {
-        this.context = services.play().context();
+    CommandTurn(
+            RunLog log,
+            RunControl control,
+            TaskInputs inputs,
+            RunGuards runGuards,
+            TaskGuards services,
+            CallResolution.Ready<?, ?> ready) {
+        this.log = log;
+        this.control = control;
+        this.inputs = inputs;
+        this.runGuards = runGuards;
         this.services = services;
         this.place = services.place();
         this.rules = new CommandRules(services.play().finder(), services.task(), ready.on(), ready.privileges());
@@ -51,22 +63,22 @@ final class CommandTurn implements AutoCloseable {
         if (!CommandRules.appliesTo(acts) || !CommandRules.appliesOn(rules.finder(), rules.on())) {
             return acts;
         }
-        long starts = context.ownChangesOn(rules.on()).stream()
+        long starts = log.ownChangesOn(rules.on()).stream()
                 .filter(Entry::loadsService)
                 .count();
-        if (context.surveys().hasNoMember(place, rules.on(), starts) || !rules.needsSurvey(acts)) {
+        if (runGuards.surveys().hasNoMember(place, rules.on(), starts) || !rules.needsSurvey(acts)) {
             return acts;
         }
-        return context.stop().interruptibly(() -> {
+        return control.stop().interruptibly(() -> {
             if (services.isShared()) {
                 // During another host's turn on the same delegate, the member could be mistaken for one that is down.
-                lock(List.of("commands on", context.machines().of(rules.on())));
+                lock(List.of("commands on", runGuards.machines().of(rules.on())));
             }
             HostAccess host = services.play().host(place, rules.on(), rules.privileges());
-            if (!context.surveys().hasNoMember(place, rules.on(), starts)) {
+            if (!runGuards.surveys().hasNoMember(place, rules.on(), starts)) {
                 survey = confirmed(rules.survey(host), host);
                 requirePlannedMembersKnown();
-                context.surveys().record(place, rules.on(), starts, survey);
+                runGuards.surveys().record(place, rules.on(), starts, survey);
             }
             if (survey.serving().isEmpty()) {
                 return acts;
@@ -82,7 +94,7 @@ final class CommandTurn implements AutoCloseable {
      * member's restart can leave it without a leader for a moment, and it must not skip its turn because of that.
      */
     private HostSurvey confirmed(HostSurvey first, HostAccess host) throws Failure, InterruptedException {
-        List<AffectedMember> others = context.surveys().seenServing(place).stream()
+        List<AffectedMember> others = runGuards.surveys().seenServing(place).stream()
                 .filter(other -> first.down().contains(other.service()) && servedWhenPlanned(other.service()))
                 .toList();
         if (others.isEmpty()) {
@@ -128,9 +140,9 @@ final class CommandTurn implements AutoCloseable {
             }
             return true;
         }
-        return context.stop().interruptibly(() -> {
+        return control.stop().interruptibly(() -> {
             // The host holds its machine, which one that is ahead of it may need under another name.
-            if (!context.machines().hasSeveralNames(rules.on())) {
+            if (!runGuards.machines().hasSeveralNames(rules.on())) {
                 order.await(
                         place.host(),
                         ahead -> report("waiting for " + ahead + ": commands run on one member at a time"));
@@ -155,11 +167,11 @@ final class CommandTurn implements AutoCloseable {
                 }
                 requireBack(
                         interruption.member(),
-                        () -> new RecordedChange(context, recorded.entry()).awaitBack(place, interruption));
+                        () -> runGuards.change(recorded.entry()).awaitBack(place, interruption));
             }
         }
         // A member that this play has interrupted may be down on purpose, or may have been replaced.
-        List<AffectedMember> seen = context.surveys().seenServing(place).stream()
+        List<AffectedMember> seen = runGuards.surveys().seenServing(place).stream()
                 .filter(peer -> isPeer(peer.identity()))
                 .filter(peer -> Optional.ofNullable(latest.get(key(peer.identity())))
                         .filter(recorded -> recorded.entry().place().play() == place.play()
@@ -174,7 +186,7 @@ final class CommandTurn implements AutoCloseable {
 
     /** Whether another host had run ahead and failed when the resumed run was killed. That failure is replayed first. */
     private boolean precedesRecordedFailure() {
-        return context.calls().ledger().outcomes().stream()
+        return inputs.calls().ledger().outcomes().stream()
                 .filter(outcome -> outcome.failed().isPresent())
                 .map(TaskOutcome::place)
                 .anyMatch(failed -> failed.play() == place.play()
@@ -184,15 +196,15 @@ final class CommandTurn implements AutoCloseable {
 
     /** Whether a killed run has left the change's host in the middle of its play, with a member down. */
     private boolean wasKilled(Entry entry) {
-        return !context.ledger().isOwn(entry)
-                && context.ledger().awaited(entry.place().host()).contains(entry);
+        return !log.ledger().isOwn(entry)
+                && log.ledger().awaited(entry.place().host()).contains(entry);
     }
 
     private record Recorded(Entry entry, Interruption interruption) {}
 
     private Map<List<String>, Recorded> latestInterruptions() {
         Map<List<String>, Recorded> latest = new LinkedHashMap<>();
-        for (Entry entry : context.ledger().all()) {
+        for (Entry entry : log.ledger().all()) {
             entry.interruptions().forEach(one -> latest.put(key(one.member()), new Recorded(entry, one)));
         }
         return latest;
@@ -240,7 +252,7 @@ final class CommandTurn implements AutoCloseable {
     }
 
     private void lock(Object scope) throws InterruptedException {
-        locks.add(context.disruptionLocks().acquire(scope, rules.on(), this::report));
+        locks.add(runGuards.mutex().acquire(scope, rules.on(), this::report));
     }
 
     private void unlock() {
@@ -249,7 +261,7 @@ final class CommandTurn implements AutoCloseable {
     }
 
     private void report(String text) {
-        context.emit(new Event.Progress(context.now(), place, text));
+        log.progress(place, text);
     }
 
     /** A host whose member is down finishes its whole loop first, unless it retries and may be waiting for the others. */

@@ -2,6 +2,7 @@ package dev.rappel.engine.run;
 
 import dev.rappel.engine.event.Event;
 import dev.rappel.engine.host.HostFileDigest;
+import dev.rappel.engine.host.Hosts;
 import dev.rappel.engine.host.RunAs;
 import dev.rappel.engine.module.FileContent;
 import dev.rappel.engine.module.HostAccess;
@@ -53,13 +54,19 @@ final class EarlyUpload implements AutoCloseable {
             rm -rf %1$s %2$s%1$s
             """.formatted(Upload.PREFETCH_DIRECTORY, HostFileDigest.CACHE_DIRECTORY);
 
-    private final RunContext context;
+    private final RunLog log;
+    private final RunControl control;
+    private final TaskInputs inputs;
+    private final Hosts connections;
     private final Play play;
     private final PlayPlan plan;
     private final Map<String, Thread> uploads = new LinkedHashMap<>();
 
-    EarlyUpload(RunContext context, Play play, PlayPlan plan) {
-        this.context = context;
+    EarlyUpload(RunLog log, RunControl control, TaskInputs inputs, Hosts connections, Play play, PlayPlan plan) {
+        this.log = log;
+        this.control = control;
+        this.inputs = inputs;
+        this.connections = connections;
         this.play = play;
         this.plan = plan;
     }
@@ -115,18 +122,18 @@ final class EarlyUpload implements AutoCloseable {
      */
     private HostAccess connect(String host) throws Failure, InterruptedException {
         RunAs root = RunAs.of("root");
-        boolean becomes = context.calls().privileges(play, context.host(host)).contains(root);
-        return context.hosts().to(host, becomes ? root : RunAs.LOGIN);
+        boolean becomes = inputs.calls().privileges(play, inputs.host(host)).contains(root);
+        return connections.to(host, becomes ? root : RunAs.LOGIN);
     }
 
     /** Waits for the uploads to these hosts, and reports a long wait. */
     void await(List<String> hosts) throws InterruptedException {
         for (String host : hosts) {
             Thread one = uploads.get(host);
-            if (one != null && !context.stop().interruptibly(() -> one.join(REPORT_AFTER))) {
+            if (one != null && !control.stop().interruptibly(() -> one.join(REPORT_AFTER))) {
                 Event.TaskPlace place = new Event.TaskPlace(plan.number(), 0, 0, host, "large files");
-                context.emit(new Event.Message(context.now(), place, "are still being uploaded", 0));
-                boolean _ = context.stop().interruptibly(() -> one.join(Duration.ofDays(1)));
+                log.emit(new Event.Message(log.now(), place, "are still being uploaded", 0));
+                boolean _ = control.stop().interruptibly(() -> one.join(Duration.ofDays(1)));
             }
         }
     }

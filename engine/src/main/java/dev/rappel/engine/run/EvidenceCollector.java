@@ -34,7 +34,7 @@ record EvidenceCollector(
         int task,
         CallResolution.Ready<?, ?> ready,
         List<Entry> changes,
-        Optional<ApprovalState.FailedTask> failure,
+        Optional<Approvals.FailedTask> failure,
         KnownSecrets secrets) {
 
     /** @param unobserved selects the tasks whose side effects no observation has accounted for */

@@ -15,34 +15,34 @@ import java.util.stream.Stream;
  * Handles a failure that nothing has rescued: journals it, rolls back the failed and the unfinished hosts, and then runs
  * the {@code always} tasks of the blocks that they had entered. A resumed run enters here again if a kill cut that short.
  */
-record FailureHandling(PlayGuards guards) {
+record FailureHandling(RunLog log, RunControl control, RunGuards runGuards, BatchSchedule.Factory schedules) {
 
-    List<HostFailure> handle(int task, List<BatchFailure.HostState> hosts) throws InterruptedException {
-        RunContext context = guards.context();
+    List<HostFailure> handle(PlayGuards guards, int task, List<BatchFailure.HostState> hosts)
+            throws InterruptedException {
         int play = guards.plan().number();
         Set<String> listed = hosts.stream().map(BatchFailure.HostState::host).collect(Collectors.toSet());
         // A resumed run may fail before it reaches the play in which the killed run left a host unfinished.
-        Stream<BatchFailure.HostState> waiting = context.ledger().all().stream()
+        Stream<BatchFailure.HostState> waiting = log.ledger().all().stream()
                 .filter(entry -> entry.isOpen() && entry.place().play() > play)
                 .map(entry -> entry.place().host())
                 .distinct()
-                .filter(host -> !listed.contains(host) && context.state().takesPart(host))
+                .filter(host -> !listed.contains(host) && log.state().takesPart(host))
                 .map(host -> new BatchFailure.HostState(host, Optional.empty(), false, List.of()));
         BatchFailure failure = new BatchFailure(
                 play, task, Stream.concat(hosts.stream(), waiting).toList());
-        new RollbackJournal(context)
+        new RollbackJournal(log)
                 .write(new Event.BatchFailed(
-                        context.now(), failure, context.settings().rollsBack()));
-        return finish(failure);
+                        log.now(), failure, control.settings().rollsBack()));
+        return finish(guards, failure);
     }
 
     /** Returns the hosts that have failed, with the results of their rollbacks. */
-    List<HostFailure> finish(BatchFailure failure) throws InterruptedException {
-        RunContext context = guards.context();
-        List<HostRollback.Result> results = context.parallel().each(failure.hosts(), host -> rollBack(host, failure));
+    List<HostFailure> finish(PlayGuards guards, BatchFailure failure) throws InterruptedException {
+        List<HostRollback.Result> results =
+                control.parallel().each(failure.hosts(), host -> rollBack(guards, host, failure));
         boolean othersRolledBack = results.stream().anyMatch(HostRollback.Result::rolledBack);
         // One schedule for all hosts, so that a `run_once` task in `always` runs once.
-        BatchSchedule schedule = new BatchSchedule(
+        BatchSchedule schedule = schedules.create(
                 guards,
                 failure.hosts().stream().map(BatchFailure.HostState::host).toList());
         List<HostFailure> failures = new ArrayList<>();
@@ -50,7 +50,7 @@ record FailureHandling(PlayGuards guards) {
             BatchFailure.HostState host = failure.hosts().get(i);
             Optional<HostFailure> own =
                     results.get(i).failure().map(found -> othersRolledBack ? found.withBatchRolledBack() : found);
-            Optional<Failure> always = context.settings().rollsBack() ? runAlways(schedule, host) : Optional.empty();
+            Optional<Failure> always = control.settings().rollsBack() ? runAlways(schedule, host) : Optional.empty();
             always.map(why -> own.map(found -> found.withFailedAlways(why))
                             .orElseGet(() ->
                                     new HostFailure(host.host(), why, Optional.empty(), false).withFailedAlways(why)))
@@ -60,8 +60,8 @@ record FailureHandling(PlayGuards guards) {
         return failures;
     }
 
-    private HostRollback.Result rollBack(BatchFailure.HostState host, BatchFailure failure) {
-        HostRollback rollback = new HostRollback(guards.context(), host.host());
+    private HostRollback.Result rollBack(PlayGuards guards, BatchFailure.HostState host, BatchFailure failure) {
+        HostRollback rollback = new HostRollback(log, control, runGuards, host.host());
         boolean delegated = failure.task() != Place.REMOVED
                 && guards.play().tasks().get(failure.task()).delegateTo().isPresent();
         return host.failure()

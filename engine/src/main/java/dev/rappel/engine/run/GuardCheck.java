@@ -28,7 +28,9 @@ final class GuardCheck implements AutoCloseable {
      */
     private static final int MAX_REMEDIES = 3;
 
-    private final RunContext context;
+    private final RunLog log;
+    private final RunControl control;
+    private final RunGuards runGuards;
     private final TaskGuards services;
     private final Event.TaskPlace place;
     private final CallResolution.Ready<?, ?> ready;
@@ -48,8 +50,15 @@ final class GuardCheck implements AutoCloseable {
         void act(Act act) throws Failure, InterruptedException;
     }
 
-    GuardCheck(TaskGuards services, CallResolution.Ready<?, ?> ready) {
-        this.context = services.play().context();
+    GuardCheck(
+            RunLog log,
+            RunControl control,
+            RunGuards runGuards,
+            TaskGuards services,
+            CallResolution.Ready<?, ?> ready) {
+        this.log = log;
+        this.control = control;
+        this.runGuards = runGuards;
         this.services = services;
         this.place = services.place();
         this.ready = ready;
@@ -59,7 +68,7 @@ final class GuardCheck implements AutoCloseable {
     boolean requestTurn(List<Act> acts) throws Failure, InterruptedException {
         List<AffectedMember> all = new ArrayList<>();
         for (Act act : acts) {
-            List<AffectedMember> members = context.stop().interruptibly(() -> services.affectedBy(act, ready));
+            List<AffectedMember> members = control.stop().interruptibly(() -> services.affectedBy(act, ready));
             MemberFinder.requireAttached(act, members);
             membersByAct.put(act, members);
             all.addAll(members);
@@ -70,8 +79,8 @@ final class GuardCheck implements AutoCloseable {
     /** Waits until no other run is interrupting a cluster of the members that the act takes down. */
     void reserve(Act act) throws Failure, InterruptedException {
         if (!membersOf(act).isEmpty()) {
-            context.stop().interruptibly(() -> {
-                context.reservations().reserve(services.play(), place, membersOf(act));
+            control.stop().interruptibly(() -> {
+                runGuards.reservations().reserve(services.play(), place, membersOf(act));
                 return true;
             });
         }
@@ -86,7 +95,7 @@ final class GuardCheck implements AutoCloseable {
             throws Failure, InterruptedException {
         if (partitionLock.isEmpty()) {
             releaseClusters(); // the partition is always locked first
-            context.stop().interruptibly(this::lockPartition);
+            control.stop().interruptibly(this::lockPartition);
         }
         GuardVerdict verdict = withRemedies(number, guard, remedy);
         if (verdict instanceof GuardVerdict.Allowed allowed) {
@@ -95,7 +104,7 @@ final class GuardCheck implements AutoCloseable {
             }
             verdict = checkServices(number, membersOf(act), allowed);
         }
-        context.emit(new Event.GuardAsked(context.now(), place, act, verdict));
+        log.emit(new Event.GuardAsked(log.now(), place, act, verdict));
         return switch (verdict) {
             case GuardVerdict.Allowed _ -> Optional.empty();
             case GuardVerdict.Denied denied ->
@@ -114,7 +123,7 @@ final class GuardCheck implements AutoCloseable {
         }
         PlayGuards play = services.play();
         if (clusterLocks.isEmpty()) {
-            context.stop().interruptibly(() -> {
+            control.stop().interruptibly(() -> {
                 play.lockClusters(place, members, clusterLocks);
                 return true;
             });
@@ -123,7 +132,7 @@ final class GuardCheck implements AutoCloseable {
         for (AffectedMember member : members) {
             GuardVerdict verdict = withRemedies(
                     number,
-                    () -> context.stop()
+                    () -> control.stop()
                             .interruptibly(() -> play.canSpare(place, member, members, ServiceMember.Purpose.ACT)),
                     remedy -> member.member().prepare(play.host(place, member.host(), member.privileges()), remedy));
             if (verdict instanceof GuardVerdict.Denied) {
@@ -150,9 +159,9 @@ final class GuardCheck implements AutoCloseable {
 
     /** Performs the corrective act that a guard requires. If that act fails, the guard's denial stops the run. */
     private void remedy(int number, Act act, Remedy remedy) throws Failure, InterruptedException {
-        TimeSource.Stopwatch watch = context.time().stopwatch();
-        context.outcomes().discard(place);
-        context.emitDurably(new Event.ActStarted(context.now(), place, number, act, true));
+        TimeSource.Stopwatch watch = control.time().stopwatch();
+        log.outcomes().discard(place);
+        log.emitDurably(new Event.ActStarted(log.now(), place, number, act, true));
         try {
             remedy.act(act);
         } catch (Failure failure) {
@@ -162,15 +171,15 @@ final class GuardCheck implements AutoCloseable {
             report(failure.getMessage());
             return;
         }
-        context.emitDurably(new Event.ActEnded(
-                context.now(),
+        log.emitDurably(new Event.ActEnded(
+                log.now(),
                 place,
                 number,
                 act,
                 true,
                 watch.elapsed(),
                 Optional.empty(),
-                context.outcomes().take(place)));
+                log.outcomes().take(place)));
     }
 
     /** Whether the last verdict relies on other hosts, and therefore expires. */
@@ -195,13 +204,13 @@ final class GuardCheck implements AutoCloseable {
     }
 
     private void report(String text) {
-        context.emit(new Event.Progress(
-                context.now(), place, context.settings().secrets().mask(text)));
+        log.progress(place, log.secrets().mask(text));
     }
 
     private boolean lockPartition() throws InterruptedException {
         // Store the lock immediately, so that it is released even if a stop is requested now.
-        partitionLock = Optional.of(context.disruptionLocks()
+        partitionLock = Optional.of(runGuards
+                .mutex()
                 .acquire(services.play().partitions().partitionOf(ready.on()), ready.on(), this::report));
         return true;
     }
@@ -219,8 +228,8 @@ final class GuardCheck implements AutoCloseable {
     @Override
     public void close() {
         // A member that is still down keeps its cluster reserved, for a later start or a rollback.
-        if (context.ledger().awaited(place.host()).isEmpty()) {
-            context.reservations().release(place.host());
+        if (log.ledger().awaited(place.host()).isEmpty()) {
+            runGuards.reservations().release(place.host());
         }
         releaseClusters();
         releasePartition();

@@ -6,7 +6,6 @@ import dev.rappel.engine.module.DeclaredOutput;
 import dev.rappel.engine.module.Module;
 import dev.rappel.engine.plan.observe.HostObserver;
 import dev.rappel.engine.plan.order.HostOrderFactTasks;
-import dev.rappel.engine.plan.order.HostPartitions;
 import dev.rappel.engine.plan.resolve.CallResolution;
 import dev.rappel.engine.plan.resolve.IncludeConditionEvaluator;
 import dev.rappel.engine.plan.resolve.RegisteredResultBuilder;
@@ -23,16 +22,18 @@ import java.util.Set;
  * leadership, to another host.
  */
 final class HostOrderFactsRefresh {
-    private final RunContext context;
+    private final RunControl control;
+    private final TaskInputs inputs;
     private final List<Play> plays;
-    private final HostPartitions partitions;
+    private final PlayGuards guards;
     private final int number;
 
     /** @param plays all plays up to and including the one whose hosts are being ordered */
-    HostOrderFactsRefresh(RunContext context, List<Play> plays, HostPartitions partitions) {
-        this.context = context;
+    HostOrderFactsRefresh(RunControl control, TaskInputs inputs, List<Play> plays, PlayGuards guards) {
+        this.control = control;
+        this.inputs = inputs;
         this.plays = List.copyOf(plays);
-        this.partitions = partitions;
+        this.guards = guards;
         this.number = plays.size() - 1;
     }
 
@@ -41,7 +42,7 @@ final class HostOrderFactsRefresh {
         if (names.isEmpty()) {
             return;
         }
-        List<Optional<HostResult>> results = context.parallel().each(hosts, host -> refresh(names, host));
+        List<Optional<HostResult>> results = control.parallel().each(hosts, host -> refresh(names, host));
         for (Optional<HostResult> result : results) {
             if (result.isPresent()) {
                 switch (result.get()) {
@@ -58,12 +59,12 @@ final class HostOrderFactsRefresh {
     }
 
     private Optional<HostResult> refresh(Set<String> names, String host) {
-        if (IncludeConditionEvaluator.skipsPlay(plays.getLast(), context.host(host), context.values())) {
+        if (IncludeConditionEvaluator.skipsPlay(plays.getLast(), inputs.host(host), inputs.values())) {
             return Optional.empty();
         }
         try {
             for (HostOrderFactTasks.Source source : HostOrderFactTasks.of(names, plays, host)) {
-                new ReadOnlyTaskRun(context, source.play(), source.task(), host)
+                new ReadOnlyTaskRun(inputs, source.play(), source.task(), host)
                         .run(iteration -> iteration instanceof CallResolution.Ready<?, ?> ready
                                 ? observe(ready, source.task(), host)
                                 : Optional.empty());
@@ -81,18 +82,17 @@ final class HostOrderFactsRefresh {
             CallResolution.Ready<A, S> ready, Task task, String host) throws Failure, InterruptedException {
         Module<A, S> module = ready.module();
         Event.TaskPlace place = new Event.TaskPlace(number, 0, 0, host, ready.title());
-        S state = context.stop()
+        S state = control.stop()
                 .interruptibly(() -> HostObserver.at(
-                        () -> TaskHostAccess.hosts(context, partitions, place, ready.on(), ready.privileges()),
-                        module.observe(ready.call())));
+                        () -> guards.host(place, ready.on(), ready.privileges()), module.observe(ready.call())));
         Value.MapValue facts = module.facts(state);
         for (DeclaredOutput fact : task.module().facts()) {
             Optional<Value> value = Optional.ofNullable(facts.fields().get(fact.name()));
             if (value.isPresent()) {
-                context.values().put(host, fact.name(), value.get());
+                inputs.values().put(host, fact.name(), value.get());
             } else {
                 // Don't keep a stale value.
-                context.values().markUnknown(host, fact.name());
+                inputs.values().markUnknown(host, fact.name());
             }
         }
         return module.diff(state, ready.call()) instanceof Change.None<S>

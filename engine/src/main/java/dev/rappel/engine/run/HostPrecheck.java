@@ -28,7 +28,17 @@ import java.util.stream.Stream;
  * Checking up front stops the run before the host is partially changed, and prevents an external edit from being
  * mistaken for the effect of a command.
  */
-record HostPrecheck(RunContext context, Play play, PlayPlan plan, HostPartitions partitions, Host host) {
+record HostPrecheck(
+        RunLog log,
+        RunControl control,
+        TaskInputs inputs,
+        RunHosts runHosts,
+        HostAliases machines,
+        Approvals approvals,
+        Play play,
+        PlayPlan plan,
+        HostPartitions partitions,
+        Host host) {
     /**
      * Runs the check if this is the first task that may change the host, or the host has waited for this task.
      *
@@ -42,7 +52,7 @@ record HostPrecheck(RunContext context, Play play, PlayPlan plan, HostPartitions
             checkIdentity(place);
         }
         if (first || queued) {
-            try (HostAliases.Hold _ = context.machines().take(host.name())) {
+            try (HostAliases.Hold _ = machines.take(host.name())) {
                 checkLaterTasks(place, plan.rolls() || queued);
             }
         }
@@ -53,8 +63,8 @@ record HostPrecheck(RunContext context, Play play, PlayPlan plan, HostPartitions
      * changes on it. Only another program renews a baseline: a restart must not hide an edit made in the meantime.
      */
     void beforeWait(Event.TaskPlace place) throws InterruptedException {
-        List<Entry> changes = context.ownChangesOn(host.name());
-        boolean needed = context.approval()
+        List<Entry> changes = log.ownChangesOn(host.name());
+        boolean needed = approvals
                 .baseline(plan.number(), host.name())
                 .map(baseline ->
                         changes.stream().anyMatch(change -> change.ranProgram() && baseline.precedes(change.place())))
@@ -62,18 +72,17 @@ record HostPrecheck(RunContext context, Play play, PlayPlan plan, HostPartitions
         if (needed) {
             Set<Place> earlier = Stream.concat(
                             changes.stream().map(Entry::place),
-                            context.approval().lastFailure(host.name()).map(ApprovalState.FailedTask::place).stream())
+                            approvals.lastFailure(host.name()).map(Approvals.FailedTask::place).stream())
                     .collect(Collectors.toSet());
-            context.approval()
-                    .recordBaseline(
-                            plan.number(),
-                            host.name(),
-                            new Baseline(earlier, lookahead().observe(place, _ -> true)));
+            approvals.recordBaseline(
+                    plan.number(),
+                    host.name(),
+                    new Baseline(earlier, lookahead().observe(place, _ -> true)));
         }
     }
 
     private TaskLookahead lookahead() {
-        return new TaskLookahead(context, play, plan, partitions, host);
+        return new TaskLookahead(control, inputs, runHosts, approvals, play, plan, partitions, host);
     }
 
     private boolean mayChange(int task) {
@@ -85,17 +94,17 @@ record HostPrecheck(RunContext context, Play play, PlayPlan plan, HostPartitions
     }
 
     private void checkIdentity(Event.TaskPlace place) throws Failure, InterruptedException {
-        Plan approved = context.state().plan();
+        Plan approved = log.state().plan();
 
         if (approved.identities().stream().noneMatch(identity -> identity.host().equals(host.name()))
                 || mayHaveReplacedService(approved)) {
             return;
         }
-        IdentityProbe probe = new IdentityProbe(context.inventory(), context.calls(), context.hosts());
-        List<String> replacements = approved.replacements(context.stop().interruptibly(() -> probe.on(host.name())));
+        IdentityProbe probe = new IdentityProbe(inputs.inventory(), inputs.calls(), runHosts.connections());
+        List<String> replacements = approved.replacements(control.stop().interruptibly(() -> probe.on(host.name())));
         if (!replacements.isEmpty()) {
             throw Failure.of(
-                            context.state().isChanged() ? Failure.Kind.FAILED : Failure.Kind.STALE,
+                            log.state().isChanged() ? Failure.Kind.FAILED : Failure.Kind.STALE,
                             place.title() + " was planned for another cluster")
                     .why(String.join("; ", replacements))
                     .help("check that the inventory lists the correct hosts, then plan again");
@@ -107,8 +116,8 @@ record HostPrecheck(RunContext context, Play play, PlayPlan plan, HostPartitions
      * Commands of the current roll do not count, because they have run only on other hosts.
      */
     private boolean mayHaveReplacedService(Plan approved) {
-        Map<Integer, List<Entry>> byPlay = context.ledger().all().stream()
-                .filter(context.ledger()::isOwn)
+        Map<Integer, List<Entry>> byPlay = log.ledger().all().stream()
+                .filter(log.ledger()::isOwn)
                 .collect(Collectors.groupingBy(change -> change.place().play()));
         return byPlay.entrySet().stream()
                 .anyMatch(entry -> approved.plays().get(entry.getKey()).involvesOutage()
@@ -136,7 +145,7 @@ record HostPrecheck(RunContext context, Play play, PlayPlan plan, HostPartitions
                 task -> task > firstUnpredictable || (waited && task > place.task() && plansOverwrite(task));
         for (TaskLookahead.Observed call : lookahead().observe(place, selected)) {
             ApprovalCheck approval =
-                    new ApprovalCheck(context, plan, call.task(), call.iteration(), host.name(), call.ready());
+                    new ApprovalCheck(log, approvals, plan, call.task(), call.iteration(), host.name(), call.ready());
             // In lockstep, other acts may depend on what the other hosts do before that task.
             List<Act> unapproved = approval.unapproved(call.acts()).stream()
                     .filter(act -> plan.rolls() || (overwrites(act) && !isChangedByDelegate(act, call.task())))
@@ -173,7 +182,7 @@ record HostPrecheck(RunContext context, Play play, PlayPlan plan, HostPartitions
 
     /** Like {@link #isChangedByDelegate}, for the tasks that run on the same machine under another name. */
     private boolean isChangedByAlias(Act act, int task) {
-        HostAliases machines = context.machines();
+
         return machines.hasSeveralNames(host.name())
                 && plan.tasks().subList(0, task).stream()
                         .flatMap(earlier -> earlier.hostPlans().stream())

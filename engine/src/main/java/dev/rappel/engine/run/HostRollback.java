@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Decides what becomes of one host after a failure or in an {@code undo}, and reports a verdict that is true. */
-record HostRollback(RunContext context, String host) {
+record HostRollback(RunLog log, RunControl control, RunGuards runGuards, String host) {
 
     /** Why a host was deliberately not rolled back. */
     enum Withheld implements Failure.Reason {
@@ -26,12 +26,12 @@ record HostRollback(RunContext context, String host) {
     /** @param delegated whether the task was delegated, in which case the unreachable host may be the delegate */
     HostFailure afterOwnFailure(Failure failure, boolean delegated) {
         HostFailure failed = new HostFailure(host, failure, Optional.empty(), false);
-        List<Entry> open = context.ledger().open(host);
+        List<Entry> open = log.ledger().open(host);
         // An act that lost its connection counts as failed even if the host has reconnected.
         boolean unreachable = failure.kind() == Failure.Kind.UNREACHABLE
                 && (open.isEmpty() || open.getLast().state() != Entry.State.FAILED);
         if (unreachable && !(delegated && open.isEmpty())) {
-            context.emit(new Event.HostLost(context.now(), host, failure));
+            log.emit(new Event.HostLost(log.now(), host, failure));
         }
         if (open.isEmpty()) {
             return failed;
@@ -40,13 +40,13 @@ record HostRollback(RunContext context, String host) {
                 && (unreachable || open.stream().noneMatch(Entry::isIrrevocablyDone))) {
             return unreachable ? failed.withPendingChanges(open) : failed;
         }
-        if (!context.settings().rollsBack()) {
+        if (!control.settings().rollsBack()) {
             return unreachable ? failed.withPendingChanges(open) : failed.stuck(leftForInspection(open), open);
         }
         RollbackScope scope = RollbackScope.of(open, true);
         Optional<Failure> stuck = revert(scope, pointOfNoReturn(scope).or(() -> irreversible(scope.irreversible())));
         if (scope.pointOfNoReturn().isEmpty()) {
-            scope.kept().forEach(entry -> context.reportKept(entry, "may hold data that exists nowhere else"));
+            scope.kept().forEach(entry -> log.reportKept(entry, "may hold data that exists nowhere else"));
         }
         if (stuck.isEmpty()) {
             return new HostFailure(host, failure, stuck, true);
@@ -58,8 +58,8 @@ record HostRollback(RunContext context, String host) {
 
     /** Handles a host that was partway through a play when another one failed. */
     Result afterFailureOf(BatchFailure cause) {
-        RollbackScope scope = RollbackScope.of(context.ledger().open(host), false);
-        if (scope.reverted().isEmpty() || !context.settings().rollsBack()) {
+        RollbackScope scope = RollbackScope.of(log.ledger().open(host), false);
+        if (scope.reverted().isEmpty() || !control.settings().rollsBack()) {
             return new Result(false, Optional.empty());
         }
         // A successful run passes through this state too, unless a service is restarted on top of what stays.
@@ -94,7 +94,7 @@ record HostRollback(RunContext context, String host) {
     }
 
     private void reportIrreversible(RollbackScope scope) {
-        scope.irreversible().forEach(entry -> context.reportKept(entry, "cannot be rolled back"));
+        scope.irreversible().forEach(entry -> log.reportKept(entry, "cannot be rolled back"));
     }
 
     /**
@@ -102,26 +102,26 @@ record HostRollback(RunContext context, String host) {
      * @return why the host is not as it was
      */
     private Optional<Failure> revert(RollbackScope scope, Optional<Failure> remaining) {
-        TimeSource.Stopwatch watch = context.time().stopwatch();
-        RollbackJournal journal = new RollbackJournal(context);
+        TimeSource.Stopwatch watch = control.time().stopwatch();
+        RollbackJournal journal = new RollbackJournal(log);
         journal.write(new Event.UndoStarted(
-                context.now(),
+                log.now(),
                 host,
                 scope.reverted().stream().mapToInt(entry -> entry.acts().size()).sum()));
-        Optional<Failure> failed = switch (new Rollback(context, journal, scope, scope.reverted()).run()) {
+        Optional<Failure> failed = switch (new Rollback(log, runGuards, journal, scope, scope.reverted()).run()) {
             case Rollback.Verified _ -> Optional.empty();
             case Rollback.Stuck(Failure why) -> Optional.of(why);
             case Rollback.Refused(Failure why) -> Optional.of(restoreUnloaded(journal, scope, why));
         };
-        context.reservations().release(host);
+        runGuards.reservations().release(host);
         List<Failure> failures =
                 Stream.concat(failed.stream(), remaining.stream()).toList();
         Optional<Failure> stuck = failures.isEmpty()
                 ? Optional.empty()
-                : Optional.of(context.settings().secrets().mask(Rollback.merge(failures)));
+                : Optional.of(log.secrets().mask(Rollback.merge(failures)));
         scope.reverted().reversed().stream().findFirst().ifPresent(journal::reportFailure);
-        context.emit(new Event.UndoEnded(
-                context.now(),
+        log.emit(new Event.UndoEnded(
+                log.now(),
                 host,
                 stuck,
                 scope.irreversible().stream()
@@ -138,7 +138,7 @@ record HostRollback(RunContext context, String host) {
     /** The services must stay as they are, but no edit is left waiting for their next restart. */
     private Failure restoreUnloaded(RollbackJournal journal, RollbackScope scope, Failure refusal) {
         List<Entry> edits = scope.unloadedEdits();
-        boolean isUndo = !context.state().plan().resumed().undoing().isEmpty();
+        boolean isUndo = !log.state().plan().resumed().undoing().isEmpty();
         if (isUndo || edits.isEmpty() || edits.equals(scope.reverted())) {
             return refusal;
         }
@@ -148,7 +148,7 @@ record HostRollback(RunContext context, String host) {
                         .toList(),
                 List.of(),
                 Optional.empty());
-        return switch (new Rollback(context, journal, unloaded, edits).run()) {
+        return switch (new Rollback(log, runGuards, journal, unloaded, edits).run()) {
             case Rollback.Verified _ ->
                 refusal.why(refusal.why() + "; only the edits that no service had loaded were restored");
             case Rollback.Stuck(Failure why) -> Rollback.merge(List.of(refusal, why));

@@ -12,7 +12,6 @@ import dev.rappel.engine.module.Probe;
 import dev.rappel.engine.module.ServiceClient;
 import dev.rappel.engine.plan.PlayPlan;
 import dev.rappel.engine.plan.ValueJson;
-import dev.rappel.engine.plan.order.HostPartitions;
 import dev.rappel.engine.plan.resolve.CallResolution;
 import dev.rappel.engine.plan.resolve.CallResolver;
 import dev.rappel.engine.plan.resolve.FollowUps;
@@ -41,12 +40,19 @@ import java.util.Set;
 
 /** Runs one task on one host: each loop iteration in order, with retries. */
 final class HostTaskRun {
+    public interface Factory {
+        HostTaskRun create(PlayGuards guards, BatchInterruptions interruptions, Task task, int number, String host);
+    }
+
     private final PlayGuards guards;
     private final BatchInterruptions interruptions;
-    private final RunContext context;
+    private final RunLog log;
+    private final RunControl control;
+    private final TaskInputs inputs;
+    private final RunGuards runGuards;
+    private final Approvals approvals;
     private final Play play;
     private final PlayPlan plan;
-    private final HostPartitions partitions;
     private final Task task;
     private final int number;
     private final Host host;
@@ -67,16 +73,29 @@ final class HostTaskRun {
     /** Whether the current iteration was deferred. */
     private boolean queued;
 
-    HostTaskRun(PlayGuards guards, BatchInterruptions interruptions, Task task, int number, String host) {
+    HostTaskRun(
+            RunLog log,
+            RunControl control,
+            TaskInputs inputs,
+            RunGuards runGuards,
+            Approvals approvals,
+            PlayGuards guards,
+            BatchInterruptions interruptions,
+            Task task,
+            int number,
+            String host) {
         this.guards = guards;
         this.interruptions = interruptions;
-        this.context = guards.context();
+        this.log = log;
+        this.control = control;
+        this.inputs = inputs;
+        this.runGuards = runGuards;
+        this.approvals = approvals;
         this.play = guards.play();
         this.plan = guards.plan();
-        this.partitions = guards.partitions();
         this.task = task;
         this.number = number;
-        this.host = context.host(host);
+        this.host = inputs.host(host);
         this.started = evaluation().withFixedItems();
     }
 
@@ -105,10 +124,10 @@ final class HostTaskRun {
      */
     HostResult run() throws InterruptedException {
         if (pendingIterations.isEmpty()) {
-            pendingIterations.addAll(context.calls().iterations(play, task, host, seen()));
+            pendingIterations.addAll(inputs.calls().iterations(play, task, host, seen()));
         }
         for (; !pendingIterations.isEmpty(); pendingIterations.remove(), nextIteration++) {
-            context.stop().check();
+            control.stop().check();
             HostResult result = runIteration(nextIteration, pendingIterations.element());
             queued = result instanceof HostResult.Deferred;
             if (!(result instanceof HostResult.Succeeded)) {
@@ -121,16 +140,16 @@ final class HostTaskRun {
     /** Waits for the members that a killed run has interrupted, since this task may have had nothing left to do. */
     private Optional<HostResult> awaitResumedMembers() throws InterruptedException {
         List<Entry> open =
-                context.state().plan().resumed().isResumed() ? context.ledger().open(host.name()) : List.of();
+                log.state().plan().resumed().isResumed() ? log.ledger().open(host.name()) : List.of();
         if (open.isEmpty()
-                || context.ledger().isOwn(open.getLast())
+                || log.ledger().isOwn(open.getLast())
                 || !open.getLast().place().isInTask(plan.number(), number)) {
             return Optional.empty();
         }
         Event.TaskPlace place = Event.TaskPlace.of(open.getLast().place());
-        TimeSource.Stopwatch watch = context.time().stopwatch();
+        TimeSource.Stopwatch watch = control.time().stopwatch();
         try {
-            new TaskGuards(guards, interruptions, task, place).awaitMembers();
+            new TaskGuards(log, runGuards, guards, interruptions, task, place).awaitMembers();
             return Optional.empty();
         } catch (Failure failure) {
             return Optional.of(failed(place, failure, watch));
@@ -138,32 +157,28 @@ final class HostTaskRun {
     }
 
     private HostResult notifyHandlers() {
-        if (!context.calls().isChangedEarlier(task, host.name()) && !ResultJudge.notifies(results)) {
+        if (!inputs.calls().isChangedEarlier(task, host.name()) && !ResultJudge.notifies(results)) {
             return new HostResult.Succeeded();
         }
-        return FollowUps.notifyHandlers(evaluation(), true, context.values())
+        return FollowUps.notifyHandlers(evaluation(), true, inputs.values())
                 .map(error -> {
                     Event.TaskPlace place = place(
                             Math.max(0, nextIteration - 1),
                             CallResolver.title(task, evaluation().names()));
                     return failed(
-                            place, invalidTask(place, error), context.time().stopwatch());
+                            place, invalidTask(place, error), control.time().stopwatch());
                 })
                 .orElseGet(HostResult.Succeeded::new);
     }
 
     private Event.TaskPlace place(int iteration, String title) {
         return new Event.TaskPlace(
-                plan.number(),
-                number,
-                iteration,
-                host.name(),
-                context.settings().secrets().mask(title));
+                plan.number(), number, iteration, host.name(), log.secrets().mask(title));
     }
 
     /** Returns the variables visible on the host, including those set by earlier loop iterations. */
     private NameBindings seen() {
-        NameBindings before = context.values().bindings(host.name());
+        NameBindings before = inputs.values().bindings(host.name());
         return name -> {
             Value fact = facts.get(name);
             return fact == null ? before.find(name) : new NameBindings.Known(fact);
@@ -177,7 +192,7 @@ final class HostTaskRun {
     }
 
     private HostPrecheck precheck() {
-        return new HostPrecheck(context, play, plan, partitions, host);
+        return approvals.precheck(play, plan, guards.partitions(), host);
     }
 
     private TaskEvaluation evaluation() {
@@ -190,16 +205,16 @@ final class HostTaskRun {
                 ? ready.title()
                 : CallResolver.title(task, evaluation().names());
         Event.TaskPlace place = place(index, title);
-        TimeSource.Stopwatch watch = context.time().stopwatch();
-        context.emit(new Event.TaskStarted(
-                context.now(),
+        TimeSource.Stopwatch watch = control.time().stopwatch();
+        log.emit(new Event.TaskStarted(
+                log.now(),
                 place,
                 resolution instanceof CallResolution.Ready<?, ?> ready
                         ? Optional.of(invocation(ready))
                         : Optional.empty()));
-        context.background().phase(host.name(), place.title(), task.module().name(), plan.rolls());
+        control.background().phase(host.name(), place.title(), task.module().name(), plan.rolls());
         try {
-            if (!context.ledger().isHandlingFailure(host.name())) {
+            if (!log.ledger().isHandlingFailure(host.name())) {
                 precheck().before(place, queued);
             }
         } catch (Failure drifted) {
@@ -248,7 +263,7 @@ final class HostTaskRun {
                 Optional.of(ready.identity().item()),
                 Optional.of(ready.identity().digest().get()),
                 ready.on(),
-                context.machines().of(ready.on()),
+                runGuards.machines().of(ready.on()),
                 ready.privileges(),
                 traits);
     }
@@ -273,7 +288,7 @@ final class HostTaskRun {
             // Stopped between retries: if an attempt started a change and failed, the task has
             // failed. A task that
             // was only polling has not.
-            boolean started = context.ledger().open(host.name()).stream()
+            boolean started = log.ledger().open(host.name()).stream()
                     .anyMatch(entry -> entry.place().equals(place.inLedger()));
             if (lastFailure.isEmpty() || !started) {
                 throw stopped;
@@ -293,9 +308,7 @@ final class HostTaskRun {
             AttemptJudge judge;
             try {
                 judge = AttemptJudge.of(
-                        new TaskEvaluation(play, task, host, iteration.bind(seenByIteration())),
-                        ready,
-                        context.settings().secrets());
+                        new TaskEvaluation(play, task, host, iteration.bind(seenByIteration())), ready, log.secrets());
             } catch (Failure invalid) {
                 return failed(place, invalid, watch);
             }
@@ -304,7 +317,7 @@ final class HostTaskRun {
             AttemptJudge.Outcome outcome = judge.judge(done, n);
             if (done instanceof AttemptResult.Succeeded success
                     && (outcome.ignored().isPresent() || outcome.attempt() instanceof AttemptResult.Failed)) {
-                success.begun().ifPresent(context::markFailed);
+                success.begun().ifPresent(log::markFailed);
             }
             lastFailure = (done instanceof AttemptResult.Failed
                                     || outcome.failedResult().isPresent())
@@ -323,8 +336,7 @@ final class HostTaskRun {
                     return replay(place, ready.on(), recorded, watch);
                 }
                 case AttemptResult.Deferred _ -> {
-                    context.emit(new Event.Progress(
-                            context.now(), place, "queued: the members of a cluster are interrupted one at a time"));
+                    log.progress(place, "queued: the members of a cluster are interrupted one at a time");
                     precheck().beforeWait(place);
                     return new HostResult.Deferred();
                 }
@@ -335,12 +347,11 @@ final class HostTaskRun {
                                 ? failed(place, failure, watch)
                                 : failedRescuably(place, failure, outcome.failedResult(), watch);
                     }
-                    context.emit(new Event.Progress(
-                            context.now(), place, "attempt " + n + " of " + maxAttempts + ": " + failure.getMessage()));
+                    log.progress(place, "attempt " + n + " of " + maxAttempts + ": " + failure.getMessage());
                 }
             }
-            boolean _ = context.stop().interruptibly(() -> {
-                context.time().pause(judge.delay());
+            boolean _ = control.stop().interruptibly(() -> {
+                control.time().pause(judge.delay());
                 return true;
             });
             if (iteration.prepare(seenByIteration()) instanceof CallResolution.Ready<?, ?> retry) {
@@ -351,11 +362,13 @@ final class HostTaskRun {
 
     private <A extends Record, S> AttemptResult attempt(
             Event.TaskPlace place, CallResolution.Ready<A, S> ready, boolean noLog) throws InterruptedException {
-        ApprovalCheck approval = new ApprovalCheck(context, plan, number, place.iteration(), host.name(), ready);
-        try (HostAliases.Hold _ = context.machines().take(ready)) {
+        ApprovalCheck approval = new ApprovalCheck(log, approvals, plan, number, place.iteration(), host.name(), ready);
+        try (HostAliases.Hold _ = runGuards.machines().take(ready)) {
             return new ModuleCallRun<>(
-                            context,
-                            partitions,
+                            log,
+                            control,
+                            inputs,
+                            runGuards,
                             place,
                             ready,
                             approval,
@@ -364,8 +377,8 @@ final class HostTaskRun {
                                             .filter(play.names().secrets()::contains)
                                             .isPresent(),
                             task.register(),
-                            new PlayGuardTasks(context, partitions, play, place),
-                            new TaskGuards(guards, interruptions, task, place))
+                            new PlayGuardTasks(inputs, guards, place),
+                            new TaskGuards(log, runGuards, guards, interruptions, task, place))
                     .attempt();
         } catch (RuntimeException bug) {
             // A bug in a module must not prevent the rollback of its changes.
@@ -405,7 +418,7 @@ final class HostTaskRun {
         results.add(success.result());
 
         if (task.results().delegateFacts()) {
-            success.facts().fields().forEach((name, value) -> context.values().put(on, name, value));
+            success.facts().fields().forEach((name, value) -> inputs.values().put(on, name, value));
         } else {
             facts.putAll(success.facts().fields());
         }
@@ -413,15 +426,15 @@ final class HostTaskRun {
         end(
                 place,
                 success.changed() ? Event.TaskEnd.CHANGED : Event.TaskEnd.SAME,
-                context.outcomes().take(place).orElse(""),
+                log.outcomes().take(place).orElse(""),
                 watch);
     }
 
     private void reportResult(Event.TaskPlace place, Value.MapValue result, Value.MapValue assigned) {
         maskIfSecret(task.register(), result);
-        NamedSecrets.registerResult(task.register(), result, context.settings().secrets());
+        NamedSecrets.registerResult(task.register(), result, log.secrets());
         assigned.fields().forEach((name, value) -> maskIfSecret(Optional.of(name), value));
-        context.emit(new Event.ResultKnown(context.now(), place, result, assigned));
+        log.emit(new Event.ResultKnown(log.now(), place, result, assigned));
     }
 
     /**
@@ -430,20 +443,18 @@ final class HostTaskRun {
      */
     private void maskIfSecret(Optional<String> name, Value value) {
         if (name.filter(play.names().secrets()::contains).isPresent()) {
-            SecretTexts.maskAll(value, context.settings().secrets()::add);
+            SecretTexts.maskAll(value, log.secrets()::add);
         }
     }
 
     private void message(Event.TaskPlace place, Module.Message message) {
         String text = switch (message.value()) {
-            case Value.Scalar scalar -> context.settings().secrets().mask(scalar.written());
+            case Value.Scalar scalar -> log.secrets().mask(scalar.written());
             case Value.Secret _ -> Value.Secret.MASK;
             default ->
-                new ValueJson(context.settings().secrets())
-                        .write(plain(message.value()))
-                        .toPrettyString();
+                new ValueJson(log.secrets()).write(plain(message.value())).toPrettyString();
         };
-        context.emit(new Event.Message(context.now(), place, text, message.verbosity()));
+        log.emit(new Event.Message(log.now(), place, text, message.verbosity()));
     }
 
     /**
@@ -460,7 +471,7 @@ final class HostTaskRun {
     }
 
     private void end(Event.TaskPlace place, Event.TaskEnd end, String note, TimeSource.Stopwatch watch) {
-        context.emit(new Event.TaskEnded(context.now(), place, end, note, watch.elapsed()));
+        log.emit(new Event.TaskEnded(log.now(), place, end, note, watch.elapsed()));
     }
 
     /** Ends with a failure of the task itself, as opposed to a guard's refusal, an unapproved act or a lost host. */
@@ -483,9 +494,9 @@ final class HostTaskRun {
             // A run that resumes in the block's `rescue` or `always` reads it from the journal.
             reportResult(place, results.getLast(), ModuleCall.nothing());
         }
-        Failure masked = context.settings().secrets().mask(failure);
-        context.approval().recordFailure(place, failure);
-        context.emit(new Event.TaskFailed(context.now(), place, masked, isRescuable()));
+        Failure masked = log.secrets().mask(failure);
+        approvals.recordFailure(place, failure);
+        log.emit(new Event.TaskFailed(log.now(), place, masked, isRescuable()));
         end(place, Event.TaskEnd.FAILED, masked.what(), watch);
         return new HostResult.Failed(host.name(), masked);
     }

@@ -19,13 +19,17 @@ import java.util.concurrent.ConcurrentHashMap;
  * A play that has fixed its order is left as it is.
  */
 final class LeaderLastOrder {
+    private final RunControl control;
+    private final TaskInputs inputs;
     private final PlayGuards guards;
 
     private final PlannedInterruptions planned;
 
     private final Map<String, List<AffectedMember>> members = new ConcurrentHashMap<>();
 
-    LeaderLastOrder(PlayGuards guards) {
+    LeaderLastOrder(RunControl control, TaskInputs inputs, PlayGuards guards) {
+        this.control = control;
+        this.inputs = inputs;
         this.guards = guards;
         this.planned = guards.planned();
     }
@@ -79,14 +83,11 @@ final class LeaderLastOrder {
 
     private List<AffectedMember> membersOn(String host) throws InterruptedException {
         if (!members.containsKey(host)) {
-            RunAs privileges = guards.context()
-                    .calls()
-                    .elevatedPrivileges(guards.play(), guards.context().host(host));
+            RunAs privileges = inputs.calls().elevatedPrivileges(guards.play(), inputs.host(host));
             try {
                 members.put(
                         host,
-                        guards.context()
-                                .stop()
+                        control.stop()
                                 .interruptibly(() -> guards.finder()
                                         .allOn(
                                                 guards.host(guards.placeOf(host), host, privileges),

@@ -17,7 +17,6 @@ import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.plan.observe.AffectedMember;
 import dev.rappel.engine.plan.observe.HostObserver;
 import dev.rappel.engine.plan.observe.ImpliedDisruptions;
-import dev.rappel.engine.plan.order.HostPartitions;
 import dev.rappel.engine.plan.resolve.CallResolution;
 import dev.rappel.engine.plan.resolve.PrecedingAct;
 import dev.rappel.engine.plan.resolve.RegisteredResultBuilder;
@@ -45,8 +44,10 @@ final class ModuleCallRun<A extends Record, S> {
     /** How long to retry observing a host after it has reconnected. */
     private static final Duration OBSERVE_TIMEOUT = Duration.ofSeconds(30);
 
-    private final RunContext context;
-    private final HostPartitions partitions;
+    private final RunLog log;
+    private final RunControl control;
+    private final TaskInputs inputs;
+    private final RunGuards runGuards;
     private final Event.TaskPlace place;
     private final CallResolution.Ready<A, S> ready;
     private final Module<A, S> module;
@@ -67,8 +68,10 @@ final class ModuleCallRun<A extends Record, S> {
     private Optional<Entry> change = Optional.empty();
 
     ModuleCallRun(
-            RunContext context,
-            HostPartitions partitions,
+            RunLog log,
+            RunControl control,
+            TaskInputs inputs,
+            RunGuards runGuards,
             Event.TaskPlace place,
             CallResolution.Ready<A, S> ready,
             ApprovalCheck approval,
@@ -78,8 +81,10 @@ final class ModuleCallRun<A extends Record, S> {
             TaskGuards services) {
         this.guard = guard;
         this.services = services;
-        this.context = context;
-        this.partitions = partitions;
+        this.log = log;
+        this.control = control;
+        this.inputs = inputs;
+        this.runGuards = runGuards;
         this.place = place;
         this.ready = ready;
         this.module = ready.module();
@@ -88,15 +93,15 @@ final class ModuleCallRun<A extends Record, S> {
         this.secretResult = secretResult;
         this.register = register;
         this.exclusive = !shared;
-        this.guardCheck = new GuardCheck(services, ready);
-        this.turn = new CommandTurn(services, ready);
+        this.guardCheck = new GuardCheck(log, control, runGuards, services, ready);
+        this.turn = new CommandTurn(log, control, inputs, runGuards, services, ready);
         this.call = ready.call();
-        this.restartedUnits = new RestartedUnitCheck<>(services, ready);
-        this.changeId = ChangeId.create(context.settings().run());
+        this.restartedUnits = new RestartedUnitCheck<>(log, control, services, ready);
+        this.changeId = ChangeId.create(control.settings().run());
     }
 
     AttemptResult attempt() throws InterruptedException {
-        context.outcomes().discard(place);
+        log.outcomes().discard(place);
         S state;
         Change<S> needed;
         try {
@@ -107,7 +112,7 @@ final class ModuleCallRun<A extends Record, S> {
             state = observeInterruptibly();
             needed = ImpliedDisruptions.addTo(
                     ready.withHiddenContent(module.diff(state, call)),
-                    context.calls().modules(),
+                    inputs.calls().modules(),
                     this::host);
         } catch (Failure failure) {
             return new AttemptResult.Failed(
@@ -142,7 +147,7 @@ final class ModuleCallRun<A extends Record, S> {
         if (!ready.resumption().isRecallable()) {
             return Optional.empty();
         }
-        List<PrecedingAct> preceding = context.ownChangesOn(ready.on()).stream()
+        List<PrecedingAct> preceding = log.ownChangesOn(ready.on()).stream()
                 .flatMap(entry -> entry.acts().stream()
                         .map(act -> new PrecedingAct(
                                 entry.place().host(),
@@ -153,7 +158,7 @@ final class ModuleCallRun<A extends Record, S> {
         Optional<Resumption.Recalled<A, S>> recalled = ready.recall(
                 preceding,
                 done -> retryOnce(
-                        () -> context.stop().interruptibly(() -> HostObserver.at(this::host, module.observe(done)))));
+                        () -> control.stop().interruptibly(() -> HostObserver.at(this::host, module.observe(done)))));
         return switch (recalled.orElse(null)) {
             case null -> Optional.empty();
             case Resumption.Replayed<A, S>(TaskOutcome outcome) -> Optional.of(new AttemptResult.Replayed(outcome));
@@ -168,7 +173,8 @@ final class ModuleCallRun<A extends Record, S> {
     /** Takes over a change, so that its process is watched and a failed condition marks it as failed. */
     private void adopt(Optional<Entry> entry, S state) {
         change = entry;
-        entry.ifPresent(found -> context.handles()
+        entry.ifPresent(found -> runGuards
+                .handles()
                 .expect(found, module.process(state, call).map(name -> new StartedProcess(name, this::running))));
     }
 
@@ -187,7 +193,7 @@ final class ModuleCallRun<A extends Record, S> {
 
     /** Takes the resource's lock, then observes again to see what is left to do. */
     private AttemptResult attemptUnderLock(Act act) throws InterruptedException {
-        Lock lock = context.targetLocks().of(ready.on(), act);
+        Lock lock = runGuards.delegateLocks().of(ready.on(), act);
         lock.lockInterruptibly();
         try {
             exclusive = true;
@@ -198,14 +204,15 @@ final class ModuleCallRun<A extends Record, S> {
     }
 
     private TaskHostAccess host() throws Failure, InterruptedException {
-        return TaskHostAccess.hosts(context, partitions, place, ready.on(), ready.privileges())
+        return services.play()
+                .host(place, ready.on(), ready.privileges())
                 .hidingOutput(secretResult
                         || register.filter(SecretNames::matches).isPresent()
                         || !call.secret().isEmpty());
     }
 
     private S observeInterruptibly() throws Failure, InterruptedException {
-        return retryOnce(() -> context.stop().interruptibly(this::observe));
+        return retryOnce(() -> control.stop().interruptibly(this::observe));
     }
 
     private S observe() throws Failure, InterruptedException {
@@ -236,7 +243,7 @@ final class ModuleCallRun<A extends Record, S> {
             } catch (Failure failure) {
                 boolean exited = failure.kind() == Failure.Kind.FAILED;
                 if (exited && !changed) {
-                    context.markFailed(change.get());
+                    log.markFailed(change.get());
                 }
                 return new AttemptResult.Failed(failure, exited, exited && !hasInterruptedMember());
             }
@@ -276,8 +283,8 @@ final class ModuleCallRun<A extends Record, S> {
         } catch (Failure failure) {
             return failed(failure);
         }
-        context.emit(new Event.ChangeStarted(
-                context.now(),
+        log.emit(new Event.ChangeStarted(
+                log.now(),
                 place,
                 ready.on(),
                 module.spec().name(),
@@ -287,7 +294,7 @@ final class ModuleCallRun<A extends Record, S> {
                 ready.changesAnything(acts),
                 checkpoint));
         for (int i = 0; i < acts.size(); i++) {
-            context.stop().check();
+            control.stop().check();
             Optional<AttemptResult> failed = act(i, acts);
             if (failed.isPresent()) {
                 return failed.get();
@@ -296,7 +303,7 @@ final class ModuleCallRun<A extends Record, S> {
         AttemptResult verified = verify();
         if (verified instanceof AttemptResult.Failed(Failure failure, boolean _, boolean _)
                 && failure.kind() == Failure.Kind.FAILED) {
-            started().ifPresent(context::markFailed);
+            started().ifPresent(log::markFailed);
         }
         return verified;
     }
@@ -319,7 +326,7 @@ final class ModuleCallRun<A extends Record, S> {
 
     /** Returns this attempt's entry in the ledger; empty until a modifying act has started. */
     private Optional<Entry> started() {
-        return context.ledger().current(place);
+        return log.ledger().current(place);
     }
 
     /**
@@ -328,7 +335,7 @@ final class ModuleCallRun<A extends Record, S> {
      */
     private Event.Receipt receipt() {
         Value.MapValue done = call.done().orElseGet(ModuleCall::nothing);
-        NamedSecrets.registerResult(register, done, context.settings().secrets());
+        NamedSecrets.registerResult(register, done, log.secrets());
         SequencedMap<String, Value> fields = new LinkedHashMap<>(done.fields());
         if (secretResult) {
             fields.replaceAll((_, value) -> new Value.Secret(value));
@@ -340,7 +347,7 @@ final class ModuleCallRun<A extends Record, S> {
     private Optional<AttemptResult> act(int number, List<Act> acts) throws InterruptedException {
         Act act = acts.get(number);
         boolean changes = act.kind().changes();
-        TimeSource.Stopwatch watch = context.time().stopwatch();
+        TimeSource.Stopwatch watch = control.time().stopwatch();
         try {
             // Connect before the guard check: a verdict would be stale after waiting for a
             // reconnect.
@@ -362,7 +369,7 @@ final class ModuleCallRun<A extends Record, S> {
             }
         } catch (Failure failure) {
             if (failure.kind() == Failure.Kind.FAILED) {
-                started().ifPresent(context::markFailed);
+                started().ifPresent(log::markFailed);
                 if (guardCheck.membersOf(act).isEmpty() && !hasInterruptedMember()) {
                     return Optional.of(tolerable(failure));
                 }
@@ -384,20 +391,20 @@ final class ModuleCallRun<A extends Record, S> {
                         .skip(number + 1L)
                         .noneMatch(later -> later.kind().changes());
         Event ended = new Event.ActEnded(
-                context.now(),
+                log.now(),
                 place,
                 number,
                 act,
                 false,
                 watch.elapsed(),
                 last ? Optional.of(receipt()) : Optional.empty(),
-                changes ? context.outcomes().take(place) : Optional.empty());
+                changes ? log.outcomes().take(place) : Optional.empty());
         if (!changes) {
-            context.emit(ended);
+            log.emit(ended);
             return Optional.empty();
         }
         try {
-            context.emitDurably(ended);
+            log.emitDurably(ended);
             guardCheck.awaitMembers();
             return Optional.empty();
         } catch (Failure failure) {
@@ -420,7 +427,7 @@ final class ModuleCallRun<A extends Record, S> {
     private void begin(int number, Act act) throws Failure {
         List<AffectedMember> members = guardCheck.membersOf(act);
         Event started = new Event.ActStarted(
-                context.now(),
+                log.now(),
                 place,
                 number,
                 act,
@@ -428,15 +435,15 @@ final class ModuleCallRun<A extends Record, S> {
                 act.disrupts() && guardCheck.holdsPartition(),
                 services.interruptions(act, members, turn.members()));
         if (!act.kind().changes()) {
-            context.emit(started);
+            log.emit(started);
             return;
         }
-        context.outcomes().discard(place);
-        context.emitDurably(started);
+        log.outcomes().discard(place);
+        log.emitDurably(started);
         Entry entry = started().orElseThrow();
-        context.handles().put(entry, ready);
+        runGuards.handles().put(entry, ready);
         Stream.concat(members.stream(), turn.members().stream())
-                .forEach(member -> context.handles().put(entry, member));
+                .forEach(member -> runGuards.handles().put(entry, member));
     }
 
     /** Performs a disruptive act while the guard's verdict is valid; returns empty on success. */
@@ -458,7 +465,7 @@ final class ModuleCallRun<A extends Record, S> {
                 if (!expiry.isExpired()) {
                     throw failure;
                 }
-                context.emitDurably(new Event.ActRefused(context.now(), place, number));
+                log.emitDurably(new Event.ActRefused(log.now(), place, number));
                 if (attempt == GuardVerdictExpiry.MAX_ATTEMPTS) {
                     return Optional.of(new AttemptResult.Failed(expiry.tooSlow(ready.title()), false));
                 }
@@ -468,11 +475,11 @@ final class ModuleCallRun<A extends Record, S> {
     }
 
     private GuardVerdict guardVerdict(Act act) throws Failure, InterruptedException {
-        return context.stop().interruptibly(() -> guard.verdict(() -> module.guard(host(), call, act)));
+        return control.stop().interruptibly(() -> guard.verdict(() -> module.guard(host(), call, act)));
     }
 
     private Value.MapValue runCheck(Act act) throws Failure, InterruptedException {
-        return context.stop().interruptibly(() -> module.act(host(), call, act));
+        return control.stop().interruptibly(() -> module.act(host(), call, act));
     }
 
     private static AttemptResult failed(Failure failure) {
@@ -488,17 +495,17 @@ final class ModuleCallRun<A extends Record, S> {
     private Optional<Failure> afterLoss(Failure loss) throws InterruptedException {
         Entry entry = started().orElseThrow();
         ConnectionLoss connectionLoss = new ConnectionLoss(ready.title(), ready.on(), loss);
-        new Reconnector(context, place, ready.on()).markLost(loss);
+        services.play().markLost(place, ready.on(), loss);
         try {
             HostAccess _ = host();
         } catch (Failure error) {
-            context.emit(new Event.ChangeFailed(context.now(), entry.id(), true));
+            log.emit(new Event.ChangeFailed(log.now(), entry.id(), true));
             return Optional.of(connectionLoss.afterFailedReconnect(error));
         }
         if (converges()) {
             return Optional.empty();
         }
-        context.markFailed(entry);
+        log.markFailed(entry);
         return Optional.of(connectionLoss.afterReconnect(entry));
     }
 
@@ -507,7 +514,7 @@ final class ModuleCallRun<A extends Record, S> {
      * may still be starting the service that the act was meant to start.
      */
     private boolean converges() throws InterruptedException {
-        TimeSource.Stopwatch watch = context.time().stopwatch();
+        TimeSource.Stopwatch watch = control.time().stopwatch();
         Duration given = OBSERVE_TIMEOUT;
         boolean reported = false;
         while (true) {
@@ -526,15 +533,14 @@ final class ModuleCallRun<A extends Record, S> {
             }
             if (!reported) {
                 reported = true;
-                context.emit(new Event.Progress(
-                        context.now(),
+                log.progress(
                         place,
                         ready.on()
                                 + " is reachable again; waiting up to "
                                 + DurationText.print(given)
-                                + " for running commands to finish"));
+                                + " for running commands to finish");
             }
-            context.time().pause(POLL_INTERVAL);
+            control.time().pause(POLL_INTERVAL);
         }
     }
 

@@ -12,12 +12,10 @@ import dev.rappel.engine.inventory.Inventory;
 import dev.rappel.engine.ledger.Entry;
 import dev.rappel.engine.ledger.Ledger;
 import dev.rappel.engine.module.Act;
-import dev.rappel.engine.module.Parallel;
 import dev.rappel.engine.plan.Plan;
 import dev.rappel.engine.plan.PlayPlan;
 import dev.rappel.engine.plan.TaskPlan;
 import dev.rappel.engine.plan.check.DelegatedHosts;
-import dev.rappel.engine.plan.order.StrategyHostSorter;
 import dev.rappel.engine.plan.resolve.CallResolver;
 import dev.rappel.engine.plan.resolve.LearnedValues;
 import dev.rappel.engine.plan.resolve.WriteScope;
@@ -42,7 +40,16 @@ import java.util.stream.Stream;
 
 /** Executes a plan. Each instance serves one run. */
 public final class PlanRunner {
-    private final RunContext context;
+    private final RunLog log;
+    private final RunControl control;
+    private final TaskInputs inputs;
+    private final Hosts connections;
+    private final HostAliases machines;
+    private final RunGuards runGuards;
+    private final Approvals approvals;
+    private final FailureHandling failureHandling;
+    private final BatchRunner batchRunner;
+    private final StartedServicesCheck startedServices;
 
     /**
      * @param calls the resolver that the plan was built with, or one for the same files
@@ -55,32 +62,26 @@ public final class PlanRunner {
             Journal journal,
             EventListener listener,
             RunSettings settings) {
-        EventLog log = new EventLog(journal, listener);
+        EventLog events = new EventLog(journal, listener);
         // Flush pending events first, so that a prompt appears below them.
-        Prompter prompt = settings.prompt().beforeEachPrompt(log::flush);
-        HostAliases machines = new HostAliases(hosts);
-        this.context = new RunContext(
-                settings.with(prompt),
-                inventory,
-                calls,
-                hosts,
-                new LearnedValues(),
-                new StrategyHostSorter(inventory),
-                new Parallel(settings.forks()),
-                log,
-                new StopRequest(),
-                new BackgroundTasks(settings.time(), log::emit),
-                new ConcurrentHashMap<>(),
-                new SharedPrompts(prompt),
-                new DisruptionMutex(),
-                new ClusterReservations(inventory, hosts, settings.holder()),
-                new DelegatedTaskLocks(),
-                machines,
-                new ChangeHandles(),
-                new SurveyedMembers(),
-                new UnreachableHosts(),
-                new ApprovalState(),
-                new ReportedOutcomes());
+        Prompter prompt = settings.prompt().beforeEachPrompt(events::flush);
+        this.connections = hosts;
+        this.machines = new HostAliases(hosts);
+        this.log = new RunLog(events, settings.time(), settings.secrets(), machines);
+        this.control = new RunControl(settings.with(prompt), events::emit);
+        this.inputs = new TaskInputs(inventory, calls, new LearnedValues());
+        ClusterReservations reservations = new ClusterReservations(control, inventory, hosts);
+        RunHosts runHosts = new RunHosts(log, control, hosts, reservations::fence);
+        this.runGuards = new RunGuards(log, control, inputs, runHosts, machines, reservations);
+        this.approvals = new Approvals(log, control, inputs, runHosts, machines);
+
+        HostTaskRun.Factory tasks = (guards, interruptions, task, number, host) ->
+                new HostTaskRun(log, control, inputs, runGuards, approvals, guards, interruptions, task, number, host);
+        BatchSchedule.Factory schedules =
+                (guards, batch) -> new BatchSchedule(log, control, inputs, tasks, guards, batch);
+        this.failureHandling = new FailureHandling(log, control, runGuards, schedules);
+        this.startedServices = new StartedServicesCheck(log, control, runGuards.handles());
+        this.batchRunner = new BatchRunner(log, control, schedules, failureHandling, startedServices);
     }
 
     /**
@@ -105,23 +106,23 @@ public final class PlanRunner {
                     return end.get();
                 } catch (InterruptedException interrupt) {
                     if (!interrupted) {
-                        context.emit(new Event.StopRequested(context.now()));
+                        log.emit(new Event.StopRequested(log.now()));
                     }
                     interrupted = true;
-                    context.stop().request();
+                    control.stop().request();
                 }
             }
         } catch (ExecutionException e) {
             throw new IllegalStateException(
                     "internal error during the run"
-                            + context.log()
+                            + log.events()
                                     .journal()
                                     .file()
                                     .map(file -> "; its journal is " + file)
                                     .orElse(""),
                     e.getCause());
         } finally {
-            context.log().flush();
+            log.events().flush();
             if (interrupted) {
                 Thread.currentThread().interrupt();
             }
@@ -130,7 +131,7 @@ public final class PlanRunner {
 
     /** Returns a status line for each background task, by task name. */
     public Map<String, String> backgroundStatus() {
-        return context.background().lines();
+        return control.background().lines();
     }
 
     /**
@@ -138,56 +139,53 @@ public final class PlanRunner {
      * callers that exit before the run ends.
      */
     public List<String> unfinishedChanges() {
-        return masked(context.state().unfinished());
+        return masked(log.state().unfinished());
     }
 
     private List<String> masked(List<String> lines) {
-        return lines.stream().map(context.settings().secrets()::mask).toList();
+        return lines.stream().map(log.secrets()::mask).toList();
     }
 
     private Event.RunEnded execute(Plan approved, List<Playbook> playbooks) {
         Ledger ledger = approved.resumed();
         // Planning has resolved more variables, and with them more secrets.
-        Plan plan = ledger.isResumed()
-                ? approved.resuming(
-                        RecordedRun.unseal(ledger, context.settings().secrets()))
-                : approved;
-        TimeSource.Stopwatch watch = context.time().stopwatch();
+        Plan plan = ledger.isResumed() ? approved.resuming(RecordedRun.unseal(ledger, log.secrets())) : approved;
+        TimeSource.Stopwatch watch = control.time().stopwatch();
         List<Play> plays = playbooks.stream().flatMap(p -> p.plays().stream()).toList();
-        context.handles().setPlays(plays);
-        context.emit(new Event.RunStarted(
-                context.now(),
-                context.settings().run(),
+        runGuards.setPlays(plays);
+        log.emit(new Event.RunStarted(
+                log.now(),
+                control.settings().run(),
                 plan,
-                context.log().journal().file().map(Path::toString).orElse(""),
-                context.settings().holder(),
+                log.events().journal().file().map(Path::toString).orElse(""),
+                control.settings().holder(),
                 ProcessHandle.current().pid()));
         Optional<Failure> failure;
         try {
             failure = runAndCleanUp(plan, playbooks, plays);
         } finally {
-            context.background().end();
+            control.background().end();
         }
         Event.RunEnded ended = new Event.RunEnded(
-                context.now(),
-                context.settings().run(),
-                context.state().hosts(),
+                log.now(),
+                control.settings().run(),
+                log.state().hosts(),
                 failure,
-                failure.filter(_ -> !context.calls().isConfined())
+                failure.filter(_ -> !inputs.calls().isConfined())
                         .map(f -> nextCommands(plan, f))
                         .orElse(List.of()),
                 watch.elapsed());
-        context.emit(ended);
+        log.emit(ended);
         return ended;
     }
 
     private List<NextCommand> nextCommands(Plan plan, Failure failure) {
-        NextCommands commands = new NextCommands(plan, context.settings().secrets());
+        NextCommands commands = new NextCommands(plan, log.secrets());
         boolean refused = failure.kind() == Failure.Kind.REFUSED || failure.kind() == Failure.Kind.STALE;
-        return refused && !context.state().isChanged()
+        return refused && !log.state().isChanged()
                 ? List.of(commands.plan())
-                : commands.afterStop(context.settings().run(), context.state()).stream()
-                        .filter(command -> context.log().journal().file().isPresent() || !command.needsJournal())
+                : commands.afterStop(control.settings().run(), log.state()).stream()
+                        .filter(command -> log.events().journal().file().isPresent() || !command.needsJournal())
                         .toList();
     }
 
@@ -197,9 +195,9 @@ public final class PlanRunner {
 
     /** The hosts of the plan, and those that tasks are delegated to. */
     private List<String> hosts(Plan plan, List<Playbook> playbooks) {
-        DelegatedHosts delegates = DelegatedHosts.of(playbooks, context.inventory(), new DiagnosticCollector());
+        DelegatedHosts delegates = DelegatedHosts.of(playbooks, inputs.inventory(), new DiagnosticCollector());
         return Stream.concat(hosts(plan).stream(), delegates.hosts().sequencedKeySet().stream())
-                .filter(context.calls()::mayRunOn)
+                .filter(inputs.calls()::mayRunOn)
                 .distinct()
                 .toList();
     }
@@ -210,11 +208,11 @@ public final class PlanRunner {
         try {
             failure = runPlays(plan, playbooks, plays, startedPlays);
         } finally {
-            context.reservations().releaseAll();
+            runGuards.reservations().releaseAll();
         }
         try {
-            if (context.approval().scope() == WriteScope.HOSTS) {
-                new BackupRetention(context, plays).apply(closedChanges(plan));
+            if (log.scope() == WriteScope.HOSTS) {
+                new BackupRetention(log, control, inputs, connections, machines, plays).apply(closedChanges(plan));
             }
         } catch (InterruptedException stopped) {
             // The user asked to stop: leave the backups rather than delay the exit.
@@ -228,8 +226,8 @@ public final class PlanRunner {
      */
     private List<BackupRetention.ClosedChange> closedChanges(Plan plan) {
         List<String> hosts = new ArrayList<>(hosts(plan));
-        hosts.removeAll(context.state().hosts(Event.HostStatus.STUCK));
-        hosts.removeAll(context.state().hosts(Event.HostStatus.UNREACHABLE));
+        hosts.removeAll(log.state().hosts(Event.HostStatus.STUCK));
+        hosts.removeAll(log.state().hosts(Event.HostStatus.UNREACHABLE));
         return hosts.stream()
                 .flatMap(this::closedEntries)
                 .map(entry -> new BackupRetention.ClosedChange(
@@ -241,12 +239,12 @@ public final class PlanRunner {
     }
 
     private Stream<Entry> closedEntries(String host) {
-        Set<String> modifiedAgain = context.ledger().open(host).stream()
+        Set<String> modifiedAgain = log.ledger().open(host).stream()
                 .filter(Entry::isInEffect)
                 .flatMap(entry -> entry.acts().stream())
                 .map(Act::subject)
                 .collect(Collectors.toSet());
-        return context.ledger().entries(host).stream()
+        return log.ledger().entries(host).stream()
                 .filter(entry -> !entry.isOpen() && entry.reversal() == Entry.Reversal.NONE)
                 .filter(entry -> entry.acts().stream().map(Act::subject).noneMatch(modifiedAgain::contains));
     }
@@ -259,7 +257,7 @@ public final class PlanRunner {
         List<String> help = new ArrayList<>();
         help.add(failure.help());
         Optional<String> authorAdvice = Optional.empty();
-        if (!startedPlays.isEmpty() && context.state().isChanged()) {
+        if (!startedPlays.isEmpty() && log.state().isChanged()) {
             authorAdvice = startedPlays.getLast().ifStopped().map(String::strip);
         }
         if (authorAdvice.isPresent()) {
@@ -267,7 +265,7 @@ public final class PlanRunner {
         } else if (failure.kind() == Failure.Kind.PUT_BACK) {
             help.set(0, HostFailure.withRerunAdvice(failure.help()));
         }
-        help.add(context.state().missedFollowUps().help(context.settings().secrets()::mask));
+        help.add(log.state().missedFollowUps().help(log.secrets()::mask));
         return failure.help(
                 String.join("\n", help.stream().filter(line -> !line.isEmpty()).toList()));
     }
@@ -275,33 +273,43 @@ public final class PlanRunner {
     private Optional<Failure> runPlays(Plan plan, List<Playbook> playbooks, List<Play> plays, List<Play> startedPlays) {
         try {
             check(plan, plays);
-            new BackupRetention(context, plays).validate(plan);
-            WriteScope scope = WriteScope.of(plan, plays, context.calls().modules());
-            context.approval().restrictTo(scope);
+            new BackupRetention(log, control, inputs, connections, machines, plays).validate(plan);
+            WriteScope scope = WriteScope.of(plan, plays, inputs.calls().modules());
+            log.restrictTo(scope);
             if (scope == WriteScope.HOSTS) {
                 lock(hosts(plan, playbooks));
             } else {
                 reportOtherRuns(hosts(plan));
             }
             if (plan.resumed().isReverting()) {
-                List<HostFailure> failures = new ReversalRun(context, plan, plays).run();
+                List<HostFailure> failures =
+                        new ReversalRun(log, control, inputs, runGuards, failureHandling, plan, plays).run();
                 return failures.isEmpty() ? Optional.empty() : Optional.of(failure(failures));
             }
-            RollbackTracker rollback = new RollbackTracker(context);
+            RollbackTracker rollback = new RollbackTracker(log, inputs);
             for (int i = 0; i < plays.size(); i++) {
-                context.stop().check();
+                control.stop().check();
                 rollback.enter(plays.get(i));
                 startedPlays.add(plays.get(i));
-                List<HostFailure> failures =
-                        new PlayRun(context, startedPlays, plan.plays().get(i)).run();
+                List<HostFailure> failures = new PlayRun(
+                                log,
+                                control,
+                                inputs,
+                                connections,
+                                runGuards,
+                                approvals,
+                                batchRunner,
+                                startedPlays,
+                                plan.plays().get(i))
+                        .run();
                 if (!failures.isEmpty()) {
                     return Optional.of(failure(failures));
                 }
             }
-            List<HostFailure> ended = new StartedServicesCheck(context).findCrashed(hosts(plan));
+            List<HostFailure> ended = startedServices.findCrashed(hosts(plan));
             return ended.isEmpty() ? Optional.empty() : Optional.of(failure(ended));
         } catch (Failure failure) {
-            return Optional.of(context.settings().secrets().mask(failure));
+            return Optional.of(log.secrets().mask(failure));
         } catch (InterruptedException stopped) {
             return Optional.of(interrupted());
         }
@@ -317,15 +325,15 @@ public final class PlanRunner {
 
     /** A killed run's changes count, so that the kill does not alter the exit code. A stale plan remains just that. */
     private boolean hasChangedHosts(List<HostFailure> failures) {
-        return context.state().isChanged()
-                || (context.state().plan().resumed().hasPinnedChanges()
+        return log.state().isChanged()
+                || (log.state().plan().resumed().hasPinnedChanges()
                         && failures.stream()
                                 .noneMatch(failed -> failed.failure().kind() == Failure.Kind.STALE));
     }
 
     private Failure interrupted() {
-        List<String> partly = context.state().hosts(Event.HostStatus.PARTLY);
-        List<String> done = masked(context.ledger().all().stream()
+        List<String> partly = log.state().hosts(Event.HostStatus.PARTLY);
+        List<String> done = masked(log.ledger().all().stream()
                 .filter(entry -> entry.isOpen() && entry.isInEffect())
                 .map(entry -> entry.place().host() + "  " + entry.line())
                 .toList());
@@ -346,7 +354,7 @@ public final class PlanRunner {
             throw Failure.of(Failure.Kind.REFUSED, "the plan is blocked")
                     .help("fix the problems marked with x in the plan, then plan again");
         }
-        if (!context.settings().prompt().isInteractive()) {
+        if (!control.settings().prompt().isInteractive()) {
             checkNoPrompts(plan, plays);
         }
     }
@@ -376,26 +384,26 @@ public final class PlanRunner {
 
     /** Locks all hosts before any of them is changed. */
     private void lock(List<String> hosts) throws Failure, InterruptedException {
-        each(hosts, host -> context.hosts().lock(host, context.settings().holder()));
-        hosts.forEach(context.machines()::add);
+        each(hosts, host -> connections.lock(host, control.settings().holder()));
+        hosts.forEach(machines::add);
         each(hosts, this::clear);
     }
 
     /** Names the runs that have locked these hosts, because their work may explain what this run finds. */
     private void reportOtherRuns(List<String> hosts) throws Failure, InterruptedException {
         Map<String, String> holders = new ConcurrentHashMap<>();
-        each(hosts, host -> context.hosts().lockHolder(host).ifPresent(holder -> holders.put(host, holder)));
+        each(hosts, host -> connections.lockHolder(host).ifPresent(holder -> holders.put(host, holder)));
         hosts.stream()
                 .filter(holders::containsKey)
                 .collect(Collectors.groupingBy(holders::get, LinkedHashMap::new, Collectors.toList()))
-                .forEach((holder, locked) -> context.emit(new Event.OtherRunSeen(context.now(), locked, holder)));
+                .forEach((holder, locked) -> log.emit(new Event.OtherRunSeen(log.now(), locked, holder)));
     }
 
     /** Kills processes left behind by a dead run, because they would race with this run's tasks. */
     private void clear(String host) throws Failure, InterruptedException {
-        List<String> ended = context.hosts().clear(host);
+        List<String> ended = connections.clear(host);
         if (!ended.isEmpty()) {
-            context.emit(new Event.LeftoversStopped(context.now(), host, ended));
+            log.emit(new Event.LeftoversStopped(log.now(), host, ended));
         }
     }
 
@@ -406,15 +414,15 @@ public final class PlanRunner {
 
     private void each(List<String> hosts, SetupStep step) throws Failure, InterruptedException {
         List<HostFailure> failures = new ArrayList<>();
-        for (HostResult end : context.parallel().each(hosts, host -> end(host, step))) {
+        for (HostResult end : control.parallel().each(hosts, host -> end(host, step))) {
             if (end instanceof HostResult.Failed(String host, Failure failure)) {
                 if (failure.kind() == Failure.Kind.UNREACHABLE) {
-                    context.emit(new Event.HostLost(context.now(), host, failure));
+                    log.emit(new Event.HostLost(log.now(), host, failure));
                 }
                 failures.add(new HostFailure(host, failure, Optional.empty(), false));
             }
         }
-        context.stop().check();
+        control.stop().check();
         if (!failures.isEmpty()) {
             throw HostFailure.combine(failures, false);
         }
@@ -422,7 +430,7 @@ public final class PlanRunner {
 
     private HostResult end(String host, SetupStep step) {
         try {
-            return context.stop().interruptibly(() -> {
+            return control.stop().interruptibly(() -> {
                 step.on(host);
                 return new HostResult.Succeeded();
             });

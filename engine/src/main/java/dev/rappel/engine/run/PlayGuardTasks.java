@@ -7,10 +7,8 @@ import dev.rappel.engine.module.GuardVerdict;
 import dev.rappel.engine.module.Module;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.plan.observe.HostObserver;
-import dev.rappel.engine.plan.order.HostPartitions;
 import dev.rappel.engine.plan.resolve.CallResolution;
 import dev.rappel.engine.plan.resolve.RegisteredResultBuilder;
-import dev.rappel.engine.playbook.model.Play;
 import dev.rappel.engine.playbook.model.Task;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
@@ -25,18 +23,18 @@ import java.util.stream.Collectors;
  * Runs a play's own guard: read-only tasks that run on the host right before each interruption. All
  * must pass, in addition to the guard of the interrupting module.
  */
-record PlayGuardTasks(RunContext context, HostPartitions parts, Play play, Event.TaskPlace place) {
+record PlayGuardTasks(TaskInputs inputs, PlayGuards guards, Event.TaskPlace place) {
     /** The guard of a module. */
     interface ModuleGuard {
         GuardVerdict verdict() throws Failure, InterruptedException;
     }
 
     GuardVerdict verdict(ModuleGuard module) throws Failure, InterruptedException {
-        if (play.strategy().guard().isEmpty()) {
+        if (guards.play().strategy().guard().isEmpty()) {
             return module.verdict();
         }
         SequencedMap<String, Value> evidence = new LinkedHashMap<>();
-        for (Task task : play.strategy().guard()) {
+        for (Task task : guards.play().strategy().guard()) {
             Optional<GuardVerdict> denied = denied(task, evidence);
             if (denied.isPresent()) {
                 return denied.get();
@@ -54,7 +52,7 @@ record PlayGuardTasks(RunContext context, HostPartitions parts, Play play, Event
     private Optional<GuardVerdict> denied(Task task, SequencedMap<String, Value> evidence)
             throws Failure, InterruptedException {
         List<String> failures = new ArrayList<>();
-        new ReadOnlyTaskRun(context, play, task, place.host()).run(iteration -> {
+        new ReadOnlyTaskRun(inputs, guards.play(), task, place.host()).run(iteration -> {
             if (!failures.isEmpty()) {
                 return Optional.empty();
             }
@@ -99,9 +97,7 @@ record PlayGuardTasks(RunContext context, HostPartitions parts, Play play, Event
         ModuleCall<A> call = ready.call();
         S state;
         try {
-            state = HostObserver.at(
-                    () -> TaskHostAccess.hosts(context, parts, place, ready.on(), ready.privileges()),
-                    module.observe(call));
+            state = HostObserver.at(() -> guards.host(place, ready.on(), ready.privileges()), module.observe(call));
         } catch (Failure failure) {
             // An unreachable delegate denies the interruption instead of failing this host.
             if (failure.kind() == Failure.Kind.UNREACHABLE && ready.on().equals(place.host())) {

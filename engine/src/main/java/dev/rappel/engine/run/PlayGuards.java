@@ -23,7 +23,11 @@ import java.util.function.BinaryOperator;
 
 /** The service guards of one partition of a play during a run. */
 record PlayGuards(
-        RunContext context,
+        RunLog log,
+        RunControl control,
+        TaskInputs inputs,
+        RunHosts runHosts,
+        DisruptionMutex mutex,
         Play play,
         PlayPlan plan,
         PlannedInterruptions planned,
@@ -33,11 +37,15 @@ record PlayGuards(
     private static final int MAX_RECONNECTS = 3;
 
     MemberFinder finder() {
-        return new MemberFinder(context.calls(), play, context.values());
+        return new MemberFinder(inputs.calls(), play, inputs.values());
     }
 
     TaskHostAccess host(Event.TaskPlace place, String host, RunAs privileges) throws Failure, InterruptedException {
-        return TaskHostAccess.hosts(context, partitions, place, host, privileges);
+        return runHosts.open(partitions, place, host, privileges);
+    }
+
+    void markLost(Event.TaskPlace place, String host, Failure loss) {
+        runHosts.markLost(place, host, loss);
     }
 
     /** Returns the task location to use for events that do not belong to a task. */
@@ -49,7 +57,7 @@ record PlayGuards(
     Leaders leaders(List<String> hosts, Parallel.SteadyWork<String, List<AffectedMember>> membersOn)
             throws InterruptedException {
         Map<String, Handover> handovers = new ConcurrentHashMap<>();
-        var _ = context.parallel().each(hosts, host -> {
+        var _ = control.parallel().each(hosts, host -> {
             for (AffectedMember member : membersOn.of(host)) {
                 if (leads(member)) {
                     handovers.merge(host, member.member().handover(), BinaryOperator.maxBy(Comparator.naturalOrder()));
@@ -62,7 +70,7 @@ record PlayGuards(
 
     private boolean leads(AffectedMember member) throws InterruptedException {
         try {
-            return context.stop()
+            return control.stop()
                     .interruptibly(() ->
                             member.member().isLeader(host(placeOf(member.host()), member.host(), member.privileges())));
         } catch (Failure unreachable) {
@@ -94,7 +102,7 @@ record PlayGuards(
                 if (failure.kind() != Failure.Kind.UNREACHABLE || reconnects == MAX_RECONNECTS) {
                     throw failure;
                 }
-                new Reconnector(context, place, member.host()).markLost(failure);
+                markLost(place, member.host(), failure);
             }
         }
     }
@@ -109,11 +117,7 @@ record PlayGuards(
         SortedMap<String, String> hostByCluster = new TreeMap<>(); // Lock in sorted order to avoid deadlocks.
         members.forEach(member -> hostByCluster.put(member.lockName(), member.host()));
         for (Map.Entry<String, String> cluster : hostByCluster.entrySet()) {
-            locks.add(context.disruptionLocks()
-                    .acquire(
-                            cluster.getKey(),
-                            cluster.getValue(),
-                            text -> context.emit(new Event.Progress(context.now(), place, text))));
+            locks.add(mutex.acquire(cluster.getKey(), cluster.getValue(), text -> log.progress(place, text)));
         }
     }
 }

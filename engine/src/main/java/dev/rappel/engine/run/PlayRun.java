@@ -1,6 +1,7 @@
 package dev.rappel.engine.run;
 
 import dev.rappel.engine.event.Event;
+import dev.rappel.engine.host.Hosts;
 import dev.rappel.engine.ledger.Entry;
 import dev.rappel.engine.module.Parallel;
 import dev.rappel.engine.plan.PlayPlan;
@@ -34,7 +35,13 @@ final class PlayRun {
      */
     private static final int RECENT_HOSTS = 20;
 
-    private final RunContext context;
+    private final RunLog log;
+    private final RunControl control;
+    private final TaskInputs inputs;
+    private final Hosts connections;
+    private final RunGuards runGuards;
+    private final Approvals approvals;
+    private final BatchRunner batchRunner;
     private final List<Play> plays;
     private final Play play;
     private final PlayPlan plan;
@@ -50,14 +57,29 @@ final class PlayRun {
     /**
      * @param plays the plays up to and including this one
      */
-    PlayRun(RunContext context, List<Play> plays, PlayPlan plan) {
-        this.context = context;
+    PlayRun(
+            RunLog log,
+            RunControl control,
+            TaskInputs inputs,
+            Hosts connections,
+            RunGuards runGuards,
+            Approvals approvals,
+            BatchRunner batchRunner,
+            List<Play> plays,
+            PlayPlan plan) {
+        this.log = log;
+        this.control = control;
+        this.inputs = inputs;
+        this.connections = connections;
+        this.runGuards = runGuards;
+        this.approvals = approvals;
+        this.batchRunner = batchRunner;
         this.plays = List.copyOf(plays);
         this.play = plays.getLast();
         this.plan = plan;
-        this.planned = new PlannedInterruptions(play, plan, context.calls().modules());
-        this.partitions = HostPartitions.of(play, context.inventory(), context.values());
-        this.carriedOpen = context.state().plan().resumed().entries().stream()
+        this.planned = new PlannedInterruptions(play, plan, inputs.calls().modules());
+        this.partitions = HostPartitions.of(play, inputs.inventory(), inputs.values());
+        this.carriedOpen = log.state().plan().resumed().entries().stream()
                 .filter(Entry::isOpen)
                 .map(Entry::id)
                 .collect(Collectors.toSet());
@@ -67,12 +89,11 @@ final class PlayRun {
     private record PartitionResult(List<HostFailure> failures, boolean stopped) {}
 
     List<HostFailure> run() throws InterruptedException {
-        context.emit(new Event.PlayStarted(context.now(), plan.number(), plan.title(), play.hosts(), plan.rolls()));
-        context.handles()
-                .use(guards(
-                        partitions.names().isEmpty()
-                                ? List.of()
-                                : partitions.hosts(partitions.names().getFirst())));
+        log.emit(new Event.PlayStarted(log.now(), plan.number(), plan.title(), play.hosts(), plan.rolls()));
+        runGuards.use(guards(
+                partitions.names().isEmpty()
+                        ? List.of()
+                        : partitions.hosts(partitions.names().getFirst())));
         if (plan.rolls()) {
             recordBaselines();
         }
@@ -88,10 +109,11 @@ final class PlayRun {
 
     private void recordBaselines() throws InterruptedException {
         List<String> changed = play.hosts().stream()
-                .filter(host -> !context.ownChangesOn(host).isEmpty())
+                .filter(host -> !log.ownChangesOn(host).isEmpty())
                 .toList();
-        var _ = context.parallel().each(changed, host -> {
-            new HostPrecheck(context, play, plan, partitions, context.host(host))
+        var _ = control.parallel().each(changed, host -> {
+            approvals
+                    .precheck(play, plan, partitions, inputs.host(host))
                     .beforeWait(new Event.TaskPlace(plan.number(), 0, 0, host, plan.title()));
             return host;
         });
@@ -106,7 +128,7 @@ final class PlayRun {
             return new PartitionResult(wrong, false);
         } catch (Failure undecided) {
             failed.set(true);
-            Failure shown = context.settings().secrets().mask(undecided);
+            Failure shown = log.secrets().mask(undecided);
             return new PartitionResult(
                     List.of(new HostFailure(name(partition), shown, Optional.empty(), false)), false);
         } catch (InterruptedException stopped) {
@@ -119,7 +141,7 @@ final class PlayRun {
     }
 
     private List<HostFailure> batches(String partition) throws Failure, InterruptedException {
-        try (EarlyUpload earlyUpload = new EarlyUpload(context, play, plan)) {
+        try (EarlyUpload earlyUpload = new EarlyUpload(log, control, inputs, connections, play, plan)) {
             return batches(partition, earlyUpload);
         }
     }
@@ -127,14 +149,14 @@ final class PlayRun {
     private List<HostFailure> batches(String partition, EarlyUpload earlyUpload) throws Failure, InterruptedException {
         List<String> all = partitions.hosts(partition);
         PlayGuards guards = guards(all);
-        LeaderLastOrder leaderLast = new LeaderLastOrder(guards);
+        LeaderLastOrder leaderLast = new LeaderLastOrder(control, inputs, guards);
         List<String> remaining = new ArrayList<>(plan.rolls() ? leaderLast.initial(all) : all);
         List<String> done = new ArrayList<>();
         Deque<List<String>> pinned = pinnedBatches(all);
         Strategy strategy = play.strategy();
-        HostOrderFactsRefresh facts = new HostOrderFactsRefresh(context, plays, partitions);
+        HostOrderFactsRefresh facts = new HostOrderFactsRefresh(control, inputs, plays, guards);
         for (int number = 0; !remaining.isEmpty(); number++) {
-            context.stop().check();
+            control.stop().check();
             if (failed.get()) {
                 return List.of();
             }
@@ -174,7 +196,7 @@ final class PlayRun {
                 .mapToInt(List::size)
                 .max()
                 .orElse(0);
-        for (List<String> recorded : context.state().plan().resumed().pinnedBatches(plan.number())) {
+        for (List<String> recorded : log.state().plan().resumed().pinnedBatches(plan.number())) {
             // The play may have been edited to change fewer hosts at once.
             if (unassigned.containsAll(recorded) && recorded.size() <= largest) {
                 recorded.forEach(unassigned::remove);
@@ -194,22 +216,21 @@ final class PlayRun {
         Duration soak = play.strategy().soak();
         return soak.isZero() || batch.stream().noneMatch(this::isChanged)
                 ? List.of()
-                : new SoakTime(context, plan.number()).watch(batch, soak);
+                : new SoakTime(log, control, connections, plan.number()).watch(batch, soak);
     }
 
     private boolean isChanged(String host) {
-        return context.ledger().entries(host).stream()
-                .filter(change -> context.ledger().isOwn(change) || carriedOpen.contains(change.id()))
+        return log.ledger().entries(host).stream()
+                .filter(change -> log.ledger().isOwn(change) || carriedOpen.contains(change.id()))
                 .anyMatch(change -> change.place().play() == plan.number());
     }
 
     private List<HostFailure> ended(List<String> hosts) throws InterruptedException {
-        return new BatchRun(guards(hosts), hosts).rollBackCrashedServices();
+        return batchRunner.rollBackCrashedServices(guards(hosts), hosts);
     }
 
     private PlayGuards guards(List<String> partition) {
-        return new PlayGuards(
-                context, play, plan, planned, partitions, play.strategy().isSerial(partition.size()));
+        return runGuards.create(play, plan, planned, partitions, play.strategy().isSerial(partition.size()));
     }
 
     /** Returns the next batch, assuming that the order does not change. */
@@ -227,11 +248,12 @@ final class PlayRun {
             int batchSize)
             throws Failure, InterruptedException {
         facts.refresh(remaining);
-        StrategyHostSorter.Decided decided = context.order().decide(play, remaining, context.values());
+        StrategyHostSorter.Decided decided =
+                new StrategyHostSorter(inputs.inventory()).decide(play, remaining, inputs.values());
         List<String> order = Stream.concat(resumed.stream(), leaderLast.apply(decided, batchSize).stream())
                 .distinct()
                 .toList();
-        context.emit(new Event.OrderDecided(context.now(), plan.number(), shown(partition), order, decided.last()));
+        log.emit(new Event.OrderDecided(log.now(), plan.number(), shown(partition), order, decided.last()));
         return order;
     }
 
@@ -242,38 +264,37 @@ final class PlayRun {
     private List<HostFailure> batch(PlayGuards guards, String partition, List<String> hosts)
             throws InterruptedException {
         int number = batches.getAndIncrement();
-        TimeSource.Stopwatch watch = context.time().stopwatch();
-        Instant start = context.now();
-        context.emit(new Event.BatchStarted(start, plan.number(), shown(partition), number, hosts));
+        TimeSource.Stopwatch watch = control.time().stopwatch();
+        Instant start = log.now();
+        log.emit(new Event.BatchStarted(start, plan.number(), shown(partition), number, hosts));
         List<HostFailure> wrong = List.of();
         boolean succeeded = false;
         try {
-            wrong = new BatchRun(guards, hosts).run();
+            wrong = batchRunner.run(guards, hosts);
             succeeded = wrong.isEmpty();
         } finally {
             reportBackgroundTasks();
-            context.emit(new Event.BatchEnded(context.now(), plan.number(), number, hosts, watch.elapsed(), succeeded));
+            log.emit(new Event.BatchEnded(log.now(), plan.number(), number, hosts, watch.elapsed(), succeeded));
         }
         return wrong;
     }
 
     /** Reports the state of the background tasks, once for each batch. */
     private void reportBackgroundTasks() {
-        context.background()
+        control.background()
                 .lines()
-                .forEach((name, line) -> context.emit(new Event.Progress(
-                        context.now(),
+                .forEach((name, line) -> log.progress(
                         new Event.TaskPlace(plan.number(), 0, 0, "", name),
-                        context.settings().secrets().mask(line))));
+                        log.secrets().mask(line)));
     }
 
     private void confirm(List<String> batch) throws Failure, InterruptedException {
-        Optional<String> answer = context.stop()
-                .interruptibly(() -> context.settings()
+        Optional<String> answer = control.stop()
+                .interruptibly(() -> control.settings()
                         .prompt()
                         .answer("Continue with " + String.join(", ", batch) + "? [y/N]", Optional.empty()));
         String reply = answer.orElse("").strip().toLowerCase(java.util.Locale.ROOT);
-        context.emit(new Event.BatchConfirmed(context.now(), plan.number(), batch, isYes(reply)));
+        log.emit(new Event.BatchConfirmed(log.now(), plan.number(), batch, isYes(reply)));
         if (!isYes(reply)) {
             throw Failure.of(
                     Failure.Kind.INTERRUPTED, "stopped before " + String.join(", ", batch) + " at your request");

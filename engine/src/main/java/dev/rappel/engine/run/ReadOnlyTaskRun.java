@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Evaluates a task on one host without changing the host, and registers its result as a normal run would. */
-record ReadOnlyTaskRun(RunContext context, Play play, Task task, String host) {
+record ReadOnlyTaskRun(TaskInputs inputs, Play play, Task task, String host) {
     /** Observes the host for one iteration that is not skipped. */
     @FunctionalInterface
     interface Observer {
@@ -24,7 +24,7 @@ record ReadOnlyTaskRun(RunContext context, Play play, Task task, String host) {
 
     /** Evaluates every iteration. If one has no result, the registered variable becomes unknown rather than stale. */
     void run(Observer observer) throws Failure, InterruptedException {
-        List<CallResolver.Iteration> iterations = context.calls().iterations(play, task, context.host(host), learned());
+        List<CallResolver.Iteration> iterations = inputs.calls().iterations(play, task, inputs.host(host), learned());
         List<Value.MapValue> results = new ArrayList<>();
         for (CallResolver.Iteration iteration : iterations) {
             CallResolution resolution = iteration.prepare(learned());
@@ -34,13 +34,13 @@ record ReadOnlyTaskRun(RunContext context, Play play, Task task, String host) {
                 observer.observe(resolution).ifPresent(results::add);
             }
         }
-        TaskEvaluation evaluation = new TaskEvaluation(play, task, context.host(host), learned());
+        TaskEvaluation evaluation = new TaskEvaluation(play, task, inputs.host(host), learned());
         if (!evaluation.keepsRegistered()) {
-            evaluation.register(context.values(), results, results.size() == iterations.size());
+            evaluation.register(inputs.values(), results, results.size() == iterations.size());
         }
     }
 
     private NameBindings learned() {
-        return context.values().bindings(host);
+        return inputs.values().bindings(host);
     }
 }

@@ -1,6 +1,7 @@
 package dev.rappel.engine.run;
 
 import dev.rappel.engine.event.Event;
+import dev.rappel.engine.host.Hosts;
 import dev.rappel.engine.host.RunAs;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.text.Failure;
@@ -11,7 +12,13 @@ import java.time.Duration;
  * Connects to a host, with retries, once the run has changed something. The host may only be
  * rebooting or its sshd busy, and giving up would leave the host or its cluster partially changed.
  */
-record Reconnector(RunContext context, Event.TaskPlace place, String on) {
+record Reconnector(
+        RunLog log,
+        RunControl control,
+        Hosts connections,
+        UnreachableHosts unreachable,
+        Event.TaskPlace place,
+        String on) {
     private static final Duration RETRY_INTERVAL = Duration.ofSeconds(2);
 
     /**
@@ -37,14 +44,14 @@ record Reconnector(RunContext context, Event.TaskPlace place, String on) {
         // Bound the attempt, so that a hung host cannot outlast the deadline.
         Duration remaining = remainingTime();
         try {
-            HostAccess host = context.hosts()
-                    .to(on, runAs, remaining.compareTo(MIN_CONNECT_TIMEOUT) < 0 ? MIN_CONNECT_TIMEOUT : remaining);
-            context.unreachable().markReachable(on);
+            HostAccess host = connections.to(
+                    on, runAs, remaining.compareTo(MIN_CONNECT_TIMEOUT) < 0 ? MIN_CONNECT_TIMEOUT : remaining);
+            unreachable.markReachable(on);
             return host;
         } catch (Failure failure) {
             if (failure.kind() != Failure.Kind.UNREACHABLE) {
                 // The host responded, if only with a refusal.
-                context.unreachable().markReachable(on);
+                unreachable.markReachable(on);
             }
             throw failure;
         }
@@ -55,11 +62,8 @@ record Reconnector(RunContext context, Event.TaskPlace place, String on) {
      * the first failed attempt.
      */
     private Duration remainingTime() {
-        Duration now = context.time().monotonic();
-        return context.unreachable()
-                .since(on, now)
-                .plus(context.settings().reconnect())
-                .minus(now);
+        Duration now = control.time().monotonic();
+        return unreachable.since(on, now).plus(control.settings().reconnect()).minus(now);
     }
 
     /** Whether the failure is not retryable or the deadline has passed. */
@@ -77,14 +81,14 @@ record Reconnector(RunContext context, Event.TaskPlace place, String on) {
                     throw error;
                 }
                 reportRetry(error);
-                context.time().pause(RETRY_INTERVAL);
+                control.time().pause(RETRY_INTERVAL);
             }
         }
     }
 
     /** Records a connection loss, which starts the reconnect timeout. */
     void markLost(Failure loss) {
-        context.unreachable().markLost(on, context.time().monotonic());
+        unreachable.markLost(on, control.time().monotonic());
         reportRetry(loss);
     }
 
@@ -92,11 +96,10 @@ record Reconnector(RunContext context, Event.TaskPlace place, String on) {
      * @param error the connection error, which may name a jump host instead of the target
      */
     private void reportRetry(Failure error) {
-        context.emit(new Event.Progress(
-                context.now(),
+        log.progress(
                 place,
                 error.what()
                         + "; retrying for "
-                        + DurationText.print(context.settings().reconnect())));
+                        + DurationText.print(control.settings().reconnect()));
     }
 }

@@ -17,14 +17,14 @@ import java.util.List;
 import java.util.Optional;
 
 /** Connects a ledger entry, which may come from an earlier run, with its host, its module and the service guards. */
-record RecordedChange(RunContext context, Entry entry) {
+record RecordedChange(TaskInputs inputs, RunGuards runGuards, Entry entry) {
 
     Event.TaskPlace place() {
         return Event.TaskPlace.of(entry.place());
     }
 
     PlayGuards guards() {
-        return context.handles().guards(context, entry.place().play());
+        return runGuards.of(entry.place().play());
     }
 
     TaskHostAccess host() throws Failure, InterruptedException {
@@ -34,14 +34,15 @@ record RecordedChange(RunContext context, Entry entry) {
     /** Returns the call that made the change; empty if the playbook no longer makes it. */
     Optional<CallResolution.Ready<?, ?>> call() {
         String host = entry.place().host();
-        return context.handles()
+        return runGuards
+                .handles()
                 .call(entry)
-                .or(() -> context.calls()
+                .or(() -> inputs.calls()
                         .callOf(
                                 entry,
                                 guards().play(),
-                                context.host(host),
-                                context.values().bindings(host)));
+                                inputs.host(host),
+                                inputs.values().bindings(host)));
     }
 
     GuardSettings settings() {
@@ -55,7 +56,7 @@ record RecordedChange(RunContext context, Entry entry) {
 
     /** Waits for a member that the change has interrupted. Returns false if it is stopped. */
     boolean awaitBack(Event.TaskPlace waiting, Interruption interruption) throws Failure, InterruptedException {
-        Optional<AffectedMember> member = context.handles().member(entry, interruption);
+        Optional<AffectedMember> member = runGuards.handles().member(entry, interruption);
         if (member.isEmpty()) {
             member = guards().finder().recall(interruption, host(), settings());
         }

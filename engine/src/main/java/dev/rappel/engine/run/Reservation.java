@@ -57,13 +57,13 @@ final class Reservation {
 
     private List<MemberHosts.Found> found = List.of();
 
-    Reservation(RunContext context, HostClaim.Cluster id, HostClaim.Owner owner, ServiceCluster cluster) {
-        this.hosts = context.hosts();
-        this.parallel = context.parallel();
+    Reservation(RunControl control, Hosts hosts, HostClaim.Cluster id, HostClaim.Owner owner, ServiceCluster cluster) {
+        this.hosts = hosts;
+        this.parallel = control.parallel();
         this.id = id;
         this.owner = owner;
         this.cluster = cluster;
-        this.lease = cluster.lease().map(own -> new HeldLease(own, context.time()));
+        this.lease = cluster.lease().map(own -> new HeldLease(own, control.time()));
     }
 
     /** Makes one attempt. The caller must release the reservation whatever the outcome. */

@@ -33,12 +33,14 @@ final class RestartedUnitCheck<A extends Record, S> {
     private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
 
     private final TaskGuards services;
-    private final RunContext context;
+    private final RunLog log;
+    private final RunControl control;
     private final CallResolution.Ready<A, S> ready;
 
-    RestartedUnitCheck(TaskGuards services, CallResolution.Ready<A, S> ready) {
+    RestartedUnitCheck(RunLog log, RunControl control, TaskGuards services, CallResolution.Ready<A, S> ready) {
         this.services = services;
-        this.context = services.play().context();
+        this.log = log;
+        this.control = control;
         this.ready = ready;
     }
 
@@ -103,10 +105,10 @@ final class RestartedUnitCheck<A extends Record, S> {
             host().reportProgress("%s has no main PID; watching its processes for %s (%s)"
                     .formatted(name, DurationText.print(limit), RestartWatch.VARIABLE));
         }
-        TimeSource.Stopwatch watch = context.time().stopwatch();
+        TimeSource.Stopwatch watch = control.time().stopwatch();
         while (now.presence() == UnitProcesses.Presence.CGROUP_ONLY
                 && watch.elapsed().compareTo(limit) < 0) {
-            context.time().pause(POLL_INTERVAL);
+            control.time().pause(POLL_INTERVAL);
             now = query(before.unit());
         }
         if (now.presence() == UnitProcesses.Presence.NONE) {
@@ -118,7 +120,7 @@ final class RestartedUnitCheck<A extends Record, S> {
     }
 
     private Optional<HadProcesses> lastSeenRunning(Disruption.Unit unit) {
-        return context.ledger().onMachine(context.machines().of(ready.on())).reversed().stream()
+        return log.changesOn(ready.on()).reversed().stream()
                 .flatMap(entry -> entry.acts().stream())
                 .flatMap(act -> act.effects(HadProcesses.class))
                 .filter(earlier -> earlier.unit().equals(unit))

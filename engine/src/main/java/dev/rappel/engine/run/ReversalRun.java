@@ -16,17 +16,24 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Runs a plan that reverts changes instead of running the playbook: an {@code undo}, or a rollback that was killed. */
-record ReversalRun(RunContext context, Plan plan, List<Play> plays) {
+record ReversalRun(
+        RunLog log,
+        RunControl control,
+        TaskInputs inputs,
+        RunGuards runGuards,
+        FailureHandling failureHandling,
+        Plan plan,
+        List<Play> plays) {
 
     /** Returns the hosts that have failed. */
     List<HostFailure> run() throws Failure, InterruptedException {
         Ledger ledger = plan.resumed();
-        ReplayedValues.restore(plays, ledger, context.inventory(), context.values());
+        ReplayedValues.restore(plays, ledger, inputs.inventory(), inputs.values());
         List<HostFailure> failures = new ArrayList<>();
         for (BatchFailure failure : ledger.failures()) {
-            new RollbackTracker(context).enter(plays.get(failure.play()));
+            new RollbackTracker(log, inputs).enter(plays.get(failure.play()));
             announce(failure.play(), plays.get(failure.play()).title());
-            failures.addAll(new FailureHandling(context.handles().guards(context, failure.play())).finish(failure));
+            failures.addAll(failureHandling.finish(runGuards.of(failure.play()), failure));
         }
         if (!ledger.undoing().isEmpty()) {
             announce(0, "Undo " + ledger.origin());
@@ -36,20 +43,20 @@ record ReversalRun(RunContext context, Plan plan, List<Play> plays) {
     }
 
     private void announce(int play, String title) {
-        context.emit(new Event.PlayStarted(
-                context.now(), play, title, plan.plays().get(play).hosts(), true));
+        log.emit(new Event.PlayStarted(
+                log.now(), play, title, plan.plays().get(play).hosts(), true));
     }
 
     /** Reverts one host at a time, and stops at the first that cannot be reverted. */
     private void undo(Map<String, List<Entry>> undoable) throws Failure, InterruptedException {
         for (String host : plan.plays().getFirst().hosts()) {
-            context.stop().check();
+            control.stop().check();
             List<Entry> entries = undoable.getOrDefault(host, List.of());
             // The host may have been edited while it waited for its turn.
             Optional<PlannedOutcome.Blocked> blocker = UndoBlockers.find(
                             entries,
-                            entry -> new RecordedChange(context, entry).host(),
-                            entry -> new RecordedChange(context, entry).call())
+                            entry -> runGuards.change(entry).host(),
+                            entry -> runGuards.change(entry).call())
                     .values()
                     .stream()
                     .findFirst();
@@ -58,7 +65,7 @@ record ReversalRun(RunContext context, Plan plan, List<Play> plays) {
                         .why(blocker.get().why())
                         .help(blocker.get().help());
             }
-            Optional<Failure> stuck = new HostRollback(context, host).undo(entries);
+            Optional<Failure> stuck = new HostRollback(log, control, runGuards, host).undo(entries);
             if (stuck.isPresent()) {
                 throw Failure.of(Failure.Kind.STUCK, host + " could not be undone")
                         .why(stuck.get().getMessage())

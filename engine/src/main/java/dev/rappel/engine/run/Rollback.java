@@ -54,25 +54,28 @@ final class Rollback {
         GuardVerdictExpiry request(int attempt) throws Failure, InterruptedException;
     }
 
-    private final RunContext context;
+    private final RunLog log;
+    private final RunGuards runGuards;
     private final RollbackJournal journal;
     private final RollbackScope scope;
     private final List<RecordedChange> changes;
-    private final RollbackGuard services = new RollbackGuard();
+    private final RollbackGuard services;
     private final RollbackVerification verification;
     private Optional<GuardApproval> initialApproval = Optional.empty();
     private boolean touched;
 
     /** @param entries those of the scope's changes to revert, oldest first */
-    Rollback(RunContext context, RollbackJournal journal, RollbackScope scope, List<Entry> entries) {
-        this.context = context;
+    Rollback(RunLog log, RunGuards runGuards, RollbackJournal journal, RollbackScope scope, List<Entry> entries) {
+        this.log = log;
+        this.runGuards = runGuards;
         this.journal = journal;
+        this.services = new RollbackGuard(log, runGuards);
         this.scope = scope;
         this.changes = entries.stream()
                 .filter(Entry::isInEffect)
-                .map(entry -> new RecordedChange(context, entry))
+                .map(entry -> runGuards.change(entry))
                 .toList();
-        this.verification = new RollbackVerification(context, changes);
+        this.verification = new RollbackVerification(log, changes);
     }
 
     Result run() {
@@ -95,7 +98,8 @@ final class Rollback {
             return revert();
         }
         String on = guarded.get().entry().on();
-        try (DisruptionMutex.Held lock = context.disruptionLocks()
+        try (DisruptionMutex.Held lock = runGuards
+                .mutex()
                 .acquire(
                         guarded.get().guards().partitions().partitionOf(on), on, what -> report(guarded.get(), what))) {
             lock.checkNoOtherHostStuck();
@@ -123,7 +127,7 @@ final class Rollback {
         restore();
         List<Failure> failures = restart();
         if (failures.isEmpty() && !changes.isEmpty()) {
-            failures.addAll(services.awaitMembers(context, scope));
+            failures.addAll(services.awaitMembers(scope));
         }
         failures.addAll(verification.finish(failures.isEmpty()));
         if (!failures.isEmpty()) {
@@ -166,7 +170,7 @@ final class Rollback {
     /** Refuses to separate a member from its data. */
     private void requireDataUsable(List<Entry> entries) throws Failure, InterruptedException {
         for (Entry entry : scope.checkpointsFor(entries)) {
-            RecordedChange change = new RecordedChange(context, entry);
+            RecordedChange change = runGuards.change(entry);
             Optional<GuardVerdict.Denied> denied = change.guards()
                     .finder()
                     .refusalToRevert(entry.intent().checkpoint().orElseThrow(), change.host(), change.settings());
@@ -289,14 +293,11 @@ final class Rollback {
     private void run(RecordedChange change, Step step, Optional<GuardVerdictExpiry> expiry)
             throws Failure, InterruptedException {
         journal.write(new Event.UndoStepStarted(
-                context.now(),
-                change.place(),
-                step,
-                OptionalLong.of(change.entry().id())));
+                log.now(), change.place(), step, OptionalLong.of(change.entry().id())));
         // Outside the try block: connecting has its own retries.
         TaskHostAccess host = change.host();
         ScriptResult reply;
-        try (HostAliases.Hold _ = context.machines().take(change.entry().on())) {
+        try (HostAliases.Hold _ = runGuards.machines().take(change.entry().on())) {
             reply = change.run(allowed(host, expiry), step);
         } catch (Failure lost) {
             if (lost.kind() != Failure.Kind.UNREACHABLE) {
@@ -312,7 +313,7 @@ final class Rollback {
     }
 
     private void report(RecordedChange change, String what) {
-        context.emit(new Event.Progress(context.now(), change.place(), what));
+        log.progress(change.place(), what);
     }
 
     /** Returns help that lists the changes left to roll back manually. */

@@ -1,6 +1,5 @@
 package dev.rappel.engine.run;
 
-import dev.rappel.engine.event.Event;
 import dev.rappel.engine.ledger.Entry;
 import dev.rappel.engine.ledger.Interruption;
 import dev.rappel.engine.ledger.RollbackScope;
@@ -21,8 +20,15 @@ import java.util.stream.Stream;
  * locked until the host's rollback has ended.
  */
 final class RollbackGuard implements AutoCloseable {
+    private final RunLog log;
+    private final RunGuards runGuards;
     private final List<DisruptionMutex.Held> locks = new ArrayList<>();
     private final SequencedMap<RecordedChange, List<AffectedMember>> affected = new LinkedHashMap<>();
+
+    RollbackGuard(RunLog log, RunGuards runGuards) {
+        this.log = log;
+        this.runGuards = runGuards;
+    }
 
     /**
      * Checks all changes before the first is undone, so that a refusal leaves the host as it is.
@@ -62,10 +68,9 @@ final class RollbackGuard implements AutoCloseable {
         check(change, change.membersAffectedByUndo());
     }
 
-    private static void check(RecordedChange change, List<AffectedMember> members)
-            throws Failure, InterruptedException {
+    private void check(RecordedChange change, List<AffectedMember> members) throws Failure, InterruptedException {
         PlayGuards guards = change.guards();
-        guards.context().reservations().reserve(guards, change.place(), members);
+        runGuards.reservations().reserve(guards, change.place(), members);
         for (AffectedMember member : members) {
             GuardVerdict verdict = guards.canSpare(change.place(), member, members, ServiceMember.Purpose.ROLLBACK);
             if (verdict instanceof GuardVerdict.Denied denied && denied.remedy().isPresent()) {
@@ -79,8 +84,7 @@ final class RollbackGuard implements AutoCloseable {
                         throw refusal(change, denied); // a failover in its place could lose writes
                     }
                     // The cluster can spare the member: an election is better than no rollback.
-                    guards.context()
-                            .emit(new Event.Progress(guards.context().now(), change.place(), failure.getMessage()));
+                    log.progress(change.place(), failure.getMessage());
                 }
             } else if (verdict instanceof GuardVerdict.Denied denied) {
                 throw refusal(change, denied);
@@ -100,7 +104,7 @@ final class RollbackGuard implements AutoCloseable {
      *
      * @return a failure for each member that ran before the changes and is not serving now
      */
-    List<Failure> awaitMembers(RunContext context, RollbackScope scope) throws Failure, InterruptedException {
+    List<Failure> awaitMembers(RollbackScope scope) throws Failure, InterruptedException {
         List<Interruption.Member> asked = new ArrayList<>();
         for (Map.Entry<RecordedChange, List<AffectedMember>> found : affected.entrySet()) {
             for (AffectedMember member : found.getValue()) {
@@ -116,7 +120,7 @@ final class RollbackGuard implements AutoCloseable {
         List<Failure> failures = new ArrayList<>();
         for (Entry entry : Stream.concat(scope.reverted().stream(), scope.irreversible().stream())
                 .toList()) {
-            RecordedChange change = new RecordedChange(context, entry);
+            RecordedChange change = runGuards.change(entry);
             for (Interruption interruption : entry.interruptions()) {
                 if (interruption.ranBefore() && asked.stream().noneMatch(interruption.member()::isSame)) {
                     asked.add(interruption.member());

@@ -8,28 +8,26 @@ import java.util.Optional;
 
 /** Journals a rollback on a best-effort basis, because a full disk must not prevent it. */
 final class RollbackJournal {
-    private final RunContext context;
+    private final RunLog log;
     private Optional<Failure> failure = Optional.empty();
 
-    RollbackJournal(RunContext context) {
-        this.context = context;
+    RollbackJournal(RunLog log) {
+        this.log = log;
     }
 
     void write(Event event) {
-        Optional<Failure> failed = context.log().tryEmitDurably(event);
+        Optional<Failure> failed = log.events().tryEmitDurably(event);
         failure = failure.or(() -> failed);
     }
 
     void reached(List<RecordedChange> changes, Entry.Reversal phase) {
         write(new Event.UndoProgressed(
-                context.now(),
-                changes.stream().map(change -> change.entry().id()).toList(),
-                phase));
+                log.now(), changes.stream().map(change -> change.entry().id()).toList(), phase));
     }
 
     /** Tells the operator if anything could not be written. */
     void reportFailure(Entry last) {
         failure.ifPresent(
-                why -> context.report(last, "this rollback could not be recorded in the journal: " + why.getMessage()));
+                why -> log.report(last, "this rollback could not be recorded in the journal: " + why.getMessage()));
     }
 }

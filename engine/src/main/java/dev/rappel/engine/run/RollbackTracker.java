@@ -17,19 +17,21 @@ import java.util.stream.Collectors;
  * killed.
  */
 final class RollbackTracker {
-    private final RunContext context;
+    private final RunLog log;
+    private final TaskInputs inputs;
     private final List<RollbackAdvisor> advisors = ServiceLoader.load(RollbackAdvisor.class).stream()
             .map(ServiceLoader.Provider::get)
             .toList();
 
-    RollbackTracker(RunContext context) {
-        this.context = context;
+    RollbackTracker(RunLog log, TaskInputs inputs) {
+        this.log = log;
+        this.inputs = inputs;
     }
 
     void enter(Play play) {
         Optional<RollbackRecipe> rollback = play.hosts().stream().findFirst().flatMap(host -> advise(play, host));
-        if (!rollback.equals(context.state().rollback())) {
-            context.emit(new Event.RollbackChanged(context.now(), rollback));
+        if (!rollback.equals(log.state().rollback())) {
+            log.emit(new Event.RollbackChanged(log.now(), rollback));
         }
     }
 
@@ -37,7 +39,7 @@ final class RollbackTracker {
         Set<String> modules =
                 play.tasks().stream().map(task -> task.module().name()).collect(Collectors.toSet());
         NameBindings names = play.names()
-                .bindings(context.host(host), List.of(), context.values().bindings(host));
+                .bindings(inputs.host(host), List.of(), inputs.values().bindings(host));
         return advisors.stream()
                 .flatMap(advisor -> advisor.advise(modules, name -> value(names, name)).stream())
                 .findFirst();

@@ -32,15 +32,15 @@ import java.util.stream.Collectors;
  * end, because that may need the services.
  */
 final class RollbackVerification {
-    private final RunContext context;
+    private final RunLog log;
     private final List<RecordedChange> changes;
     private final Map<RecordedChange, String> differences = new LinkedHashMap<>();
     private final Map<RecordedChange, Set<String>> unrestored = new LinkedHashMap<>();
     private final Map<RecordedChange, Set<String>> kept = new HashMap<>();
 
     /** @param changes the changes that are being reverted, oldest first */
-    RollbackVerification(RunContext context, List<RecordedChange> changes) {
-        this.context = context;
+    RollbackVerification(RunLog log, List<RecordedChange> changes) {
+        this.log = log;
         this.changes = changes;
     }
 
@@ -49,11 +49,9 @@ final class RollbackVerification {
         for (Finding finding : findings) {
             if (finding.status() == Status.KEPT) {
                 kept.computeIfAbsent(change, _ -> new HashSet<>()).add(finding.subject());
-                context.report(
-                        change.entry(), "kept " + finding.subject() + ": it may hold data that exists nowhere else");
+                log.report(change.entry(), "kept " + finding.subject() + ": it may hold data that exists nowhere else");
             } else if (finding.status() == Status.SAVED) {
-                context.report(
-                        change.entry(), "kept the version that was modified after this run as " + finding.subject());
+                log.report(change.entry(), "kept the version that was modified after this run as " + finding.subject());
             }
         }
     }
@@ -139,7 +137,7 @@ final class RollbackVerification {
             throws Failure, InterruptedException {
         // Earlier changes are reverted too, but this one was planned with them in place. Their effects can be
         // predicted only in the run that made them.
-        boolean predictable = earlier.stream().allMatch(context.ledger()::isOwn);
+        boolean predictable = earlier.stream().allMatch(log.ledger()::isOwn);
         List<Act> earlierActs =
                 earlier.stream().flatMap(entry -> entry.acts().stream()).toList();
         List<Act> planned = change.entry().intent().acts();
@@ -171,7 +169,7 @@ final class RollbackVerification {
 
     /** Steps are ignored, because they may name users and groups that the rollback has removed. */
     private boolean isSame(Act planned, Act fresh) {
-        KnownSecrets secrets = context.settings().secrets();
+        KnownSecrets secrets = log.secrets();
         Optional<Act.Difference> recorded = planned.difference()
                 .map(stored -> fresh.difference()
                         .map(now -> new Act.Difference(

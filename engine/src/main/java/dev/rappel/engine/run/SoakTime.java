@@ -1,6 +1,7 @@
 package dev.rappel.engine.run;
 
 import dev.rappel.engine.event.Event;
+import dev.rappel.engine.host.Hosts;
 import dev.rappel.engine.host.RunAs;
 import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.ScriptResult;
@@ -26,22 +27,26 @@ final class SoakTime {
     private static final String LOGIN_HELP =
             "login succeeded before the change; check the sshd and PAM logs on the host from an open session or the console";
 
-    private final RunContext context;
+    private final RunLog log;
+    private final RunControl control;
+    private final Hosts connections;
     private final int play;
 
-    SoakTime(RunContext context, int play) {
-        this.context = context;
+    SoakTime(RunLog log, RunControl control, Hosts connections, int play) {
+        this.log = log;
+        this.control = control;
+        this.connections = connections;
         this.play = play;
     }
 
     /** Returns the hosts that became unreachable; empty if all still respond. */
     List<HostFailure> watch(List<String> batch, Duration time) throws InterruptedException {
-        context.emit(new Event.SoakStarted(context.now(), play, time));
+        log.emit(new Event.SoakStarted(log.now(), play, time));
         for (Duration remaining = time; remaining.isPositive(); remaining = remaining.minus(PROBE_INTERVAL)) {
             boolean first = remaining.equals(time);
             Duration next = remaining.compareTo(PROBE_INTERVAL) < 0 ? remaining : PROBE_INTERVAL;
-            List<HostFailure> lost = context.stop().interruptibly(() -> {
-                context.time().pause(next);
+            List<HostFailure> lost = control.stop().interruptibly(() -> {
+                control.time().pause(next);
                 return lost(batch, first);
             });
             if (!lost.isEmpty()) {
@@ -54,7 +59,7 @@ final class SoakTime {
 
     private List<HostFailure> lost(List<String> batch, boolean newLogin) throws InterruptedException {
         List<HostFailure> lost = new ArrayList<>();
-        for (Optional<HostFailure> one : context.parallel().each(batch, host -> lost(host, newLogin))) {
+        for (Optional<HostFailure> one : control.parallel().each(batch, host -> lost(host, newLogin))) {
             one.ifPresent(lost::add);
         }
         return lost;
@@ -64,7 +69,7 @@ final class SoakTime {
         Optional<HostFailure> error = lost(host, "then the connection was lost", Optional.empty(), this::ping);
         return error.isPresent() || !newLogin
                 ? error
-                : lost(host, "it now refuses SSH logins", Optional.of(LOGIN_HELP), context.hosts()::logIn);
+                : lost(host, "it now refuses SSH logins", Optional.of(LOGIN_HELP), connections::logIn);
     }
 
     /** A liveness probe. */
@@ -94,11 +99,11 @@ final class SoakTime {
     }
 
     private void ping(String host) throws Failure, InterruptedException {
-        ScriptResult _ = context.hosts().to(host, RunAs.LOGIN).run(Script.of(":", PROBE_TIMEOUT));
+        ScriptResult _ = connections.to(host, RunAs.LOGIN).run(Script.of(":", PROBE_TIMEOUT));
     }
 
     private void reportFailure(HostFailure lost) {
 
-        context.emit(new Event.HostLost(context.now(), lost.host(), lost.failure()));
+        log.emit(new Event.HostLost(log.now(), lost.host(), lost.failure()));
     }
 }

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
  * Checks that the services started by tasks are still running. A service may crash seconds after
  * its start, and continuing would take down the next host in the same way.
  */
-record StartedServicesCheck(RunContext context) {
+record StartedServicesCheck(RunLog log, RunControl control, ChangeHandles handles) {
 
     /**
      * Updates the expected processes at the end of a batch, so that a service that a later task restarted or stopped
@@ -25,11 +25,11 @@ record StartedServicesCheck(RunContext context) {
         List<String> workedOn = Stream.concat(
                         hosts.stream(),
                         hosts.stream()
-                                .flatMap(host -> context.ledger().open(host).stream())
+                                .flatMap(host -> log.ledger().open(host).stream())
                                 .map(Entry::on))
                 .distinct()
                 .toList();
-        List<Boolean> _ = context.parallel().each(workedOn, host -> {
+        List<Boolean> _ = control.parallel().each(workedOn, host -> {
             try {
                 settle(host);
                 return true;
@@ -40,7 +40,7 @@ record StartedServicesCheck(RunContext context) {
     }
 
     private List<Entry> changesOn(String host) {
-        return context.ledger().onMachine(context.machines().of(host));
+        return log.changesOn(host);
     }
 
     private void settle(String host) throws InterruptedException {
@@ -48,15 +48,15 @@ record StartedServicesCheck(RunContext context) {
         for (int i = 0; i < done.size(); i++) {
             Entry change = done.get(i);
             List<Entry> later = done.subList(i + 1, done.size());
-            Optional<StartedProcess> process = context.handles().process(change);
+            Optional<StartedProcess> process = handles.process(change);
             if (process.isEmpty()) {
                 continue;
             }
             if (later.stream().anyMatch(l -> touchesSameResource(change, l))) {
-                context.handles().expect(change, Optional.empty());
+                handles.expect(change, Optional.empty());
             } else if (later.stream().anyMatch(Entry::changesAnything)) {
                 boolean ranCommand = later.stream().anyMatch(StartedServicesCheck::isCommand);
-                context.handles().expect(change, now(process.get(), ranCommand));
+                handles.expect(change, now(process.get(), ranCommand));
             }
         }
     }
@@ -84,7 +84,7 @@ record StartedServicesCheck(RunContext context) {
     /** Returns the first failure of each host on which a process started by a task has exited. */
     List<HostFailure> findCrashed(List<String> hosts) throws InterruptedException {
         List<HostFailure> failures = new ArrayList<>();
-        for (HostResult result : context.parallel().each(hosts, this::checkHost)) {
+        for (HostResult result : control.parallel().each(hosts, this::checkHost)) {
             switch (result) {
                 case HostResult.Succeeded _, HostResult.Deferred _, HostResult.Rescuable _ -> {}
                 case HostResult.Stopped _ -> throw new InterruptedException();
@@ -102,10 +102,10 @@ record StartedServicesCheck(RunContext context) {
                     // Checked under that alias.
                     continue;
                 }
-                Optional<Failure> ended = context.stop().interruptibly(() -> findCrashed(change));
+                Optional<Failure> ended = control.stop().interruptibly(() -> findCrashed(change));
                 if (ended.isPresent()) {
-                    Failure masked = context.settings().secrets().mask(ended.get());
-                    context.emit(new Event.TaskFailed(context.now(), Event.TaskPlace.of(change.place()), masked));
+                    Failure masked = log.secrets().mask(ended.get());
+                    log.emit(new Event.TaskFailed(log.now(), Event.TaskPlace.of(change.place()), masked));
                     return new HostResult.Failed(change.place().host(), masked);
                 }
             }
@@ -116,7 +116,7 @@ record StartedServicesCheck(RunContext context) {
     }
 
     private Optional<Failure> findCrashed(Entry change) throws InterruptedException {
-        Optional<StartedProcess> expected = context.handles().process(change);
+        Optional<StartedProcess> expected = handles.process(change);
         if (expected.isEmpty()) {
             return Optional.empty();
         }
@@ -127,7 +127,7 @@ record StartedServicesCheck(RunContext context) {
                 return Optional.empty();
             }
             // Report it only once; the rollback may start another process.
-            context.handles().expect(change, Optional.empty());
+            handles.expect(change, Optional.empty());
             Failure ended = Failure.of(
                     Failure.Kind.FAILED,
                     change.place().title() + ": " + original.name() + " has stopped since it was started");

@@ -20,7 +20,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The service guards for one task iteration on one host. */
-record TaskGuards(PlayGuards play, BatchInterruptions batch, Task task, Event.TaskPlace place) {
+record TaskGuards(
+        RunLog log, RunGuards runGuards, PlayGuards play, BatchInterruptions batch, Task task, Event.TaskPlace place) {
 
     /** Whether several hosts delegate this task and may therefore change the same resource. */
     boolean isShared() {
@@ -53,8 +54,7 @@ record TaskGuards(PlayGuards play, BatchInterruptions batch, Task task, Event.Ta
                         member.identity(),
                         member.privileges(),
                         temporary,
-                        play.context().ledger().open(place.host()).stream()
-                                .noneMatch(earlier -> mayHaveStarted(earlier, member)),
+                        log.ledger().open(place.host()).stream().noneMatch(earlier -> mayHaveStarted(earlier, member)),
                         true,
                         undeclared));
     }
@@ -73,10 +73,9 @@ record TaskGuards(PlayGuards play, BatchInterruptions batch, Task task, Event.Ta
     /** Returns what the guards need to judge a rollback of the next change; empty if an earlier record still holds. */
     Optional<Value.MapValue> checkpoint(CallResolution.Ready<?, ?> ready, Undo undo)
             throws Failure, InterruptedException {
-        RunContext context = play.context();
         if (!(undo instanceof Undo.Steps)
                 || !RollbackScope.needsCheckpoint(
-                        context.ledger().open(place.host()), context.machines().of(ready.on()), ready.privileges())) {
+                        log.ledger().open(place.host()), runGuards.machines().of(ready.on()), ready.privileges())) {
             return Optional.empty();
         }
         return Optional.of(play.finder()
@@ -87,17 +86,16 @@ record TaskGuards(PlayGuards play, BatchInterruptions batch, Task task, Event.Ta
 
     /** Waits for interrupted members to become healthy if they have been started again, which any act may have done. */
     void awaitMembers() throws Failure, InterruptedException {
-        RunContext context = play.context();
         List<Interruption.Member> asked = new ArrayList<>();
-        for (Entry change : context.ledger().awaited(place.host()).reversed()) {
+        for (Entry change : log.ledger().awaited(place.host()).reversed()) {
             for (Interruption interruption : change.interruptions()) {
                 // A killed run's interruption is not awaited before the resumed run has reached it.
                 if (interruption.down()
                         && !place.inLedger().isBefore(change.place())
                         && asked.stream().noneMatch(interruption.member()::isSame)) {
                     asked.add(interruption.member());
-                    if (new RecordedChange(context, change).awaitBack(place, interruption)) {
-                        context.emit(new Event.MemberReturned(context.now(), place, interruption.member()));
+                    if (runGuards.change(change).awaitBack(place, interruption)) {
+                        log.emit(new Event.MemberReturned(log.now(), place, interruption.member()));
                     }
                 }
             }

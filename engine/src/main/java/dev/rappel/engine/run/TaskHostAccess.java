@@ -2,7 +2,6 @@ package dev.rappel.engine.run;
 
 import dev.rappel.engine.event.Event;
 import dev.rappel.engine.host.ChangeId;
-import dev.rappel.engine.host.RunAs;
 import dev.rappel.engine.ledger.Entry;
 import dev.rappel.engine.module.BackgroundTask;
 import dev.rappel.engine.module.HostAccess;
@@ -11,7 +10,6 @@ import dev.rappel.engine.module.ScriptResult;
 import dev.rappel.engine.plan.PlannedOutcome;
 import dev.rappel.engine.plan.observe.AffectedMember;
 import dev.rappel.engine.plan.observe.HostAccessWithPeers;
-import dev.rappel.engine.plan.order.HostPartitions;
 import dev.rappel.engine.text.Failure;
 import java.time.Duration;
 import java.util.List;
@@ -21,51 +19,43 @@ import java.util.function.UnaryOperator;
 
 /** The {@code HostAccess} implementation that modules use during a run. */
 final class TaskHostAccess extends HostAccessWithPeers {
-    private final RunContext context;
+    private final RunLog log;
+    private final RunControl control;
+    private final RunHosts runHosts;
     private final Event.TaskPlace place;
     private final Optional<GuardVerdictExpiry> expiry;
     private final List<AffectedMember> interrupted;
     private boolean hidesOutput;
     private UnaryOperator<Script> binding = UnaryOperator.identity();
 
-    private TaskHostAccess(
+    TaskHostAccess(
             HostAccess host,
             Peers peers,
-            RunContext context,
+            RunLog log,
+            RunControl control,
+            RunHosts runHosts,
             Event.TaskPlace place,
             Optional<GuardVerdictExpiry> expiry,
             List<AffectedMember> interrupted) {
         super(host, peers);
         this.hidesOutput = !(host instanceof TaskHostAccess task) || task.hidesOutput;
         this.interrupted = interrupted;
-        this.context = context;
+        this.log = log;
+        this.control = control;
+        this.runHosts = runHosts;
         this.place = place;
         this.expiry = expiry;
     }
 
-    /** Connects to the host, reconnecting if the connection was lost. */
-    static TaskHostAccess hosts(
-            RunContext context, HostPartitions partitions, Event.TaskPlace place, String on, RunAs privileges)
-            throws Failure, InterruptedException {
-        return new TaskHostAccess(
-                context.state().isChanged()
-                        ? new Reconnector(context, place, on).hosts(privileges)
-                        : context.hosts().to(on, privileges),
-                () -> HostAccessWithPeers.partitionHosts(context.hosts(), partitions.partitionOf(on), privileges),
-                context,
-                place,
-                Optional.empty(),
-                List.of());
-    }
-
     /** Returns a view that rejects the disruptive script once the guard's verdict has expired. */
     TaskHostAccess allowed(GuardVerdictExpiry verdictExpiry) {
-        return new TaskHostAccess(this, this::partitionHosts, context, place, Optional.of(verdictExpiry), interrupted);
+        return new TaskHostAccess(
+                this, this::partitionHosts, log, control, runHosts, place, Optional.of(verdictExpiry), interrupted);
     }
 
     /** Returns a view for an act that interrupts these members. */
     TaskHostAccess interrupting(List<AffectedMember> members) {
-        return new TaskHostAccess(this, this::partitionHosts, context, place, Optional.empty(), members);
+        return new TaskHostAccess(this, this::partitionHosts, log, control, runHosts, place, Optional.empty(), members);
     }
 
     @Override
@@ -96,7 +86,7 @@ final class TaskHostAccess extends HostAccessWithPeers {
                 .run(
                         checked -> shell.run(
                                 checked.impact() instanceof Script.Impact.Any
-                                        ? context.reservations().fence(place, name(), checked)
+                                        ? runHosts.fence(place, name(), checked)
                                         : checked),
                         script);
     }
@@ -115,27 +105,23 @@ final class TaskHostAccess extends HostAccessWithPeers {
 
     @Override
     public ScriptResult runShowingOutput(Script script) throws Failure, InterruptedException {
-        if (hidesOutput || !context.log().showsOutput()) {
+        if (hidesOutput || !log.events().showsOutput()) {
             return run(script);
         }
         GuardVerdictExpiry.Shell shell = checked -> run(
                 checked,
-                (stderr, line) -> context.log()
-                        .emitOutput(
-                                context.now(),
-                                place,
-                                stderr,
-                                context.settings().secrets().mask(line)));
+                (stderr, line) -> log.events()
+                        .emitOutput(log.now(), place, stderr, log.secrets().mask(line)));
         return runWhileAllowed(shell, script);
     }
 
     @Override
     public boolean isPending(String host) {
-        boolean planned = context.state().plan().plays().get(place.play()).tasks().stream()
+        boolean planned = log.state().plan().plays().get(place.play()).tasks().stream()
                 .flatMap(task -> task.iterations(host).stream())
                 .anyMatch(PlannedOutcome::mayChange);
         return planned
-                && context.ledger().entries(host).stream()
+                && log.ledger().entries(host).stream()
                         .filter(change ->
                                 change.isInEffect() && (change.has(Entry.Mark.COMMITTED) || change.disrupts()))
                         .noneMatch(change -> change.place().play() == place.play());
@@ -143,33 +129,32 @@ final class TaskHostAccess extends HostAccessWithPeers {
 
     @Override
     public void reportProgress(String what) {
-        context.emit(new Event.Progress(
-                context.now(), place, context.settings().secrets().mask(what)));
+        log.progress(place, log.secrets().mask(what));
     }
 
     @Override
     public void reportOutcome(String what) {
-        context.outcomes().put(place, context.settings().secrets().mask(what));
+        log.outcomes().put(place, log.secrets().mask(what));
     }
 
     @Override
     public void startBackground(String name, Supplier<BackgroundTask> start) {
-        context.background().start(name, start);
+        control.background().start(name, start);
     }
 
     @Override
     public <T> T runScoped(Object key, Class<T> type, Supplier<T> create) {
-        return type.cast(context.moduleObjects().computeIfAbsent(List.of(type, key), _ -> create.get()));
+        return runHosts.runScoped(key, type, create);
     }
 
     @Override
     public void pause(Duration time) throws InterruptedException {
-        context.time().pause(time);
+        control.time().pause(time);
     }
 
     @Override
     public Optional<String> ask(String question, Optional<Duration> deadline) throws Failure, InterruptedException {
-        String masked = context.settings().secrets().mask(question);
-        return context.prompts().answer(place, masked, deadline);
+        String masked = log.secrets().mask(question);
+        return control.prompts().answer(place, masked, deadline);
     }
 }

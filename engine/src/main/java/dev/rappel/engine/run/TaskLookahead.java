@@ -24,7 +24,15 @@ import java.util.Set;
 import java.util.function.IntPredicate;
 
 /** Observes which acts the remaining tasks of a play would need on a host, without running them. */
-record TaskLookahead(RunContext context, Play play, PlayPlan plan, HostPartitions partitions, Host host) {
+record TaskLookahead(
+        RunControl control,
+        TaskInputs inputs,
+        RunHosts runHosts,
+        Approvals approvals,
+        Play play,
+        PlayPlan plan,
+        HostPartitions partitions,
+        Host host) {
     /** A task iteration and the changing acts that it needs. */
     record Observed(int task, int iteration, CallResolution.Ready<?, ?> ready, List<Act> acts) {
         Observed {
@@ -43,10 +51,10 @@ record TaskLookahead(RunContext context, Play play, PlayPlan plan, HostPartition
         for (int number = from.task(); number < play.tasks().size(); number++) {
             Task task = play.tasks().get(number);
             if (task.delegateTo().isEmpty()) {
-                NameBindings names = context.values().bindings(host.name()).withUnknown(pending);
+                NameBindings names = inputs.values().bindings(host.name()).withUnknown(pending);
                 List<PlannedOutcome> outcomes = plan.tasks().get(number).iterations(host.name());
                 List<CallResolver.Iteration> iterations =
-                        selected.test(number) ? context.calls().iterations(play, task, host, names) : List.of();
+                        selected.test(number) ? inputs.calls().iterations(play, task, host, names) : List.of();
                 for (int i = number == from.task() ? from.iteration() : 0; i < outcomes.size(); i++) {
                     Optional<Observed> call = i < iterations.size() && isPredicted(outcomes.get(i))
                             ? observe(from, number, i, iterations.get(i).prepare(names), earlier)
@@ -67,7 +75,7 @@ record TaskLookahead(RunContext context, Play play, PlayPlan plan, HostPartition
         if (resolution instanceof CallResolution.Ready<?, ?> ready
                 && ready.mayChangeHost()
                 && !ready.resumption().isRecallable()) {
-            return context.stop()
+            return control.stop()
                     .interruptibly(() -> needed(place, ready, earlier))
                     .map(acts -> new Observed(task, iteration, ready, acts));
         }
@@ -79,7 +87,7 @@ record TaskLookahead(RunContext context, Play play, PlayPlan plan, HostPartition
     }
 
     private List<Act> expected(int task, int iteration, PlannedOutcome outcome) {
-        return context.approval()
+        return approvals
                 .baseline(plan.number(), host.name())
                 .flatMap(baseline -> baseline.find(task, iteration))
                 .map(Observed::acts)
@@ -90,11 +98,10 @@ record TaskLookahead(RunContext context, Play play, PlayPlan plan, HostPartition
             Event.TaskPlace place, CallResolution.Ready<A, S> ready, List<Act> earlier) throws InterruptedException {
         Module<A, S> module = ready.module();
         try {
-            HostObserver.Host host =
-                    () -> TaskHostAccess.hosts(context, partitions, place, ready.on(), ready.privileges());
+            HostObserver.Host host = () -> runHosts.open(partitions, place, ready.on(), ready.privileges());
             S state = HostObserver.at(host, module.observe(ready.call()));
             Change<S> change = module.diff(module.predict(state, ready.call(), earlier), ready.call());
-            return switch (ImpliedDisruptions.addTo(change, context.calls().modules(), host)) {
+            return switch (ImpliedDisruptions.addTo(change, inputs.calls().modules(), host)) {
                 case Change.None<S> _ -> Optional.of(List.of());
                 case Change.Some<S> some ->
                     Optional.of(some.acts().stream()

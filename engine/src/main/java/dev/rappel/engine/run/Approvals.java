@@ -1,15 +1,18 @@
 package dev.rappel.engine.run;
 
 import dev.rappel.engine.event.Event;
+import dev.rappel.engine.inventory.Host;
 import dev.rappel.engine.ledger.Place;
-import dev.rappel.engine.plan.resolve.WriteScope;
+import dev.rappel.engine.plan.PlayPlan;
+import dev.rappel.engine.plan.order.HostPartitions;
+import dev.rappel.engine.playbook.model.Play;
 import dev.rappel.engine.text.Failure;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
 /** What a run has seen on each host, apart from its own changes, that bears on approval. Thread-safe. */
-final class ApprovalState {
+final class Approvals {
     /**
      * A failure, after which a host's tasks find a state that no plan has predicted.
      *
@@ -21,14 +24,22 @@ final class ApprovalState {
 
     private final Map<PlayOnHost, Baseline> baselines = new ConcurrentHashMap<>();
     private final Map<String, FailedTask> failures = new ConcurrentHashMap<>();
-    private volatile WriteScope scope = WriteScope.HOSTS;
+    private final RunLog log;
+    private final RunControl control;
+    private final TaskInputs inputs;
+    private final RunHosts runHosts;
+    private final HostAliases machines;
 
-    WriteScope scope() {
-        return scope;
+    Approvals(RunLog log, RunControl control, TaskInputs inputs, RunHosts runHosts, HostAliases machines) {
+        this.log = log;
+        this.control = control;
+        this.inputs = inputs;
+        this.runHosts = runHosts;
+        this.machines = machines;
     }
 
-    void restrictTo(WriteScope planned) {
-        scope = planned;
+    HostPrecheck precheck(Play play, PlayPlan plan, HostPartitions partitions, Host host) {
+        return new HostPrecheck(log, control, inputs, runHosts, machines, this, play, plan, partitions, host);
     }
 
     /** Returns the latest baseline of a host in a play. */
