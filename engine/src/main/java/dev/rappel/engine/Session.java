@@ -15,7 +15,7 @@ import dev.rappel.engine.plan.undo.ReversalPlanner;
 import dev.rappel.engine.playbook.model.Play;
 import dev.rappel.engine.playbook.model.Playbook;
 import dev.rappel.engine.run.PlanRunner;
-import dev.rappel.engine.run.RunSettings;
+import dev.rappel.engine.run.control.RunSettings;
 import dev.rappel.engine.text.Failure;
 import java.util.List;
 

@@ -11,7 +11,7 @@ import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.plan.planner.ObservedResult;
 import dev.rappel.engine.plan.resolve.WriteScope;
 import dev.rappel.engine.run.PlanRunner;
-import dev.rappel.engine.run.Prompter;
+import dev.rappel.engine.run.control.Prompter;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
 import java.nio.file.Path;

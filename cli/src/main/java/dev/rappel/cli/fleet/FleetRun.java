@@ -29,7 +29,7 @@ import dev.rappel.engine.fleet.RolloutPolicy;
 import dev.rappel.engine.fleet.Shard;
 import dev.rappel.engine.plan.Plan;
 import dev.rappel.engine.plan.resolve.WriteScope;
-import dev.rappel.engine.run.TimeSource;
+import dev.rappel.engine.run.control.TimeSource;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.text.QuantityText;
 import dev.rappel.engine.text.syntax.ShellWords;

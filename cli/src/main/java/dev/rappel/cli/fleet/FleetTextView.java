@@ -16,7 +16,7 @@ import dev.rappel.engine.report.EventText;
 import dev.rappel.engine.report.FleetPlanText;
 import dev.rappel.engine.report.FleetText;
 import dev.rappel.engine.report.OutputSanitizer;
-import dev.rappel.engine.run.TimeSource;
+import dev.rappel.engine.run.control.TimeSource;
 import dev.rappel.engine.text.DiagnosticCollector;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.text.syntax.ShellWords;

@@ -14,7 +14,7 @@ import dev.rappel.engine.plan.Plan;
 import dev.rappel.engine.plan.PlannedOutcome;
 import dev.rappel.engine.report.BlockedPlanText;
 import dev.rappel.engine.report.PlanText;
-import dev.rappel.engine.run.RunSettings;
+import dev.rappel.engine.run.control.RunSettings;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
 import java.nio.file.Path;

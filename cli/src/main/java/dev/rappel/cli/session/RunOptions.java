@@ -4,7 +4,7 @@ import dev.rappel.cli.help.OptionGroup;
 import dev.rappel.cli.help.OptionGroup.Heading;
 import dev.rappel.cli.terminal.CommandOutput;
 import dev.rappel.cli.terminal.TerminalQuestions;
-import dev.rappel.engine.run.RunSettings;
+import dev.rappel.engine.run.control.RunSettings;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.DurationText;
 import java.io.Console;

@@ -1,6 +1,6 @@
 package dev.rappel.cli.terminal;
 
-import dev.rappel.engine.run.Prompter;
+import dev.rappel.engine.run.control.Prompter;
 import java.io.Console;
 import java.io.PrintWriter;
 import java.time.Duration;

@@ -24,6 +24,9 @@ final class PackageBoundariesTest {
                     + " TemplatedValue TemplatedValueEvaluator UnknownDelegateDiagnostic");
 
     @ArchTest
+    static final ArchRule run = boundary("engine.run", "PlanRunner Prompter RunSettings TimeSource");
+
+    @ArchTest
     static final ArchRule ssh =
             boundary("engine.ssh", "ConnectionSource HostConnections KeyPassphraseSource SshTarget");
 

@@ -12,7 +12,7 @@ import dev.rappel.cli.terminal.SignalHandling;
 import dev.rappel.engine.event.RecordedRun;
 import dev.rappel.engine.plan.Plan;
 import dev.rappel.engine.plan.resolve.Confinement;
-import dev.rappel.engine.run.RunSettings;
+import dev.rappel.engine.run.control.RunSettings;
 import dev.rappel.engine.text.KnownSecrets;
 import java.io.IOException;
 import java.io.PrintWriter;

@@ -1,7 +1,7 @@
 package dev.rappel.engine.fleet;
 
 import dev.rappel.engine.fleet.ClusterRecord.State;
-import dev.rappel.engine.run.TimeSource;
+import dev.rappel.engine.run.control.TimeSource;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.DurationText;
 import java.time.Duration;

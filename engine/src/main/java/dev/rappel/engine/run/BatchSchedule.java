@@ -10,6 +10,13 @@ import dev.rappel.engine.plan.order.Leaders;
 import dev.rappel.engine.plan.resolve.IncludeConditionEvaluator;
 import dev.rappel.engine.playbook.model.Play;
 import dev.rappel.engine.playbook.model.Task;
+import dev.rappel.engine.run.control.RunControl;
+import dev.rappel.engine.run.guard.BatchInterruptions;
+import dev.rappel.engine.run.guard.PlayGuards;
+import dev.rappel.engine.run.state.HostResult;
+import dev.rappel.engine.run.state.RunLog;
+import dev.rappel.engine.run.state.TaskInputs;
+import dev.rappel.engine.run.task.HostTaskRun;
 import dev.rappel.engine.text.Failure;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -31,7 +38,7 @@ import java.util.stream.IntStream;
  * <p>Hosts go through the tasks in lockstep. A host whose task would interrupt a cluster member is deferred before it
  * changes anything. Deferred hosts then run in waves of at most one member per cluster, and a leader waits until none
  * of its followers is queued. A host that leaves a member down continues with the following tasks, ahead of the other
- * hosts, until the member is back. Commands that declare no interruption stay in lockstep: see {@link CommandTurn}.
+ * hosts, until the member is back. Commands that declare no interruption stay in lockstep: see {@code CommandTurn}.
  *
  * <p>In a resumed run, hosts that had run ahead do so again, so that every host is where it was at the kill before
  * anything new happens. Other hosts that will start a stopped member advance to that task before the first wave.

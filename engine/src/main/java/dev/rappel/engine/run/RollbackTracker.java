@@ -4,6 +4,8 @@ import dev.rappel.engine.event.Event;
 import dev.rappel.engine.module.RollbackAdvisor;
 import dev.rappel.engine.module.RollbackRecipe;
 import dev.rappel.engine.playbook.model.Play;
+import dev.rappel.engine.run.state.RunLog;
+import dev.rappel.engine.run.state.TaskInputs;
 import dev.rappel.engine.value.NameBindings;
 import dev.rappel.engine.value.Value;
 import java.util.List;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.rappel.engine.event.Event;
 import dev.rappel.engine.event.JournalReader;
 import dev.rappel.engine.event.RecordedRun;
+import dev.rappel.engine.run.guard.DisruptionMutex;
 import dev.rappel.engine.text.Failure;
 import java.nio.file.Path;
 import java.util.List;

@@ -11,6 +11,7 @@ import dev.rappel.engine.plan.saved.PlanDifference;
 import dev.rappel.engine.plan.saved.PlanJson;
 import dev.rappel.engine.report.OutputSanitizer;
 import dev.rappel.engine.report.PlanText;
+import dev.rappel.engine.run.approval.ApprovalRefusal;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.text.TerminalCapabilities;
 import java.nio.file.Files;

@@ -10,7 +10,7 @@ import dev.rappel.engine.module.ScriptResult;
 import dev.rappel.engine.module.ServiceCluster;
 import dev.rappel.engine.module.ServiceGuard;
 import dev.rappel.engine.plan.observe.HostAccessWithPeers;
-import dev.rappel.engine.run.TimeSource;
+import dev.rappel.engine.run.control.TimeSource;
 import dev.rappel.engine.text.Failure;
 import java.time.Duration;
 import java.time.Instant;

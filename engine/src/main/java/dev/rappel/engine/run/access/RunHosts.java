@@ -1,0 +1,73 @@
+package dev.rappel.engine.run.access;
+
+import dev.rappel.engine.event.Event;
+import dev.rappel.engine.host.Hosts;
+import dev.rappel.engine.host.RunAs;
+import dev.rappel.engine.module.Script;
+import dev.rappel.engine.plan.observe.HostAccessWithPeers;
+import dev.rappel.engine.plan.order.HostPartitions;
+import dev.rappel.engine.run.control.RunControl;
+import dev.rappel.engine.run.state.RunLog;
+import dev.rappel.engine.text.Failure;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+
+/** Opens the hosts for the tasks of a run. Thread-safe. */
+public final class RunHosts {
+    /** Binds an interrupting script to the reservations that a task's host holds. */
+    public interface Fence {
+        Script apply(Event.TaskPlace place, String on, Script script);
+    }
+
+    private final RunLog log;
+    private final RunControl control;
+    private final Hosts connections;
+    private final Fence fence;
+    private final UnreachableHosts unreachable = new UnreachableHosts();
+    private final Map<Object, Object> moduleObjects = new ConcurrentHashMap<>();
+
+    public RunHosts(RunLog log, RunControl control, Hosts connections, Fence fence) {
+        this.log = log;
+        this.control = control;
+        this.connections = connections;
+        this.fence = fence;
+    }
+
+    public Hosts connections() {
+        return connections;
+    }
+
+    /** Connects to the host, reconnecting if the connection was lost. */
+    public TaskHostAccess open(HostPartitions partitions, Event.TaskPlace place, String on, RunAs privileges)
+            throws Failure, InterruptedException {
+        return new TaskHostAccess(
+                log.state().isChanged() ? reconnector(place, on).hosts(privileges) : connections.to(on, privileges),
+                () -> HostAccessWithPeers.partitionHosts(connections, partitions.partitionOf(on), privileges),
+                log,
+                control,
+                this,
+                place,
+                Optional.empty(),
+                List.of());
+    }
+
+    /** Records a connection loss, which starts the reconnect timeout. */
+    public void markLost(Event.TaskPlace place, String on, Failure loss) {
+        reconnector(place, on).markLost(loss);
+    }
+
+    private Reconnector reconnector(Event.TaskPlace place, String on) {
+        return new Reconnector(log, control, connections, unreachable, place, on);
+    }
+
+    Script fence(Event.TaskPlace place, String on, Script script) {
+        return fence.apply(place, on, script);
+    }
+
+    <T> T runScoped(Object key, Class<T> type, Supplier<T> create) {
+        return type.cast(moduleObjects.computeIfAbsent(List.of(type, key), _ -> create.get()));
+    }
+}

@@ -1,0 +1,85 @@
+package dev.rappel.engine.run.control;
+
+import dev.rappel.engine.event.Event;
+import dev.rappel.engine.module.BackgroundTask;
+import dev.rappel.engine.module.ModuleCall;
+import dev.rappel.engine.platform.Threads;
+import dev.rappel.engine.value.Value;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/** Manages the background tasks of a run and samples their metrics once a second. */
+public final class BackgroundTasks {
+    private static final Duration SAMPLE_INTERVAL = Duration.ofSeconds(1);
+
+    private final SequencedMap<String, BackgroundTask> running = new LinkedHashMap<>();
+    private final TimeSource time;
+    private final Consumer<Event> listener;
+    private Optional<Thread> sampler = Optional.empty();
+
+    BackgroundTasks(TimeSource time, Consumer<Event> listener) {
+        this.time = time;
+        this.listener = listener;
+    }
+
+    public synchronized void start(String name, Supplier<BackgroundTask> start) {
+        if (!running.containsKey(name)) {
+            running.put(name, start.get());
+            if (sampler.isEmpty()) {
+                sampler = Optional.of(Threads.start("samples", this::sampleLoop));
+            }
+        }
+    }
+
+    private void sampleLoop() {
+        try {
+            while (true) {
+                Thread.sleep(SAMPLE_INTERVAL);
+                sample();
+            }
+        } catch (InterruptedException stopped) {
+            // The run has ended.
+        }
+    }
+
+    private synchronized void sample() {
+        running.forEach((name, task) -> {
+            Value.MapValue metrics = task.sample();
+            if (!metrics.fields().isEmpty()) {
+                listener.accept(new Event.Sampled(time.now(), name, metrics));
+            }
+        });
+    }
+
+    public synchronized void phase(String host, String task, String module, boolean rolling) {
+        running.values().forEach(b -> b.phase(host, task, module, rolling));
+    }
+
+    /** Returns a status line for each task, by task name. */
+    public synchronized Map<String, String> lines() {
+        Map<String, String> lines = new LinkedHashMap<>();
+        running.forEach((name, task) -> lines.put(name, task.line()));
+        return lines;
+    }
+
+    /** Stops all tasks, even if some of them fail to stop cleanly. */
+    public synchronized void end() {
+        sampler.ifPresent(Thread::interrupt);
+        running.forEach((name, task) -> listener.accept(end(name, task)));
+        running.clear();
+    }
+
+    private Event end(String name, BackgroundTask task) {
+        try {
+            return new Event.BackgroundEnded(time.now(), name, task.end(), task.summary(), task.table());
+        } catch (RuntimeException e) {
+            return new Event.BackgroundEnded(time.now(), name, ModuleCall.nothing(), List.of("failed to stop: " + e));
+        }
+    }
+}

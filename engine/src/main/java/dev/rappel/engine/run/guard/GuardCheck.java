@@ -1,0 +1,241 @@
+package dev.rappel.engine.run.guard;
+
+import dev.rappel.engine.event.Event;
+import dev.rappel.engine.module.Act;
+import dev.rappel.engine.module.GuardVerdict;
+import dev.rappel.engine.module.ServiceMember;
+import dev.rappel.engine.plan.observe.AffectedMember;
+import dev.rappel.engine.plan.observe.MemberFinder;
+import dev.rappel.engine.plan.resolve.CallResolution;
+import dev.rappel.engine.run.control.RunControl;
+import dev.rappel.engine.run.control.TimeSource;
+import dev.rappel.engine.run.state.AttemptResult;
+import dev.rappel.engine.run.state.RunLog;
+import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.value.Value;
+import java.util.ArrayList;
+import java.util.IdentityHashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.SequencedMap;
+
+/**
+ * Checks the guards before each disruptive act of a task iteration. The play's and the module's guards are checked
+ * first, then the guard of each affected service. While a verdict depends on other hosts staying up, the partition or
+ * cluster stays locked, because two hosts checked concurrently would each see the other as up.
+ */
+public final class GuardCheck implements AutoCloseable {
+    /**
+     * The maximum number of remedies, such as leadership transfers, to apply before giving up and leaving the problem
+     * to the operator.
+     */
+    private static final int MAX_REMEDIES = 3;
+
+    private final RunLog log;
+    private final RunControl control;
+    private final RunGuards runGuards;
+    private final TaskGuards services;
+    private final Event.TaskPlace place;
+    private final CallResolution.Ready<?, ?> ready;
+    private final IdentityHashMap<Act, List<AffectedMember>> membersByAct = new IdentityHashMap<>();
+    private final List<DisruptionMutex.Held> clusterLocks = new ArrayList<>();
+    private Optional<DisruptionMutex.Held> partitionLock = Optional.empty();
+
+    /** Queries whether an act may be performed now. */
+    @FunctionalInterface
+    public interface Guard {
+        GuardVerdict verdict() throws Failure, InterruptedException;
+    }
+
+    /** Performs the corrective act that a guard requires, such as a leadership transfer. */
+    @FunctionalInterface
+    public interface Remedy {
+        void act(Act act) throws Failure, InterruptedException;
+    }
+
+    public GuardCheck(
+            RunLog log,
+            RunControl control,
+            RunGuards runGuards,
+            TaskGuards services,
+            CallResolution.Ready<?, ?> ready) {
+        this.log = log;
+        this.control = control;
+        this.runGuards = runGuards;
+        this.services = services;
+        this.place = services.place();
+        this.ready = ready;
+    }
+
+    /** Finds the members that the acts interrupt; returns false if the host was queued. */
+    public boolean requestTurn(List<Act> acts) throws Failure, InterruptedException {
+        List<AffectedMember> all = new ArrayList<>();
+        for (Act act : acts) {
+            List<AffectedMember> members = control.stop().interruptibly(() -> services.affectedBy(act, ready));
+            MemberFinder.requireAttached(act, members);
+            membersByAct.put(act, members);
+            all.addAll(members);
+        }
+        return services.batch().requestTurn(place.host(), all);
+    }
+
+    /** Waits until no other run is interrupting a cluster of the members that the act takes down. */
+    public void reserve(Act act) throws Failure, InterruptedException {
+        if (!membersOf(act).isEmpty()) {
+            control.stop().interruptibly(() -> {
+                runGuards.reservations().reserve(services.play(), place, membersOf(act));
+                return true;
+            });
+        }
+    }
+
+    /**
+     * Returns the refusal, or empty if the act may be performed.
+     *
+     * @param number the zero-based index of the act in its change
+     */
+    public Optional<AttemptResult> check(int number, Act act, Guard guard, Remedy remedy)
+            throws Failure, InterruptedException {
+        if (partitionLock.isEmpty()) {
+            releaseClusters(); // the partition is always locked first
+            control.stop().interruptibly(this::lockPartition);
+        }
+        GuardVerdict verdict = withRemedies(number, guard, remedy);
+        if (verdict instanceof GuardVerdict.Allowed allowed) {
+            if (!allowed.exclusive()) {
+                releasePartition();
+            }
+            verdict = checkServices(number, membersOf(act), allowed);
+        }
+        log.emit(new Event.GuardAsked(log.now(), place, act, verdict));
+        return switch (verdict) {
+            case GuardVerdict.Allowed _ -> Optional.empty();
+            case GuardVerdict.Denied denied ->
+                Optional.of(new AttemptResult.Failed(
+                        Failure.of(Failure.Kind.REFUSED, ready.title() + ": " + act.line() + " is not safe now")
+                                .why(denied.why())
+                                .help(denied.help()),
+                        false));
+        };
+    }
+
+    private GuardVerdict checkServices(int number, List<AffectedMember> members, GuardVerdict.Allowed own)
+            throws Failure, InterruptedException {
+        if (members.isEmpty()) {
+            return own;
+        }
+        PlayGuards play = services.play();
+        if (clusterLocks.isEmpty()) {
+            control.stop().interruptibly(() -> {
+                play.lockClusters(place, members, clusterLocks);
+                return true;
+            });
+        }
+        SequencedMap<String, Value> seen = new LinkedHashMap<>(own.seen().fields());
+        for (AffectedMember member : members) {
+            GuardVerdict verdict = withRemedies(
+                    number,
+                    () -> control.stop()
+                            .interruptibly(() -> play.canSpare(place, member, members, ServiceMember.Purpose.ACT)),
+                    remedy -> member.member().prepare(play.host(place, member.host(), member.privileges()), remedy));
+            if (verdict instanceof GuardVerdict.Denied) {
+                return verdict;
+            }
+            seen.put(member.service(), verdict.seen());
+        }
+        return new GuardVerdict.Allowed(new Value.MapValue(seen));
+    }
+
+    private GuardVerdict withRemedies(int number, Guard guard, Remedy remedy) throws Failure, InterruptedException {
+        GuardVerdict verdict = guard.verdict();
+        for (int i = 0;
+                i < MAX_REMEDIES
+                        && verdict instanceof GuardVerdict.Denied denied
+                        && denied.remedy().isPresent();
+                i++) {
+            report(denied.why());
+            remedy(number, denied.remedy().get(), remedy);
+            verdict = guard.verdict();
+        }
+        return verdict;
+    }
+
+    /** Performs the corrective act that a guard requires. If that act fails, the guard's denial stops the run. */
+    private void remedy(int number, Act act, Remedy remedy) throws Failure, InterruptedException {
+        TimeSource.Stopwatch watch = control.time().stopwatch();
+        log.outcomes().discard(place);
+        log.emitDurably(new Event.ActStarted(log.now(), place, number, act, true));
+        try {
+            remedy.act(act);
+        } catch (Failure failure) {
+            if (failure.kind() == Failure.Kind.UNREACHABLE) {
+                throw failure;
+            }
+            report(failure.getMessage());
+            return;
+        }
+        log.emitDurably(new Event.ActEnded(
+                log.now(),
+                place,
+                number,
+                act,
+                true,
+                watch.elapsed(),
+                Optional.empty(),
+                log.outcomes().take(place)));
+    }
+
+    /** Whether the last verdict relies on other hosts, and therefore expires. */
+    public boolean isExclusive() {
+        return partitionLock.isPresent() || !clusterLocks.isEmpty();
+    }
+
+    /** Whether the module's last verdict relies on other hosts staying up. */
+    public boolean holdsPartition() {
+        return partitionLock.isPresent();
+    }
+
+    /** Waits for the recovery of the cluster members interrupted by the last act or by earlier acts on the same host. */
+    public void awaitMembers() throws Failure, InterruptedException {
+        services.awaitMembers();
+        releaseClusters();
+    }
+
+    /** The members that an act interrupts. */
+    public List<AffectedMember> membersOf(Act act) {
+        return membersByAct.getOrDefault(act, List.of());
+    }
+
+    private void report(String text) {
+        log.progress(place, log.secrets().mask(text));
+    }
+
+    private boolean lockPartition() throws InterruptedException {
+        // Store the lock immediately, so that it is released even if a stop is requested now.
+        partitionLock = Optional.of(runGuards
+                .mutex()
+                .acquire(services.play().partitions().partitionOf(ready.on()), ready.on(), this::report));
+        return true;
+    }
+
+    private void releasePartition() {
+        partitionLock.ifPresent(DisruptionMutex.Held::close);
+        partitionLock = Optional.empty();
+    }
+
+    private void releaseClusters() {
+        clusterLocks.forEach(DisruptionMutex.Held::close);
+        clusterLocks.clear();
+    }
+
+    @Override
+    public void close() {
+        // A member that is still down keeps its cluster reserved, for a later start or a rollback.
+        if (log.ledger().awaited(place.host()).isEmpty()) {
+            runGuards.reservations().release(place.host());
+        }
+        releaseClusters();
+        releasePartition();
+    }
+}

@@ -1,0 +1,198 @@
+package dev.rappel.engine.run.rollback;
+
+import dev.rappel.engine.event.Event;
+import dev.rappel.engine.ledger.BatchFailure;
+import dev.rappel.engine.ledger.Entry;
+import dev.rappel.engine.ledger.RollbackScope;
+import dev.rappel.engine.module.Undo;
+import dev.rappel.engine.run.control.RunControl;
+import dev.rappel.engine.run.control.TimeSource;
+import dev.rappel.engine.run.guard.RunGuards;
+import dev.rappel.engine.run.state.RunLog;
+import dev.rappel.engine.text.Failure;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Decides what becomes of one host after a failure or in an {@code undo}, and reports a verdict that is true. */
+public record HostRollback(RunLog log, RunControl control, RunGuards runGuards, String host) {
+
+    /** Why a host was deliberately not rolled back. */
+    enum Withheld implements Failure.Reason {
+        ON_REQUEST,
+        POINT_OF_NO_RETURN
+    }
+
+    /** Whether anything was reverted, and the host's failure if it has one. */
+    public record Result(boolean rolledBack, Optional<HostFailure> failure) {}
+
+    /** @param delegated whether the task was delegated, in which case the unreachable host may be the delegate */
+    public HostFailure afterOwnFailure(Failure failure, boolean delegated) {
+        HostFailure failed = new HostFailure(host, failure, Optional.empty(), false);
+        List<Entry> open = log.ledger().open(host);
+        // An act that lost its connection counts as failed even if the host has reconnected.
+        boolean unreachable = failure.kind() == Failure.Kind.UNREACHABLE
+                && (open.isEmpty() || open.getLast().state() != Entry.State.FAILED);
+        if (unreachable && !(delegated && open.isEmpty())) {
+            log.emit(new Event.HostLost(log.now(), host, failure));
+        }
+        if (open.isEmpty()) {
+            return failed;
+        }
+        if (open.stream().allMatch(Entry::isIrreversible)
+                && (unreachable || open.stream().noneMatch(Entry::isIrrevocablyDone))) {
+            return unreachable ? failed.withPendingChanges(open) : failed;
+        }
+        if (!control.settings().rollsBack()) {
+            return unreachable ? failed.withPendingChanges(open) : failed.stuck(leftForInspection(open), open);
+        }
+        RollbackScope scope = RollbackScope.of(open, true);
+        Optional<Failure> stuck = revert(scope, pointOfNoReturn(scope).or(() -> irreversible(scope.irreversible())));
+        if (scope.pointOfNoReturn().isEmpty()) {
+            scope.kept().forEach(entry -> log.reportKept(entry, "may hold data that exists nowhere else"));
+        }
+        if (stuck.isEmpty()) {
+            return new HostFailure(host, failure, stuck, true);
+        }
+        return unreachable && stuck.get().kind() == Failure.Kind.UNREACHABLE
+                ? failed.withPendingChanges(open)
+                : failed.stuck(stuck.get(), open);
+    }
+
+    /** Handles a host that was partway through a play when another one failed. */
+    public Result afterFailureOf(BatchFailure cause) {
+        RollbackScope scope = RollbackScope.of(log.ledger().open(host), false);
+        if (scope.reverted().isEmpty() || !control.settings().rollsBack()) {
+            return new Result(false, Optional.empty());
+        }
+        // A successful run passes through this state too, unless a service is restarted on top of what stays.
+        List<Entry> restartedOn = scope.reverted().stream().noneMatch(Entry::disrupts)
+                ? List.of()
+                : scope.irreversible().stream()
+                        .filter(entry -> entry.id() > lastId(scope.kept())
+                                && !entry.place().isInTask(cause.play(), cause.task()))
+                        .toList();
+        Optional<Failure> stuck = revert(scope, irreversible(restartedOn));
+        if (stuck.isPresent()) {
+            Failure why = Failure.of(Failure.Kind.FAILED, "was partially changed when " + cause.culprit() + " failed");
+            return new Result(
+                    false,
+                    Optional.of(
+                            new HostFailure(host, why, Optional.empty(), false).stuck(stuck.get(), scope.reverted())));
+        }
+        reportIrreversible(scope);
+        return new Result(true, Optional.empty());
+    }
+
+    private static long lastId(List<Entry> entries) {
+        return entries.isEmpty() ? -1 : entries.getLast().id();
+    }
+
+    /** Reverts changes at the operator's request, who has seen those that are irreversible. Returns why that failed. */
+    public Optional<Failure> undo(List<Entry> entries) {
+        RollbackScope scope = RollbackScope.everything(entries);
+        Optional<Failure> stuck = scope.reverted().isEmpty() ? Optional.empty() : revert(scope, Optional.empty());
+        reportIrreversible(scope);
+        return stuck;
+    }
+
+    private void reportIrreversible(RollbackScope scope) {
+        scope.irreversible().forEach(entry -> log.reportKept(entry, "cannot be rolled back"));
+    }
+
+    /**
+     * @param remaining why the host needs attention even if everything in the scope is reverted
+     * @return why the host is not as it was
+     */
+    private Optional<Failure> revert(RollbackScope scope, Optional<Failure> remaining) {
+        TimeSource.Stopwatch watch = control.time().stopwatch();
+        RollbackJournal journal = new RollbackJournal(log);
+        journal.write(new Event.UndoStarted(
+                log.now(),
+                host,
+                scope.reverted().stream().mapToInt(entry -> entry.acts().size()).sum()));
+        Optional<Failure> failed = switch (new Rollback(log, runGuards, journal, scope, scope.reverted()).run()) {
+            case Rollback.Verified _ -> Optional.empty();
+            case Rollback.Stuck(Failure why) -> Optional.of(why);
+            case Rollback.Refused(Failure why) -> Optional.of(restoreUnloaded(journal, scope, why));
+        };
+        runGuards.reservations().release(host);
+        List<Failure> failures =
+                Stream.concat(failed.stream(), remaining.stream()).toList();
+        Optional<Failure> stuck = failures.isEmpty()
+                ? Optional.empty()
+                : Optional.of(log.secrets().mask(Rollback.merge(failures)));
+        scope.reverted().reversed().stream().findFirst().ifPresent(journal::reportFailure);
+        log.emit(new Event.UndoEnded(
+                log.now(),
+                host,
+                stuck,
+                scope.irreversible().stream()
+                        .filter(entry -> entry.state() != Entry.State.DONE)
+                        .map(entry -> entry.place().title())
+                        .distinct()
+                        .toList(),
+                !scope.kept().isEmpty() || scope.irreversible().stream().anyMatch(Entry::isIrrevocablyDone),
+                scope.pointOfNoReturn().isPresent() && !scope.kept().isEmpty(),
+                watch.elapsed()));
+        return stuck;
+    }
+
+    /** The services must stay as they are, but no edit is left waiting for their next restart. */
+    private Failure restoreUnloaded(RollbackJournal journal, RollbackScope scope, Failure refusal) {
+        List<Entry> edits = scope.unloadedEdits();
+        boolean isUndo = !log.state().plan().resumed().undoing().isEmpty();
+        if (isUndo || edits.isEmpty() || edits.equals(scope.reverted())) {
+            return refusal;
+        }
+        RollbackScope unloaded = new RollbackScope(
+                edits,
+                Stream.concat(scope.kept().stream(), scope.reverted().stream().filter(entry -> !edits.contains(entry)))
+                        .toList(),
+                List.of(),
+                Optional.empty());
+        return switch (new Rollback(log, runGuards, journal, unloaded, edits).run()) {
+            case Rollback.Verified _ ->
+                refusal.why(refusal.why() + "; only the edits that no service had loaded were restored");
+            case Rollback.Stuck(Failure why) -> Rollback.merge(List.of(refusal, why));
+            case Rollback.Refused _ -> refusal;
+        };
+    }
+
+    private static Failure leftForInspection(List<Entry> open) {
+        return Failure.of(Failure.Kind.STUCK, "--no-rollback was given")
+                .reason(Withheld.ON_REQUEST)
+                .help(list("these changes are in place:", open));
+    }
+
+    private static Optional<Failure> pointOfNoReturn(RollbackScope scope) {
+        return scope.pointOfNoReturn()
+                .filter(_ -> !scope.kept().isEmpty())
+                .map(point -> Failure.of(
+                                Failure.Kind.STUCK,
+                                "the point of no return was passed at \""
+                                        + point.place().title() + "\"")
+                        .reason(Withheld.POINT_OF_NO_RETURN)
+                        .why(
+                                "that task cannot be rolled back, and ran while a service was serving with this play's changes")
+                        .help(list("these changes stay; `rappel undo` reverts them if that is safe:", scope.kept())));
+    }
+
+    private static String list(String heading, List<Entry> entries) {
+        return entries.stream().map(entry -> "\n  " + entry.line()).collect(Collectors.joining("", heading, ""));
+    }
+
+    private static Optional<Failure> irreversible(List<Entry> entries) {
+        List<String> reasons = entries.stream()
+                .filter(Entry::isIrrevocablyDone)
+                .map(entry -> "\"" + entry.place().title() + "\": " + ((Undo.Impossible) entry.undo()).why())
+                .distinct()
+                .toList();
+        return reasons.isEmpty()
+                ? Optional.empty()
+                : Optional.of(Failure.of(Failure.Kind.STUCK, "some changes cannot be rolled back")
+                        .why(String.join("; ", reasons))
+                        .help("check these changes manually; everything else was rolled back"));
+    }
+}

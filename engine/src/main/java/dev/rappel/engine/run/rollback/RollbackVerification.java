@@ -1,0 +1,188 @@
+package dev.rappel.engine.run.rollback;
+
+import dev.rappel.engine.ledger.Entry;
+import dev.rappel.engine.ledger.StoredValues;
+import dev.rappel.engine.module.Act;
+import dev.rappel.engine.module.Change;
+import dev.rappel.engine.module.Module;
+import dev.rappel.engine.module.Step;
+import dev.rappel.engine.module.Undo;
+import dev.rappel.engine.module.UndoInspection;
+import dev.rappel.engine.module.UndoInspection.Finding;
+import dev.rappel.engine.module.UndoInspection.Status;
+import dev.rappel.engine.plan.allowance.ActSignature;
+import dev.rappel.engine.plan.observe.HostObserver;
+import dev.rappel.engine.plan.resolve.CallResolution;
+import dev.rappel.engine.run.guard.RecordedChange;
+import dev.rappel.engine.run.state.RunLog;
+import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.text.KnownSecrets;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * Verifies that a rollback has restored the host's previous state. A change with inspections is inspected right after
+ * its undo steps, before those of earlier changes alter its subjects. For any other, its module observes the host at the
+ * end, because that may need the services.
+ */
+final class RollbackVerification {
+    private final RunLog log;
+    private final List<RecordedChange> changes;
+    private final Map<RecordedChange, String> differences = new LinkedHashMap<>();
+    private final Map<RecordedChange, Set<String>> unrestored = new LinkedHashMap<>();
+    private final Map<RecordedChange, Set<String>> kept = new HashMap<>();
+
+    /** @param changes the changes that are being reverted, oldest first */
+    RollbackVerification(RunLog log, List<RecordedChange> changes) {
+        this.log = log;
+        this.changes = changes;
+    }
+
+    /** Reports what an undo step has preserved instead of destroying it. */
+    void note(RecordedChange change, List<Finding> findings) {
+        for (Finding finding : findings) {
+            if (finding.status() == Status.KEPT) {
+                kept.computeIfAbsent(change, _ -> new HashSet<>()).add(finding.subject());
+                log.report(change.entry(), "kept " + finding.subject() + ": it may hold data that exists nowhere else");
+            } else if (finding.status() == Status.SAVED) {
+                log.report(change.entry(), "kept the version that was modified after this run as " + finding.subject());
+            }
+        }
+    }
+
+    void inspect(RecordedChange change) throws Failure, InterruptedException {
+        unrestored.put(change, findUnrestored(change));
+    }
+
+    private Set<String> findUnrestored(RecordedChange change) throws Failure, InterruptedException {
+        Set<String> subjects = new LinkedHashSet<>();
+        Set<String> accepted = new HashSet<>(kept.getOrDefault(change, Set.of()));
+        for (Step inspection : change.entry().inspections()) {
+            for (Finding finding : UndoInspection.findings(change.run(change.host(), inspection))) {
+                (finding.status() == Status.REVERTED ? accepted : subjects).add(finding.subject());
+            }
+        }
+        subjects.removeAll(accepted);
+        return subjects;
+    }
+
+    /** Describes the subjects that the follow-up steps, which delete new users for example, have not restored either. */
+    private Optional<String> remaining(RecordedChange change, Set<String> subjects) throws InterruptedException {
+        try {
+            if (!subjects.isEmpty() && !change.entry().followUpSteps().isEmpty()) {
+                subjects.retainAll(findUnrestored(change));
+            }
+        } catch (Failure failure) {
+            return Optional.of(failure.getMessage());
+        }
+        return subjects.isEmpty() ? Optional.empty() : Optional.of("not restored: " + String.join(", ", subjects));
+    }
+
+    /** @param servicesRestarted whether the previously running services were restarted */
+    List<Failure> finish(boolean servicesRestarted) throws InterruptedException {
+        for (var inspected : unrestored.entrySet()) {
+            remaining(inspected.getKey(), inspected.getValue())
+                    .ifPresent(why -> differences.put(inspected.getKey(), why));
+        }
+        List<Entry> earlier = new ArrayList<>();
+        for (RecordedChange change : changes) {
+            Entry entry = change.entry();
+            // A successful restart verifies its own change, and a change without steps had nothing to revert.
+            if (entry.inspections().isEmpty()
+                    && entry.followUpSteps().isEmpty()
+                    && !entry.undoSteps().isEmpty()
+                    && !kept.containsKey(change)) {
+                List<Entry> sameHost = earlier.stream()
+                        .filter(other -> other.on().equals(entry.on()))
+                        .toList();
+                observe(change, sameHost).ifPresent(why -> differences.put(change, why));
+            }
+            if (entry.undo() instanceof Undo.Steps) {
+                earlier.add(entry);
+            }
+        }
+        boolean restarted = servicesRestarted
+                && earlier.stream().anyMatch(entry -> !entry.followUpSteps().isEmpty());
+        return differences.entrySet().stream()
+                .map(difference -> Failure.of(
+                                Failure.Kind.STUCK,
+                                "\"" + difference.getKey().place().title()
+                                        + "\" was rolled back, but the host differs from its previous state")
+                        .why("all rollback steps completed"
+                                + (restarted ? ", and the services are running again; " : "; ")
+                                + difference.getValue()))
+                .toList();
+    }
+
+    private Optional<String> observe(RecordedChange change, List<Entry> earlier) throws InterruptedException {
+        Optional<CallResolution.Ready<?, ?>> call = change.call();
+        try {
+            return call.isPresent()
+                    ? differs(call.get(), change, earlier)
+                    : Optional.of("the result cannot be verified, because the playbook no longer has this task");
+        } catch (Failure failure) {
+            return Optional.of(failure.getMessage());
+        }
+    }
+
+    /** Returns how the host differs from its state before the change; empty if it was restored. */
+    private <A extends Record, S> Optional<String> differs(
+            CallResolution.Ready<A, S> ready, RecordedChange change, List<Entry> earlier)
+            throws Failure, InterruptedException {
+        // Earlier changes are reverted too, but this one was planned with them in place. Their effects can be
+        // predicted only in the run that made them.
+        boolean predictable = earlier.stream().allMatch(log.ledger()::isOwn);
+        List<Act> earlierActs =
+                earlier.stream().flatMap(entry -> entry.acts().stream()).toList();
+        List<Act> planned = change.entry().intent().acts();
+        if (!predictable
+                && earlierActs.stream()
+                        .anyMatch(act ->
+                                planned.stream().anyMatch(own -> own.place().equals(act.place())))) {
+            return Optional.empty(); // the earlier change verifies that subject
+        }
+        Module<A, S> module = ready.module();
+        S seen = HostObserver.at(change::host, module.observe(ready.call()));
+        return switch (module.diff(module.predict(seen, ready.call(), earlierActs), ready.call())) {
+            case Change.None<S>() -> Optional.of("the task's change is still in place");
+            // The results of earlier tasks were rolled back with their changes.
+            case Change.Blocked<S>(String why, String _, var lifted) ->
+                lifted != Change.Lifted.NEVER && !earlier.isEmpty() ? Optional.empty() : Optional.of(why);
+            case Change.Some<S>(List<Act> fresh, S _, var _) ->
+                !predictable || areSame(planned, fresh)
+                        ? Optional.empty()
+                        : Optional.of("the task would now make different changes: "
+                                + fresh.stream().map(Act::line).collect(Collectors.joining("; ")));
+        };
+    }
+
+    private boolean areSame(List<Act> planned, List<Act> fresh) {
+        return fresh.size() == planned.size()
+                && planned.stream().allMatch(one -> fresh.stream().anyMatch(other -> isSame(one, other)));
+    }
+
+    /** Steps are ignored, because they may name users and groups that the rollback has removed. */
+    private boolean isSame(Act planned, Act fresh) {
+        KnownSecrets secrets = log.secrets();
+        Optional<Act.Difference> recorded = planned.difference()
+                .map(stored -> fresh.difference()
+                        .map(now -> new Act.Difference(
+                                StoredValues.restoreContent(stored.before(), now.before(), secrets),
+                                StoredValues.restoreContent(stored.after(), now.after(), secrets)))
+                        .orElse(stored));
+        boolean secretLost = recorded.filter(
+                        diff -> StoredValues.isIncomplete(diff.before()) || StoredValues.isIncomplete(diff.after()))
+                .isPresent();
+        return ActSignature.sameTarget(planned, fresh)
+                && (secretLost || recorded.equals(fresh.difference()))
+                && planned.details().equals(fresh.details());
+    }
+}

@@ -1,0 +1,52 @@
+package dev.rappel.engine.run.task;
+
+import dev.rappel.engine.module.Disruption;
+import dev.rappel.engine.module.HostAccess;
+import dev.rappel.engine.module.Script;
+import dev.rappel.engine.module.ShellResource;
+import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.value.Value;
+import java.time.Duration;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Whether a unit has processes.
+ *
+ * @param inactive whether the unit is stopped and has not failed
+ * @param invocation its InvocationID, which changes with every start
+ */
+record UnitProcesses(Presence presence, boolean inactive, String invocation) {
+    private static final String SCRIPT = ShellResource.text(UnitProcesses.class, "unit-processes.sh");
+
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
+    private static final Pattern REPLY = Pattern.compile("(MAIN|CGROUP_ONLY|NONE) (\\S+) ?(\\w*)");
+
+    enum Presence {
+        /** The unit is active and has a main PID, so systemd notices when it exits. */
+        MAIN,
+        /** The unit is active, and only its cgroup has processes, as after an init script. */
+        CGROUP_ONLY,
+        NONE,
+        /** A job is pending, the unit is idle until it is triggered, or the host does not tell. */
+        UNKNOWN
+    }
+
+    static UnitProcesses query(HostAccess host, Disruption.Unit unit) throws Failure, InterruptedException {
+        return parse(
+                host.run(Script.of(SCRIPT, TIMEOUT, new Value.Text(unit.name())).withImpact(Script.Impact.NONE))
+                        .out());
+    }
+
+    private static UnitProcesses parse(String output) {
+        Matcher reply = REPLY.matcher(output.strip());
+        return reply.matches()
+                ? new UnitProcesses(
+                        Presence.valueOf(reply.group(1)), reply.group(2).equals("inactive"), reply.group(3))
+                : new UnitProcesses(Presence.UNKNOWN, false, "");
+    }
+
+    boolean exist() {
+        return presence == Presence.MAIN || presence == Presence.CGROUP_ONLY;
+    }
+}
