@@ -57,13 +57,13 @@ public class LocalHost implements HostAccess {
         String text = notes.map(n -> script.text().replace("/var/lib/rappel", n.toString()))
                 .orElse(script.text());
         List<String> command = new ArrayList<>(List.of("sh", "-c", text, "sh"));
-        script.parameters().forEach(p -> command.add(open(p)));
+        script.parameters().forEach(p -> command.add(reveal(p)));
         ProcessBuilder builder = new ProcessBuilder(command);
         Map<String, String> environment = builder.environment();
         environment.clear();
         environment.put("LC_ALL", "C");
         environment.put("PATH", "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin");
-        script.environment().forEach((name, value) -> environment.put(name, open(value)));
+        script.environment().forEach((name, value) -> environment.put(name, reveal(value)));
         try {
             Path err = Files.createTempFile("err", "");
             builder.redirectError(err.toFile());
@@ -81,7 +81,7 @@ public class LocalHost implements HostAccess {
         }
     }
 
-    private static String open(Value value) {
+    static String reveal(Value value) {
         Value open = value instanceof Value.Secret hidden ? hidden.reveal() : value;
         return open instanceof Value.Scalar scalar ? scalar.written() : "";
     }
@@ -94,7 +94,7 @@ public class LocalHost implements HostAccess {
             switch (upload.content()) {
                 case FileContent.Local(Path file, var _, var _) ->
                     Files.copy(file, part, StandardCopyOption.REPLACE_EXISTING);
-                case FileContent.Inline(Value text, var _, var _) -> Files.writeString(part, open(text));
+                case FileContent.Inline(Value text, var _, var _) -> Files.writeString(part, reveal(text));
             }
             if (upload.owner().isPresent()) {
                 run(call("chown -- \"$1\" \"$2\"", upload.owner().get(), part.toString()));

@@ -1,4 +1,7 @@
-/** Support code that the tests of several Maven modules share. It is not shipped. */
+/**
+ * Test support for modules and service guards, in plug-ins and in Rappel itself: hosts in memory, this machine as a
+ * host, and drivers for one module or a whole playbook. It is not part of an installation.
+ */
 @NullMarked
 package dev.rappel.testkit;
 

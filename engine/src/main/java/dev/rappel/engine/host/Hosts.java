@@ -8,6 +8,9 @@ import java.util.Optional;
 
 /** Provides access to the hosts of a run. Thread-safe. */
 public interface Hosts {
+    /** Prints a host's uptime in seconds, the clock by which a guard's verdict expires. */
+    String UPTIME_SCRIPT = "read -r up rest < /proc/uptime && echo \"${up%%.*}\"";
+
     /**
      * Returns access to a host as the given user, connecting if necessary and reconnecting once
      * after a lost connection. Any script that was running when the connection was lost is killed,

@@ -25,7 +25,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 
 /**
- * Guards a service on {@link MemoryHosts}. The key {@code member} names a host's cluster, {@code
+ * Guards a service on {@link KeyValueHosts}. The key {@code member} names a host's cluster, {@code
  * db=down} marks the member as down, and {@code leader} as the leader. A cluster spares one member. The key
  * {@code twin} names the cluster of a second member on the host, in the unit {@code twin}. Both members require
  * every other unit. The key {@code primary} marks the twin as its cluster's leader, which needs a switchover.
@@ -37,12 +37,12 @@ final class MemoryGuard implements ServiceGuard {
     final List<String> calls = Collections.synchronizedList(new ArrayList<>());
 
     final AtomicInteger searches = new AtomicInteger();
-    private final MemoryHosts hosts;
+    private final KeyValueHosts hosts;
 
     boolean survivesReload;
     ServiceCluster shared = ServiceCluster.UNSHARED;
 
-    MemoryGuard(MemoryHosts hosts) {
+    MemoryGuard(KeyValueHosts hosts) {
         this.hosts = hosts;
     }
 

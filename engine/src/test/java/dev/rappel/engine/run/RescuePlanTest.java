@@ -25,7 +25,7 @@ final class RescuePlanTest {
     /** Fails during planning: the variable is not a number. */
     private static final String INVALID = "{keep: {key: a, value: b}, when: 'int(inventory_hostname) > 0'}";
 
-    private final MemoryHosts hosts = new MemoryHosts();
+    private final KeyValueHosts hosts = new KeyValueHosts();
     private final Modules modules = KeepModule.ALL.guardedBy(List.of(new MemoryGuard(hosts)));
 
     RescuePlanTest() {

@@ -48,7 +48,7 @@ final class Trial {
 
     static final Duration RECONNECT = Duration.ofMinutes(1);
 
-    final MemoryHosts hosts = new MemoryHosts();
+    final KeyValueHosts hosts = new KeyValueHosts();
     final List<Event> events = new ArrayList<>();
     final List<Duration> pauses = new ArrayList<>();
     final List<String> questions = Collections.synchronizedList(new ArrayList<>());

@@ -1,5 +1,6 @@
 package dev.rappel.engine.run.access;
 
+import dev.rappel.engine.host.Hosts;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.ScriptResult;
@@ -30,8 +31,6 @@ public final class GuardVerdictExpiry {
     public static final int MAX_ATTEMPTS = 4;
 
     private static final Duration UPTIME_TIMEOUT = Duration.ofSeconds(30);
-
-    public static final String UPTIME = "read -r up rest < /proc/uptime && echo \"${up%%.*}\"";
 
     /**
      * The exit status that, together with {@link #EXPIRED_MESSAGE} on stderr, identifies an expired verdict.
@@ -68,7 +67,8 @@ public final class GuardVerdictExpiry {
      */
     public static GuardVerdictExpiry from(HostAccess host, int attempt, List<Step> steps)
             throws Failure, InterruptedException {
-        ScriptResult reply = host.run(Script.of(UPTIME, UPTIME_TIMEOUT).withImpact(Script.Impact.NONE));
+        ScriptResult reply =
+                host.run(Script.of(Hosts.UPTIME_SCRIPT, UPTIME_TIMEOUT).withImpact(Script.Impact.NONE));
         return new GuardVerdictExpiry(
                 reply.out().strip(),
                 BASE_VALIDITY_SECONDS << (attempt - 1),

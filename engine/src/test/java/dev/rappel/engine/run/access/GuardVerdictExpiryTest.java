@@ -2,6 +2,7 @@ package dev.rappel.engine.run.access;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rappel.engine.host.Hosts;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
 
@@ -22,7 +23,7 @@ final class GuardVerdictExpiryTest {
     private static final String ACTS = GuardVerdictExpiry.CHECK + "echo \"$1 ${rappel_asked-}${rappel_good-}\"";
 
     private static long uptime() throws Exception {
-        return Long.parseLong(sh(GuardVerdictExpiry.UPTIME, 0).out());
+        return Long.parseLong(sh(Hosts.UPTIME_SCRIPT, 0).out());
     }
 
     @Test

@@ -34,7 +34,7 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /** In-memory key-value hosts that record every operation. */
-final class MemoryHosts implements Hosts {
+final class KeyValueHosts implements Hosts {
     private final Map<String, Map<String, String>> kept = new TreeMap<>();
     private final List<String> done = new ArrayList<>();
     private final Map<String, Integer> counters = new HashMap<>();
@@ -183,7 +183,7 @@ final class MemoryHosts implements Hosts {
         if (script.text().equals(BackupIndex.PRUNE)) {
             return new ScriptResult(0, "", "");
         }
-        if (script.text().equals(GuardVerdictExpiry.UPTIME)) {
+        if (script.text().equals(UPTIME_SCRIPT)) {
             return new ScriptResult(0, uptime + "\n", "");
         }
         String text = script.text().replace(GuardVerdictExpiry.CHECK, "");
@@ -290,19 +290,19 @@ final class MemoryHosts implements Hosts {
                     throw new IllegalStateException(alone);
                 }
             }
-            return MemoryHosts.this.run(name, script);
+            return KeyValueHosts.this.run(name, script);
         }
 
         @Override
         public void upload(Upload upload) {
-            synchronized (MemoryHosts.this) {
+            synchronized (KeyValueHosts.this) {
                 done.add(name + " upload " + upload.target());
             }
         }
 
         @Override
         public Optional<byte[]> read(String path, long limit) throws InterruptedException {
-            return MemoryHosts.this.read(name, path);
+            return KeyValueHosts.this.read(name, path);
         }
 
         @Override
