@@ -1,6 +1,7 @@
 package dev.rappel.cli;
 
 import dev.rappel.cli.help.HelpPage;
+import dev.rappel.cli.session.InstalledModules;
 import dev.rappel.cli.session.RunHistory;
 import dev.rappel.cli.session.ShippedFiles;
 import dev.rappel.cli.terminal.ExitCode;
@@ -8,7 +9,6 @@ import dev.rappel.engine.inventory.Host;
 import dev.rappel.engine.inventory.HostGroup;
 import dev.rappel.engine.inventory.Inventory;
 import dev.rappel.engine.inventory.read.InventoryReader;
-import dev.rappel.engine.registry.Modules;
 import dev.rappel.engine.text.DiagnosticCollector;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.lab.LabFault;
@@ -137,9 +137,9 @@ final class CompletionCandidatesCommand implements Callable<Integer> {
                         names(ShippedFiles.installed().examples()));
             case "modules NAME" ->
                 words.contains("--ansible")
-                        ? Modules.installed().ansibleModules().keySet().stream()
-                        : Modules.installed().names().stream();
-            case "exec MODULE" -> Modules.installed().ansibleModules().keySet().stream();
+                        ? InstalledModules.get().ansibleModules().keySet().stream()
+                        : InstalledModules.get().names().stream();
+            case "exec MODULE" -> InstalledModules.get().ansibleModules().keySet().stream();
             case "inventory NAME" -> names(inventory().hosts(), Host::name);
             case "inventory GROUP" -> names(inventory().groups(), HostGroup::name);
             case "help COMMAND" -> commands(Main.commandLine());

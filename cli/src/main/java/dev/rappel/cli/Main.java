@@ -26,6 +26,7 @@ import dev.rappel.cli.terminal.SignalHandling;
 import dev.rappel.cli.terminal.StandardOutput;
 import dev.rappel.cli.terminal.TimedWrite;
 import dev.rappel.engine.platform.HomeDirectory;
+import dev.rappel.engine.registry.Plugin;
 import dev.rappel.engine.report.FailureText;
 import dev.rappel.engine.ssh.HostConnections;
 import dev.rappel.engine.text.Failure;
@@ -56,8 +57,9 @@ import picocli.CommandLine.UnmatchedArgumentException;
         },
         footer = {
             "Environment:",
-            "  RAPPEL_STATE  Directory for run journals (default: ~/.local/state/rappel).",
-            "  RAPPEL_CACHE  Cache directory (default: ~/.cache/rappel).",
+            "  RAPPEL_STATE    Directory for run journals (default: ~/.local/state/rappel).",
+            "  RAPPEL_CACHE    Cache directory (default: ~/.cache/rappel).",
+            "  RAPPEL_PLUGINS  Plug-in directories (default: ~/.config/rappel/plugins).",
             "",
             "The manual is in share/doc/rappel of an installation, or docs of a checkout."
         })
@@ -132,11 +134,20 @@ public final class Main implements Callable<Integer>, SignalHandling.Source {
         SignalHandling signals = SignalHandling.of(Thread.currentThread());
         StandardOutput out = new StandardOutput();
         PrintWriter writer = out.writer();
-        int code = signals.code(commandLine(signals, args).setOut(writer).execute(args));
+        int code = signals.code(execute(commandLine(signals, args).setOut(writer), args));
         writer.flush();
         int shown = finalExitCode(code, out);
         TimedWrite.attempt(() -> System.exit(shown));
         Runtime.getRuntime().halt(shown);
+    }
+
+    private static int execute(CommandLine command, String[] args) {
+        try {
+            return command.execute(args);
+        } catch (LinkageError e) {
+            // Classes are linked lazily, so an incompatible plug-in can fail long after it was loaded.
+            return reportFailure(e, command.getErr());
+        }
     }
 
     /**
@@ -211,7 +222,7 @@ public final class Main implements Callable<Integer>, SignalHandling.Source {
         return ExitCode.USAGE.number();
     }
 
-    private static int reportFailure(Exception e, PrintWriter err) {
+    private static int reportFailure(Throwable e, PrintWriter err) {
         return switch (e) {
             case Failure failure -> {
                 // Secrets in the failure are already masked.
@@ -227,7 +238,10 @@ public final class Main implements Callable<Integer>, SignalHandling.Source {
                 yield ExitCode.INTERRUPTED.number();
             }
             default -> {
-                err.println("rappel: internal error, please report it with the lines below");
+                err.println(Plugin.blame(e)
+                        .map(plugin -> "rappel: error in the " + plugin
+                                + "; rebuild it for this version of Rappel, or report the lines below to its author")
+                        .orElse("rappel: internal error, please report it with the lines below"));
                 e.printStackTrace(err);
                 err.flush();
                 yield ExitCode.INTERNAL_ERROR.number();

@@ -121,13 +121,14 @@ final class ManualFactsTest {
 
     @Test
     void every_class_that_developers_are_sent_to_exists() throws IOException {
-        Set<String> classes = new TreeSet<>(Set.of("ServiceLoader"));
+        Set<String> classes = new TreeSet<>(Set.of("ServiceLoader", "Long"));
         for (String module : SOURCES) {
             ManualTest.files(module + "/src", ".java")
                     .map(file -> file.getFileName().toString().replace(".java", ""))
                     .forEach(classes::add);
         }
-        String page = Files.readString(ManualTest.TOP.resolve("docs/developing.md"));
+        String page = Files.readString(ManualTest.TOP.resolve("docs/developing.md"))
+                + Files.readString(ManualTest.TOP.resolve("docs/extending.md"));
         assertThat(CLASS.matcher(page).results().map(found -> found.group(1)))
                 .hasSizeGreaterThan(10)
                 .isSubsetOf(classes);

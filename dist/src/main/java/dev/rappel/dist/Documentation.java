@@ -1,9 +1,8 @@
 package dev.rappel.dist;
 
-import dev.rappel.cli.Main;
+import dev.rappel.engine.playbook.read.PlaybookSchema;
+import dev.rappel.engine.registry.Modules;
 import java.io.IOException;
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
@@ -23,10 +22,10 @@ final class Documentation {
         FileTree.copy(completions.resolve("rappel.bash"), share.resolve("bash-completion/completions/rappel"));
         FileTree.copy(completions.resolve("_rappel"), share.resolve("zsh/site-functions/_rappel"));
         FileTree.copy(completions.resolve("rappel.fish"), share.resolve("fish/vendor_completions.d/rappel.fish"));
-        StringWriter schema = new StringWriter();
-        Main.commandLine("schema").setOut(new PrintWriter(schema)).execute("schema");
+        // Without the plug-ins of the user who builds.
+        String schema = PlaybookSchema.of(Modules.installed()).toPrettyString() + "\n";
         Path directory = Files.createDirectories(share.resolve("rappel"));
-        Files.writeString(directory.resolve("playbook.schema.json"), schema.toString());
+        Files.writeString(directory.resolve("playbook.schema.json"), schema);
         FileTree.copy(project.resolve("dist/src/main/kubernetes"), directory);
     }
 }

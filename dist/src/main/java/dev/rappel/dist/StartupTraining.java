@@ -99,6 +99,7 @@ final class StartupTraining {
                 .redirectErrorStream(true)
                 .redirectOutput(log.toFile());
         builder.environment().remove("RAPPEL_JAVA_OPTS");
+        builder.environment().put("RAPPEL_PLUGINS", ":");
         builder.environment()
                 .putAll(Map.of(
                         "RAPPEL_STATE", stage.resolve("state").toString(),

@@ -5,6 +5,7 @@ import dev.rappel.engine.module.DeclaredArgument;
 import dev.rappel.engine.module.DeclaredOutput;
 import dev.rappel.engine.module.ExclusiveArguments;
 import dev.rappel.engine.module.ModuleSpec;
+import dev.rappel.engine.registry.Plugin;
 import dev.rappel.engine.value.TypeNames;
 import java.io.PrintWriter;
 import java.util.ArrayList;
@@ -45,6 +46,16 @@ final class ModulePage {
 
     void describe(AnsibleModule module) {
         describe(String.join(", ", module.names()), module.spec(), module.aliases());
+    }
+
+    void describe(Plugin plugin) {
+        printHeading("Plug-in " + plugin.jar());
+        plugin.modules()
+                .forEach(module -> out.println("  module " + module.spec().name()));
+        plugin.ansibleModules()
+                .forEach(module ->
+                        out.println("  Ansible module " + module.spec().name()));
+        plugin.guards().forEach(guard -> out.println("  guard of " + guard.service()));
     }
 
     private void describe(String title, ModuleSpec<?> spec, Map<String, String> aliases) {

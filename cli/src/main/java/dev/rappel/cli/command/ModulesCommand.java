@@ -1,6 +1,7 @@
 package dev.rappel.cli.command;
 
 import dev.rappel.cli.help.Examples;
+import dev.rappel.cli.session.InstalledModules;
 import dev.rappel.cli.terminal.ExitCode;
 import dev.rappel.engine.module.AnsibleModule;
 import dev.rappel.engine.module.ModuleSpec;
@@ -47,13 +48,14 @@ public final class ModulesCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws Failure {
-        Modules modules = Modules.installed();
+        Modules modules = InstalledModules.get();
         PrintWriter out = spec.commandLine().getOut();
         ModulePage page = new ModulePage(out, WIDTH);
         if (ansible) {
             printAnsibleModules(modules.ansibleModules(), page);
         } else if (names.isEmpty()) {
             page.list(modules.all());
+            modules.plugins().forEach(page::describe);
         } else {
             for (String name : names) {
                 page.describe(find(modules, name));

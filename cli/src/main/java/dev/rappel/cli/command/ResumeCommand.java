@@ -98,6 +98,9 @@ public final class ResumeCommand implements Callable<Integer> {
         // A run that has been resumed before is continued from where its latest successor stopped.
         RunHistory.Entry previous = history.chainOf(named).getLast();
         previous.requireEnded();
+        SavedPlan plan = new SavedPlan(previous.journal(), previous.run().plan());
+        // Checked first, because the suggestion to run the playbook again would bypass a missing guard.
+        plan.requireGuards();
         run.suggest(previous.run().next());
         if (previous.run().isUndo() && !previous.run().isDone()) {
             return new RunReversal(run, history, previous).resume(extraOptions);
@@ -106,7 +109,6 @@ public final class ResumeCommand implements Callable<Integer> {
             throw Failure.of(Failure.Kind.REFUSED, "no run to resume").why("the undo has finished");
         }
         run.announce(text -> "resuming " + text.line(previous.run()));
-        SavedPlan plan = new SavedPlan(previous.journal(), previous.run().plan());
         return run.execute(
                 plan.playbooks(),
                 plan.options(extraOptions, run.secrets()),

@@ -1,9 +1,10 @@
 package dev.rappel.cli.command;
 
 import dev.rappel.cli.help.Examples;
+import dev.rappel.cli.session.InstalledModules;
 import dev.rappel.cli.terminal.ExitCode;
 import dev.rappel.engine.playbook.read.PlaybookSchema;
-import dev.rappel.engine.registry.Modules;
+import dev.rappel.engine.text.Failure;
 import java.io.PrintWriter;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -25,9 +26,9 @@ public final class SchemaCommand implements Callable<Integer> {
     private CommandSpec spec = CommandSpec.create();
 
     @Override
-    public Integer call() {
+    public Integer call() throws Failure {
         PrintWriter out = spec.commandLine().getOut();
-        out.println(PlaybookSchema.of(Modules.installed()).toPrettyString());
+        out.println(PlaybookSchema.of(InstalledModules.get()).toPrettyString());
         out.flush();
         return ExitCode.DONE.number();
     }

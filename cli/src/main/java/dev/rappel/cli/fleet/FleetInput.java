@@ -1,9 +1,11 @@
 package dev.rappel.cli.fleet;
 
+import dev.rappel.cli.session.InstalledModules;
 import dev.rappel.cli.session.PlanCreation;
 import dev.rappel.cli.session.PlaybookOptions;
 import dev.rappel.cli.session.SavedPlan;
 import dev.rappel.engine.fleet.FleetRequest;
+import dev.rappel.engine.ledger.Ledger;
 import dev.rappel.engine.plan.Plan;
 import dev.rappel.engine.plan.PlanRequest;
 import dev.rappel.engine.text.Failure;
@@ -45,7 +47,7 @@ public record FleetInput(List<Path> playbooks, PlaybookOptions options, String e
     }
 
     /** Returns the request with absolute paths, since it may be continued from another directory. */
-    FleetRequest toRequest(List<String> clusters) {
+    FleetRequest toRequest(List<String> clusters) throws Failure {
         PlanRequest given = request();
         PlanRequest absolute = new PlanRequest(
                 given.playbooks().stream().map(FleetInput::absolute).toList(),
@@ -61,7 +63,18 @@ public record FleetInput(List<Path> playbooks, PlaybookOptions options, String e
                 given.task(),
                 Optional.empty());
         return new FleetRequest(
-                new Plan(PlanCreation.newId(), Instant.now(), absolute, List.of(), List.of()), each, clusters);
+                new Plan(
+                        PlanCreation.newId(),
+                        Instant.now(),
+                        absolute,
+                        List.of(),
+                        List.of(),
+                        List.of(),
+                        Ledger.EMPTY,
+                        false,
+                        InstalledModules.get().pluginGuards()),
+                each,
+                clusters);
     }
 
     /** Leaves alone what is not a file, such as a list of hosts. */

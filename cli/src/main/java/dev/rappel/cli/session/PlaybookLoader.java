@@ -21,7 +21,6 @@ import dev.rappel.engine.playbook.read.DocumentKind;
 import dev.rappel.engine.playbook.read.ExtraVariables;
 import dev.rappel.engine.playbook.read.PlaybookContext;
 import dev.rappel.engine.playbook.read.PlaybookReader;
-import dev.rappel.engine.registry.Modules;
 import dev.rappel.engine.template.TemplateErrorCode;
 import dev.rappel.engine.text.Diagnostic;
 import dev.rappel.engine.text.DiagnosticCollector;
@@ -113,7 +112,7 @@ final class PlaybookLoader {
                 ? options.inventory()
                 : selected(inventory(sources, options.hosts(), scriptTimeout, problems));
         PlaybookContext request = new PlaybookContext(
-                Modules.installed(),
+                InstalledModules.get(),
                 inventory,
                 options.hosts().limit().flatMap(l -> HostLimit.parse(l, problems)),
                 options.hosts().extra().stream()

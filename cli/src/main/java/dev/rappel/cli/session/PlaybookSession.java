@@ -142,7 +142,8 @@ public record PlaybookSession(
                         plays,
                         new IdentityProbe(inventory, calls, connections).of(plays, forks),
                         calls.ledger(),
-                        false),
+                        false,
+                        calls.modules().pluginGuards()),
                 planned.values(),
                 planned.speaks(),
                 planned.observedResults());

@@ -2,12 +2,15 @@ package dev.rappel.cli.session;
 
 import dev.rappel.engine.fleet.ClusterPlans;
 import dev.rappel.engine.inventory.InventoryVariable;
+import dev.rappel.engine.module.ServiceGuard;
 import dev.rappel.engine.plan.AdHocTask;
 import dev.rappel.engine.plan.Plan;
 import dev.rappel.engine.plan.PlanRequest;
 import dev.rappel.engine.plan.saved.PlanDifference;
 import dev.rappel.engine.plan.saved.PlanFile;
 import dev.rappel.engine.playbook.read.ExtraVariables;
+import dev.rappel.engine.registry.Modules;
+import dev.rappel.engine.registry.PluginDirectories;
 import dev.rappel.engine.text.DiagnosticCollector;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.text.KnownSecrets;
@@ -62,6 +65,7 @@ public record SavedPlan(Path file, Plan plan) {
             throw Failure.of(Failure.Kind.USAGE, "--ansible and --ansible-config apply when the plan is created")
                     .help("rappel run " + file + ", or plan again");
         }
+        requireGuards();
         rejectPipes();
         rejectMaskedOptions();
         new SecretsFile(file, secrets).load();
@@ -95,6 +99,21 @@ public record SavedPlan(Path file, Plan plan) {
             }
         }
         return options(given, extra, task);
+    }
+
+    /** Refuses to continue without a guard that a plug-in provided when the plan was created. */
+    public void requireGuards() throws Failure {
+        Modules modules = InstalledModules.get();
+        List<String> missing = plan.pluginGuards().stream()
+                .filter(service ->
+                        modules.guards().stream().map(ServiceGuard::service).noneMatch(service::equals))
+                .toList();
+        if (!missing.isEmpty()) {
+            String services = String.join(", ", missing);
+            throw Failure.of(Failure.Kind.REFUSED, "the guard of " + services + " is not installed")
+                    .why("a plug-in provided it when the plan was created; nothing was touched")
+                    .help("install that plug-in again, or set " + PluginDirectories.VARIABLE + " to its directory");
+        }
     }
 
     /** An argument whose secret is lost can be left out only if the command line sets all of its variables. */

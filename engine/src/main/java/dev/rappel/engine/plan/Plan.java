@@ -17,6 +17,7 @@ import java.util.stream.Stream;
  * @param resumed the ledger that a run of this plan starts from
  * @param legacy whether it was saved by a version that recorded neither identities nor the details
  *     of acts
+ * @param pluginGuards the services that plug-ins guarded; running, resuming and undoing the plan require those guards
  */
 public record Plan(
         String id,
@@ -26,16 +27,31 @@ public record Plan(
         List<PlayPlan> plays,
         List<HostIdentity> identities,
         Ledger resumed,
-        boolean legacy) {
+        boolean legacy,
+        List<String> pluginGuards) {
     public Plan {
         files = List.copyOf(files);
         plays = List.copyOf(plays);
         identities = List.copyOf(identities);
+        pluginGuards = List.copyOf(pluginGuards);
     }
 
     /** Creates a plan that has no service identities and does not resume a run. */
     public Plan(String id, Instant made, PlanRequest request, List<FileHash> files, List<PlayPlan> plays) {
         this(id, made, request, files, plays, List.of(), Ledger.EMPTY, false);
+    }
+
+    /** Creates a plan that needs no plug-in's guard. */
+    public Plan(
+            String id,
+            Instant made,
+            PlanRequest request,
+            List<FileHash> files,
+            List<PlayPlan> plays,
+            List<HostIdentity> identities,
+            Ledger resumed,
+            boolean legacy) {
+        this(id, made, request, files, plays, identities, resumed, legacy, List.of());
     }
 
     /** Summarizes what the plan is for in one line. */
@@ -44,7 +60,7 @@ public record Plan(
     }
 
     public Plan resuming(Ledger ledger) {
-        return new Plan(id, made, request, files, plays, identities, ledger, legacy);
+        return new Plan(id, made, request, files, plays, identities, ledger, legacy, pluginGuards);
     }
 
     /** A local file used by the plan. */

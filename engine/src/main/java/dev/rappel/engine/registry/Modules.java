@@ -7,12 +7,15 @@ import dev.rappel.engine.module.Module;
 import dev.rappel.engine.module.ModuleRegistration;
 import dev.rappel.engine.module.ModuleSource;
 import dev.rappel.engine.module.ModuleSpec;
+import dev.rappel.engine.module.RollbackAdvisor;
 import dev.rappel.engine.module.ServiceGuard;
 import dev.rappel.engine.settings.ReservationSettings;
 import dev.rappel.engine.settings.RestartWatch;
 import dev.rappel.engine.settings.RetentionPolicy;
 import dev.rappel.engine.settings.TurnSettings;
+import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.RecordSchema;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -49,14 +52,102 @@ public final class Modules {
 
     private final Supplier<List<ServiceGuard>> guards;
 
-    private Modules(SortedMap<String, ModuleRegistration> byName, Supplier<List<ServiceGuard>> guards) {
-        this.guards = guards;
+    private final Supplier<SortedMap<String, AnsibleModule>> ansibleModules;
+
+    private final List<Plugin> plugins;
+
+    private Modules(
+            SortedMap<String, ModuleRegistration> byName,
+            Supplier<List<ServiceGuard>> guards,
+            Supplier<SortedMap<String, AnsibleModule>> ansibleModules,
+            List<Plugin> plugins) {
         this.byName = Collections.unmodifiableSortedMap(byName);
+        this.guards = guards;
+        this.ansibleModules = ansibleModules;
+        this.plugins = List.copyOf(plugins);
     }
 
     /** Every module and service guard on the class path. */
     public static Modules installed() {
-        return new Modules(from(ServiceLoader.load(ModuleSource.class)).byName, () -> InstalledGuards.ALL);
+        Modules found = from(ServiceLoader.load(ModuleSource.class));
+        return new Modules(found.byName, () -> InstalledGuards.ALL, found.ansibleModules, List.of());
+    }
+
+    /**
+     * Returns these modules and guards together with those of the plug-ins.
+     *
+     * @throws Failure of kind INVALID if a name is taken; a plug-in never replaces a module or a guard
+     */
+    public Modules with(List<Plugin> added) throws Failure {
+        if (added.isEmpty()) {
+            return this;
+        }
+        SortedMap<String, ModuleRegistration> allModules = new TreeMap<>(byName);
+        SortedMap<String, AnsibleModule> allAnsible = new TreeMap<>();
+        List<ServiceGuard> allGuards = new ArrayList<>(guards());
+        if (added.stream().anyMatch(plugin -> !plugin.ansibleModules().isEmpty())) {
+            allAnsible.putAll(ansibleModules());
+        }
+        Map<String, Path> owners = new HashMap<>();
+        for (Plugin plugin : added) {
+            for (ModuleRegistration module : plugin.modules()) {
+                String name = module.spec().name();
+                boolean taken = allModules.putIfAbsent(name, module) != null
+                        || !plainName(name).equals(name);
+                claim("the module " + name, taken, plugin, owners);
+            }
+            for (AnsibleModule module : plugin.ansibleModules()) {
+                for (String name : module.names()) {
+                    claim("the Ansible module " + name, allAnsible.putIfAbsent(name, module) != null, plugin, owners);
+                    allAnsible.putIfAbsent(shortName(name), module);
+                }
+            }
+            for (ServiceGuard guard : plugin.guards()) {
+                boolean taken = allGuards.stream().map(ServiceGuard::service).anyMatch(guard.service()::equals);
+                claim("the guard of " + guard.service(), taken, plugin, owners);
+                allGuards.add(guard);
+            }
+        }
+        List<ServiceGuard> combined = List.copyOf(allGuards);
+        return new Modules(
+                allModules,
+                () -> combined,
+                allAnsible.isEmpty() ? ansibleModules : () -> Collections.unmodifiableSortedMap(allAnsible),
+                added);
+    }
+
+    private static void claim(String what, boolean taken, Plugin plugin, Map<String, Path> owners) throws Failure {
+        Path owner = owners.putIfAbsent(what, plugin.jar());
+        if (taken) {
+            throw Plugin.cannotLoad(plugin.jar())
+                    .why(what + " is already provided by " + (owner == null ? "Rappel" : owner))
+                    .help(owner == null ? "give it another name" : "remove one of the two jars");
+        }
+    }
+
+    public List<Plugin> plugins() {
+        return plugins;
+    }
+
+    public boolean isFromPlugin(String module) {
+        return plugins.stream()
+                .flatMap(plugin -> plugin.modules().stream())
+                .anyMatch(registration -> registration.spec().name().equals(module));
+    }
+
+    /** Returns the services that plug-ins guard. */
+    public List<String> pluginGuards() {
+        return plugins.stream()
+                .flatMap(plugin -> plugin.guards().stream())
+                .map(ServiceGuard::service)
+                .toList();
+    }
+
+    public List<RollbackAdvisor> rollbackAdvisors() {
+        return Stream.concat(
+                        ServiceLoader.load(RollbackAdvisor.class).stream().map(ServiceLoader.Provider::get),
+                        plugins.stream().flatMap(plugin -> plugin.advisors().stream()))
+                .toList();
     }
 
     /** Holds the installed service guards, which are loaded lazily because most commands do not need them. */
@@ -69,7 +160,7 @@ public final class Modules {
     /** Returns the same modules with these service guards. */
     public Modules guardedBy(List<ServiceGuard> others) {
         List<ServiceGuard> copy = List.copyOf(others);
-        return new Modules(byName, () -> copy);
+        return new Modules(byName, () -> copy, ansibleModules, plugins);
     }
 
     public List<ServiceGuard> guards() {
@@ -108,7 +199,7 @@ public final class Modules {
                 origin.put(name, source.name());
             }
         }
-        return new Modules(found, List::of);
+        return new Modules(found, List::of, () -> InstalledAnsibleModules.BY_NAME, List.of());
     }
 
     /** Looks up a module by its name or an Ansible name such as {@code ansible.builtin.copy}. */
@@ -126,12 +217,12 @@ public final class Modules {
 
     /** Looks up a module for Ansible's language by its fully qualified or short name. */
     public Optional<AnsibleModule> findAnsible(String name) {
-        return Optional.ofNullable(InstalledAnsibleModules.BY_NAME.get(name.replace("ansible.legacy.", "")));
+        return Optional.ofNullable(ansibleModules().get(name.replace("ansible.legacy.", "")));
     }
 
     /** Returns the modules for Ansible's language, by fully qualified and by short name. */
     public SortedMap<String, AnsibleModule> ansibleModules() {
-        return InstalledAnsibleModules.BY_NAME;
+        return ansibleModules.get();
     }
 
     /** Holds the modules for Ansible's language, which native playbooks never load. */
@@ -144,12 +235,16 @@ public final class Modules {
                 for (AnsibleModule module : source.modules()) {
                     for (String name : module.names()) {
                         byName.put(name, module);
-                        byName.put(name.substring(name.lastIndexOf('.') + 1), module);
+                        byName.put(shortName(name), module);
                     }
                 }
             }
             return Collections.unmodifiableSortedMap(byName);
         }
+    }
+
+    private static String shortName(String name) {
+        return name.substring(name.lastIndexOf('.') + 1);
     }
 
     /** Maps any Ansible name of a module to its Rappel name. */

@@ -10,7 +10,6 @@ import dev.rappel.engine.value.NameBindings;
 import dev.rappel.engine.value.Value;
 import java.util.List;
 import java.util.Optional;
-import java.util.ServiceLoader;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -21,13 +20,12 @@ import java.util.stream.Collectors;
 final class RollbackTracker {
     private final RunLog log;
     private final TaskInputs inputs;
-    private final List<RollbackAdvisor> advisors = ServiceLoader.load(RollbackAdvisor.class).stream()
-            .map(ServiceLoader.Provider::get)
-            .toList();
+    private final List<RollbackAdvisor> advisors;
 
     RollbackTracker(RunLog log, TaskInputs inputs) {
         this.log = log;
         this.inputs = inputs;
+        this.advisors = inputs.calls().modules().rollbackAdvisors();
     }
 
     void enter(Play play) {

@@ -41,11 +41,11 @@ final class UnguardedInterruptions {
 
     /**
      * Whether the service is known although no member was found, as in the repair of a cluster without a quorum: the
-     * unit is named after a guard, or the module is in a service's namespace and has its own preconditions.
+     * unit is named after a guard, or a bundled module is in a service's namespace and has its own preconditions.
      */
     private boolean isKnown(Downtime downtime) {
         String module = downtime.begin().evaluation().task().module().name();
-        return (module.contains(".") && modules.findAnsible(module).isEmpty())
+        return (module.contains(".") && modules.findAnsible(module).isEmpty() && !modules.isFromPlugin(module))
                 || modules.guards().stream()
                         .anyMatch(guard -> downtime.target().equals(new Disruption.Unit(guard.service() + ".service")));
     }

@@ -81,6 +81,8 @@ public final class PlanJson {
                             .put("id", i.identity().id())
                             .put("serving", i.identity().serving()));
         }
+        plan.pluginGuards()
+                .forEach(service -> node.withArrayProperty("plugin_guards").add(service));
         if (plan.resumed().isResumed()) {
             node.set("resumed", ResumeStateJson.write(plan.resumed(), texts, acts));
         }
@@ -257,7 +259,8 @@ public final class PlanJson {
                     plays,
                     each(node.path("identities"), PlanJson::readIdentity),
                     ResumeStateJson.read(node.path("resumed"), plays),
-                    !node.has("identities"));
+                    !node.has("identities"),
+                    strings(node.path("plugin_guards")));
         } catch (DateTimeParseException e) {
             throw new IllegalArgumentException("the plan has an invalid timestamp", e);
         }

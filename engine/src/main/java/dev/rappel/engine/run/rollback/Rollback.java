@@ -90,7 +90,7 @@ final class Rollback {
             return exclusively();
         } catch (Failure failure) {
             return touched || failure.kind() == Failure.Kind.UNREACHABLE ? new Stuck(failure) : new Refused(failure);
-        } catch (InterruptedException | RuntimeException e) {
+        } catch (InterruptedException | RuntimeException | LinkageError e) {
             return new Stuck(Failure.of(Failure.Kind.STUCK, "the rollback was interrupted")
                     .why(String.valueOf(e))
                     .cause(e));

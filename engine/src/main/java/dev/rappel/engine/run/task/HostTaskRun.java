@@ -20,6 +20,7 @@ import dev.rappel.engine.plan.resolve.ResultJudge;
 import dev.rappel.engine.plan.resolve.TaskEvaluation;
 import dev.rappel.engine.playbook.model.Play;
 import dev.rappel.engine.playbook.model.Task;
+import dev.rappel.engine.registry.Plugin;
 import dev.rappel.engine.run.approval.ApprovalCheck;
 import dev.rappel.engine.run.approval.Approvals;
 import dev.rappel.engine.run.approval.HostPrecheck;
@@ -394,12 +395,15 @@ public final class HostTaskRun {
                             new PlayGuardTasks(inputs, guards, place),
                             new TaskGuards(log, runGuards, guards, interruptions, task, place))
                     .attempt();
-        } catch (RuntimeException bug) {
+        } catch (RuntimeException | LinkageError bug) {
             // A bug in a module must not prevent the rollback of its changes.
             return new AttemptResult.Failed(
                     Failure.of(
                                     Failure.Kind.FAILED,
-                                    "internal error in module " + task.module().name())
+                                    "internal error in "
+                                            + Plugin.blame(bug)
+                                                    .orElse("module "
+                                                            + task.module().name()))
                             .why(String.valueOf(bug))
                             .help("please report this bug and attach the log of this run")
                             .cause(bug),
