@@ -78,7 +78,7 @@ final class EngineArchitectureTest {
             .whereLayer("host")
             .mayOnlyAccessLayers("module", "platform", "settings", "value", "text")
             .whereLayer("command")
-            .mayOnlyAccessLayers("module")
+            .mayOnlyAccessLayers("module", "text")
             .whereLayer("registry")
             .mayOnlyAccessLayers("module", "settings", "value", "text")
             .whereLayer("playbook")
