@@ -1,13 +1,10 @@
 package dev.rappel.lab;
 
+import dev.rappel.engine.platform.AtomicFile;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.lab.cluster.LabCluster;
 import dev.rappel.lab.cluster.MemberVariables;
 import dev.rappel.lab.host.LabHost;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -37,16 +34,7 @@ final class InventoryFile {
     }
 
     void write() throws Failure {
-        Path file = lab.inventory();
-        Path part = file.resolveSibling(file.getFileName() + ".part");
-        try {
-            Files.writeString(part, text());
-            Files.move(part, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
-        } catch (IOException e) {
-            throw Failure.of(Failure.Kind.FAILED, "cannot write the inventory")
-                    .why(file + ": " + e.getMessage())
-                    .cause(e);
-        }
+        AtomicFile.writePublic(lab.inventory(), text());
     }
 
     String text() {

@@ -25,7 +25,7 @@ public final class JinjaTemplate {
 
     private final Kind kind;
     private final SourceSpan span;
-    private final Tokens tokens;
+
     private final References references = new References();
     private final StatementParser.Statement body;
     private final String newline;
@@ -44,14 +44,14 @@ public final class JinjaTemplate {
         boolean textual = kind == Kind.STRING || kind == Kind.FILE;
         trailingNewlines = textual ? trailingNewlines(text) : 0;
         if (textual && !included && !syntax.isTemplate(text)) {
-            tokens = new Tokens(List.of());
+
             body = (_, output) -> output.add(text, span);
         } else if (textual || (kind == Kind.CONDITION && syntax.isEnclosed(text.strip()))) {
             lexer = textual ? lexer : new Lexer(text.stripTrailing(), position, syntax);
-            tokens = new Tokens(lexer.template(kind != Kind.FILE));
+            Tokens tokens = new Tokens(lexer.template(kind != Kind.FILE));
             body = new StatementParser(tokens, references, lexer.syntax()).template();
         } else {
-            tokens = new Tokens(lexer.expression());
+            Tokens tokens = new Tokens(lexer.expression());
             Expr expression = new ExpressionParser(tokens, references, kind == Kind.CONDITION).expression();
             tokens.expect(Token.Kind.END);
             body = (scope, output) -> output.add(expression.select(scope), expression.span());
@@ -86,12 +86,6 @@ public final class JinjaTemplate {
     /** Returns the filters, tests, lookups and statements that fail if an evaluation reaches them. */
     public List<Diagnostic> unsupported() {
         return references.unsupported();
-    }
-
-    /** Returns the error for a {@link Binding.Undefined} result. */
-    public Diagnostic undefined(String name) {
-        return JinjaException.of(new Py.Undefined(name))
-                .toDiagnostic(tokens.locate(name).orElse(span), false);
     }
 
     /** Evaluates the template. A file that uses an undefined value fails; any other kind is itself undefined. */

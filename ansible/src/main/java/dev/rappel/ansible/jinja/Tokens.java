@@ -1,8 +1,6 @@
 package dev.rappel.ansible.jinja;
 
-import dev.rappel.engine.text.SourceSpan;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Supplier;
 
 /** A cursor over tokens that bounds the depth of the syntax tree. */
@@ -13,14 +11,6 @@ final class Tokens {
 
     Tokens(List<Token> tokens) {
         this.tokens = tokens;
-    }
-
-    /** Returns the position of the first name or string with this text. */
-    Optional<SourceSpan> locate(String text) {
-        return tokens.stream()
-                .filter(token -> token.kind() != Token.Kind.DATA && token.text().equals(text))
-                .map(Token::span)
-                .findFirst();
     }
 
     Token peek() {

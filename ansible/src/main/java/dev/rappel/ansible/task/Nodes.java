@@ -50,10 +50,9 @@ public final class Nodes {
         return Coercion.truth(UntypedDecoder.fromNode(node)).equals(Optional.of(truth));
     }
 
-    /** Returns the first line of a node, so that a diagnostic does not highlight a whole block. */
+    /** Returns the first line of a node, for diagnostics. */
     public static SourceSpan start(YamlNode node) {
-        return node.span()
-                .part(0, node.span().text().lines().findFirst().orElse("").length());
+        return node.span().firstLine();
     }
 
     public static YamlNode.Mapping emptyMapping(SourceSpan span) {

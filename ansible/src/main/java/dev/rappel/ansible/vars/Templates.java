@@ -91,12 +91,8 @@ public final class Templates {
     }
 
     private static boolean containsTemplate(Value value) {
-        return switch (value) {
-            case Value.Text(String text) -> JinjaTemplate.isTemplate(text);
-            case Value.ListValue(var items) -> items.stream().anyMatch(Templates::containsTemplate);
-            case Value.MapValue(var fields) -> fields.values().stream().anyMatch(Templates::containsTemplate);
-            default -> false;
-        };
+        return UntypedDecoder.anyLeaf(
+                value, leaf -> leaf instanceof Value.Text(String text) && JinjaTemplate.isTemplate(text));
     }
 
     public static Evaluable compile(JinjaTemplate.Kind kind, String text, EmbeddedPosition position) {

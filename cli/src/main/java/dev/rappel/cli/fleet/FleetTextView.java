@@ -59,18 +59,9 @@ final class FleetTextView implements FleetView {
         this.style = OutputCapabilities.out(output.secrets());
         this.text = new FleetText(style);
         this.live = TerminalQuestions.terminal().isPresent() && !OutputCapabilities.isDumb();
-        this.ticker = live ? Optional.of(Threads.start("progress", this::tick)) : Optional.empty();
-    }
-
-    private void tick() {
-        try {
-            while (true) {
-                Thread.sleep(TICK);
-                drawBar();
-            }
-        } catch (InterruptedException closed) {
-            // The command has ended.
-        }
+        this.ticker = live
+                ? Optional.of(Threads.start("progress", () -> Threads.repeatUntilInterrupted(TICK, this::drawBar)))
+                : Optional.empty();
     }
 
     private synchronized void drawBar() {

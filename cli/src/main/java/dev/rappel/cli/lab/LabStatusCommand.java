@@ -2,6 +2,7 @@ package dev.rappel.cli.lab;
 
 import dev.rappel.cli.help.Examples;
 import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.text.TextColumns;
 import dev.rappel.lab.LabFault;
 import dev.rappel.lab.LabFaults;
 import dev.rappel.lab.LabLifecycle;
@@ -70,8 +71,8 @@ final class LabStatusCommand implements Callable<Integer> {
     }
 
     private static void members(ClusterStatus status, PrintWriter out) {
-        TextTable table =
-                new TextTable("member", "unit", "etcd", "cluster", "storage", "role", "term", "revision", "db");
+        TextColumns table =
+                new TextColumns().row("member", "unit", "etcd", "cluster", "storage", "role", "term", "revision", "db");
         for (LabMemberStatus member : status.members()) {
             if (member.answer().isEmpty()) {
                 table.row(member.member().name(), member.unit(), "no answer", "", "", "", "", "", "");
@@ -89,6 +90,6 @@ final class LabStatusCommand implements Callable<Integer> {
                     Long.toString(answer.revision()),
                     answer.dbSize() / 1024 + " KiB");
         }
-        table.print(out);
+        table.text().lines().forEach(out::println);
     }
 }

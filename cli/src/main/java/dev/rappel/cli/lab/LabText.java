@@ -1,5 +1,6 @@
 package dev.rappel.cli.lab;
 
+import dev.rappel.engine.text.TextColumns;
 import dev.rappel.lab.LabSpec;
 import dev.rappel.lab.RunningLab;
 import dev.rappel.lab.cluster.ClusterSpec;
@@ -26,12 +27,12 @@ final class LabText {
                         .orElse("hosts only")
                 + (lab.patroniHosts().isEmpty() ? "" : ", with Patroni"));
         out.println();
-        TextTable table = new TextTable("host", "address", "user", "container");
+        TextColumns table = new TextColumns().row("host", "address", "user", "container");
         for (LabHost host : lab.hosts().all()) {
             String port = host.port() == 22 ? "" : ":" + host.port();
             table.row(host.name(), host.address() + port, host.user(), host.container());
         }
-        table.print(out);
+        table.text().lines().forEach(out::println);
     }
 
     /** Prints follow-up commands, ready to copy. */

@@ -3,6 +3,7 @@ package dev.rappel.cli.lab;
 import dev.rappel.cli.help.Examples;
 import dev.rappel.cli.progress.CommandProgress;
 import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.text.TextColumns;
 import dev.rappel.lab.process.CacheDirectory;
 import dev.rappel.lab.process.ProgressListener;
 import dev.rappel.lab.release.EtcdVersion;
@@ -53,7 +54,7 @@ final class ReleaseStoreCommand implements Callable<Integer> {
             get(store, versions, view.progress());
         }
         PrintWriter out = spec.commandLine().getOut();
-        TextTable table = new TextTable("etcd", "arch", "size", "origin");
+        TextColumns table = new TextColumns().row("etcd", "arch", "size", "origin");
         List<StoredArchive> archives = store.list();
         for (StoredArchive archive : archives) {
             table.row(
@@ -64,7 +65,7 @@ final class ReleaseStoreCommand implements Callable<Integer> {
         }
         out.println("store: " + CacheDirectory.ofThisUser().releases());
         if (!archives.isEmpty()) {
-            table.print(out);
+            table.text().lines().forEach(out::println);
         }
         out.flush();
         return 0;

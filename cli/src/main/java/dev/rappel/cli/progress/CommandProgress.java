@@ -24,7 +24,7 @@ public final class CommandProgress implements AutoCloseable {
     private CommandProgress(ProgressListener progress, Runnable tick, Runnable cleanup) {
         this.progress = progress;
         this.cleanup = cleanup;
-        this.ticker = Threads.start("progress", () -> tickUntilInterrupted(tick));
+        this.ticker = Threads.start("progress", () -> Threads.repeatUntilInterrupted(TICK, tick));
     }
 
     public static CommandProgress open(PrintWriter err) {
@@ -82,17 +82,6 @@ public final class CommandProgress implements AutoCloseable {
         } catch (IOException e) {
             // Safe to ignore: all output has already been written.
             return;
-        }
-    }
-
-    private static void tickUntilInterrupted(Runnable tick) {
-        try {
-            while (true) {
-                Thread.sleep(TICK);
-                tick.run();
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
         }
     }
 }

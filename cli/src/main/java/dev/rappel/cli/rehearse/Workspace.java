@@ -2,6 +2,7 @@ package dev.rappel.cli.rehearse;
 
 import dev.rappel.cli.session.PlanCreation;
 import dev.rappel.cli.session.StateDirectory;
+import dev.rappel.engine.platform.DirectoryDeleter;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.text.QuantityText;
 import dev.rappel.lab.twin.BundleWriter;
@@ -14,7 +15,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Instant;
-import java.util.Comparator;
 import java.util.stream.Stream;
 
 /**
@@ -89,7 +89,7 @@ record Workspace(Path directory) implements AutoCloseable {
     private void deleteAbandonedScratch() throws IOException {
         try (Stream<Path> found = Files.find(directory.resolveSibling(""), 2, (path, _) -> isAbandoned(path))) {
             for (Path scratch : found.toList()) {
-                delete(scratch);
+                DirectoryDeleter.delete(scratch);
             }
         }
     }
@@ -99,16 +99,6 @@ record Workspace(Path directory) implements AutoCloseable {
         return name.matches(SCRATCH_PREFIX + "\\d{1,9}")
                 && ProcessHandle.of(Long.parseLong(name.substring(SCRATCH_PREFIX.length())))
                         .isEmpty();
-    }
-
-    private static void delete(Path tree) throws IOException {
-        if (Files.exists(tree)) {
-            try (Stream<Path> paths = Files.walk(tree)) {
-                for (Path path : paths.sorted(Comparator.reverseOrder()).toList()) {
-                    Files.deleteIfExists(path);
-                }
-            }
-        }
     }
 
     private Failure unwritable(Exception e) {
@@ -121,7 +111,7 @@ record Workspace(Path directory) implements AutoCloseable {
     @Override
     public void close() throws Failure {
         try {
-            delete(scratch());
+            DirectoryDeleter.delete(scratch());
             try (Stream<Path> left = Files.list(directory)) {
                 if (left.findAny().isEmpty()) {
                     Files.delete(directory);

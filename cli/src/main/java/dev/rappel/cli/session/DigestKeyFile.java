@@ -1,13 +1,12 @@
 package dev.rappel.cli.session;
 
+import dev.rappel.engine.platform.RandomHex;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.security.SecureRandom;
-import java.util.HexFormat;
 import java.util.Objects;
 import java.util.Optional;
 
@@ -27,19 +26,15 @@ final class DigestKeyFile {
             if (!Files.exists(file)) {
                 create(
                         file,
-                        former.filter(Files::isReadable).isPresent() ? Files.readAllBytes(former.get()) : generate());
+                        former.filter(Files::isReadable).isPresent()
+                                ? Files.readAllBytes(former.get())
+                                : RandomHex.of(KEY_BYTES).getBytes(StandardCharsets.US_ASCII));
             }
             byte[] key = Files.readAllBytes(file);
-            return key.length == 0 ? generate() : key;
+            return key.length == 0 ? RandomHex.of(KEY_BYTES).getBytes(StandardCharsets.US_ASCII) : key;
         } catch (IOException e) {
-            return generate();
+            return RandomHex.of(KEY_BYTES).getBytes(StandardCharsets.US_ASCII);
         }
-    }
-
-    private static byte[] generate() {
-        byte[] key = new byte[KEY_BYTES];
-        new SecureRandom().nextBytes(key);
-        return HexFormat.of().formatHex(key).getBytes(StandardCharsets.US_ASCII);
     }
 
     private static void create(Path file, byte[] key) throws IOException {

@@ -67,7 +67,7 @@ public final class LiveRunView implements EventListener, AutoCloseable {
         this.style = style;
         this.backgroundStatus = backgroundStatus;
         this.fallback = fallback;
-        this.ticker = Threads.start("live view", this::tickUntilInterrupted);
+        this.ticker = Threads.start("live view", () -> Threads.repeatUntilInterrupted(TICK, this::tick));
     }
 
     /**
@@ -185,17 +185,6 @@ public final class LiveRunView implements EventListener, AutoCloseable {
     private synchronized void tick() {
         if (!running.isEmpty()) {
             tryDraw(this::draw);
-        }
-    }
-
-    private void tickUntilInterrupted() {
-        try {
-            while (true) {
-                Thread.sleep(TICK);
-                tick();
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
         }
     }
 

@@ -25,22 +25,11 @@ public interface EventListener {
 
     /** Returns a listener like this one that first passes each event to an observer. */
     default EventListener alsoTo(EventListener observer) {
-        EventListener view = this;
-        return new EventListener() {
+        return new ForwardingListener(this) {
             @Override
             public void on(Event event) {
                 observer.on(event);
                 view.on(event);
-            }
-
-            @Override
-            public boolean showsOutput() {
-                return view.showsOutput();
-            }
-
-            @Override
-            public Duration drainTimeout() {
-                return view.drainTimeout();
             }
         };
     }

@@ -155,20 +155,17 @@ public final class LedgerFold {
         Running task = running(started.place());
         task.change = Optional.of(started);
         task.entry = Optional.empty();
-        if (firstOwnId > 0
-                && started.on().equals(started.place().host())
-                && started.acts().stream().anyMatch(Entry::requiresRestart)) {
-            // An earlier run's restart has not picked up this change, even if this run is killed before it repeats it.
-            Place place = started.place().inLedger();
-            entries.updateHost(
-                    started.on(),
-                    entry -> entry.interrupts() && place.isBefore(entry.place()) ? entry.with(Mark.OUTDATED) : entry);
-        }
         if (firstOwnId > 0 && started.acts().stream().anyMatch(Entry::requiresRestart)) {
+            // An earlier run's restart has not picked up this change, even if this run is killed before it repeats it.
             // Nor has a handler, or another task that runs because this one changes.
             Place place = started.place().inLedger();
+            boolean onOwnHost = started.on().equals(place.host());
             entries.updateHost(
-                    place.host(), entry -> follows(entry.place(), place) ? entry.with(Mark.OUTDATED) : entry);
+                    place.host(),
+                    entry -> (onOwnHost && entry.interrupts() && place.isBefore(entry.place()))
+                                    || follows(entry.place(), place)
+                            ? entry.with(Mark.OUTDATED)
+                            : entry);
         }
     }
 

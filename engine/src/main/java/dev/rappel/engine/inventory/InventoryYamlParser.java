@@ -2,7 +2,6 @@ package dev.rappel.engine.inventory;
 
 import dev.rappel.engine.text.Diagnostic;
 import dev.rappel.engine.text.DiagnosticCollector;
-import dev.rappel.engine.text.SourceSpan;
 import dev.rappel.engine.text.SourceText;
 import dev.rappel.engine.text.SourceTextReader;
 import dev.rappel.engine.value.ScalarPositions;
@@ -84,17 +83,6 @@ public final class InventoryYamlParser {
             case Value.Secret _ -> "a secret";
             case Value.Scalar _ -> "a string";
         };
-    }
-
-    /** Returns the first line of a node, so that a diagnostic does not highlight a whole block. */
-    public static SourceSpan firstLine(YamlNode node) {
-        SourceSpan span = node.span();
-        String text = span.text();
-        int end = 0;
-        while (end < text.length() && text.charAt(end) != '\n' && text.charAt(end) != '\r') {
-            end++;
-        }
-        return span.part(0, end);
     }
 
     /** Maps offsets in a scalar to source positions. */

@@ -61,7 +61,7 @@ public final class VariableFile {
         problems.add(Diagnostic.error(
                         InventoryErrorCode.BAD_VARS_FILE,
                         "`" + source.name() + "` is not a variable file",
-                        InventoryYamlParser.firstLine(node))
+                        node.span().firstLine())
                 .note("a variable file must be a mapping, but this is "
                         + (node instanceof YamlNode.Sequence ? "a list" : "a single value"))
                 .help("write one `name: value` per line"));

@@ -15,7 +15,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
-import java.util.List;
 import java.util.Optional;
 
 /** Detects files and values encrypted with ansible-vault. */
@@ -101,12 +100,10 @@ public final class VaultDetector {
     }
 
     public static boolean isIn(Value value) {
-        return switch (value) {
-            case Value.Secret secret -> isIn(secret.reveal());
-            case Value.Text(String text) -> text.startsWith(HEADER);
-            case Value.ListValue(List<Value> items) -> items.stream().anyMatch(VaultDetector::isIn);
-            case Value.MapValue fields -> fields.fields().values().stream().anyMatch(VaultDetector::isIn);
-            case Value.Scalar _, Value.Nothing _ -> false;
-        };
+        return UntypedDecoder.anyLeaf(
+                value,
+                leaf -> leaf instanceof Value.Secret secret
+                        ? isIn(secret.reveal())
+                        : leaf instanceof Value.Text(String text) && text.startsWith(HEADER));
     }
 }

@@ -1,5 +1,6 @@
 package dev.rappel.engine.platform;
 
+import java.time.Duration;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
@@ -32,5 +33,17 @@ public final class Threads {
      */
     public static Thread.Builder perConnection(String name) {
         return Thread.ofVirtual().name(name);
+    }
+
+    /** Runs a task repeatedly on the current thread, pausing before each run, until the thread is interrupted. */
+    public static void repeatUntilInterrupted(Duration interval, Runnable task) {
+        try {
+            while (true) {
+                Thread.sleep(interval);
+                task.run();
+            }
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        }
     }
 }

@@ -2,11 +2,11 @@ package dev.rappel.engine.report;
 
 import dev.rappel.engine.event.Event;
 import dev.rappel.engine.event.EventListener;
+import dev.rappel.engine.event.ForwardingListener;
 import dev.rappel.engine.plan.ValueJson;
 import dev.rappel.engine.text.KnownSecrets;
 import dev.rappel.engine.value.UntypedDecoder;
 import dev.rappel.engine.value.Value;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -17,8 +17,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Adds each host's result to a view of an ad hoc task: a command's output, or the fields of any other result. */
-public final class AdHocResultView implements EventListener {
-    private final EventListener view;
+public final class AdHocResultView extends ForwardingListener {
     private final ValueJson json;
 
     /** The tasks whose message or output the view has already shown. */
@@ -27,7 +26,7 @@ public final class AdHocResultView implements EventListener {
     private final Map<Event.TaskPlace, Value.MapValue> results = new HashMap<>();
 
     public AdHocResultView(EventListener view, KnownSecrets secrets) {
-        this.view = view;
+        super(view);
         this.json = new ValueJson(secrets);
     }
 
@@ -87,15 +86,5 @@ public final class AdHocResultView implements EventListener {
             case Value.Secret _ -> new Value.Text(Value.Secret.MASK);
             default -> leaf;
         };
-    }
-
-    @Override
-    public boolean showsOutput() {
-        return view.showsOutput();
-    }
-
-    @Override
-    public Duration drainTimeout() {
-        return view.drainTimeout();
     }
 }

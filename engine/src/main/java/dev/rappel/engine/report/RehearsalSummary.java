@@ -29,10 +29,6 @@ public record RehearsalSummary(Outcome outcome, List<Row> rows) {
         rows = List.copyOf(rows);
     }
 
-    public boolean passed() {
-        return outcome == Outcome.PASSED;
-    }
-
     public String verdict() {
         return "Rehearsal " + outcome.id() + ". It ran on a twin; production was not changed.";
     }

@@ -45,4 +45,9 @@ public record SourceSpan(SourceText source, int start, int end) {
     public String toString() {
         return at();
     }
+
+    /** Returns the part of this span that is on its first line. */
+    public SourceSpan firstLine() {
+        return part(0, text().lines().findFirst().orElse("").length());
+    }
 }

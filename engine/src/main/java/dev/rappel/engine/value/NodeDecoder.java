@@ -9,51 +9,30 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
-import java.util.function.Predicate;
 
-/**
- * Decodes YAML nodes to an expected type and reports mismatches with their locations.
- *
- * <p>Scalars that contain templates cannot be decoded until they are rendered, so each is recorded with its expected
- * type and replaced by {@link Value.Nothing}.
- */
+/** Decodes YAML nodes to an expected type and reports mismatches with their locations. */
 public final class NodeDecoder {
     private final DiagnosticCollector problems;
-    private final Predicate<YamlNode.Scalar> later;
-    private final List<PartlyCheckedArguments.Deferred> deferred = new ArrayList<>();
 
-    NodeDecoder(DiagnosticCollector problems, Predicate<YamlNode.Scalar> later) {
+    NodeDecoder(DiagnosticCollector problems) {
         this.problems = problems;
-        this.later = later;
     }
 
     /** Decodes a node without templates; empty if an error was reported. */
     public static Optional<Value> decode(YamlNode node, ValueType type, DiagnosticCollector problems) {
         DiagnosticCollector own = new DiagnosticCollector();
-        Optional<Value> value = new NodeDecoder(own, s -> false).decode(node, DecodingTarget.of(type));
+        Optional<Value> value = new NodeDecoder(own).decode(node, DecodingTarget.of(type));
         problems.addAll(own);
         return own.hasErrors() ? Optional.empty() : value;
     }
 
-    List<PartlyCheckedArguments.Deferred> deferred() {
-        return deferred;
-    }
-
     Optional<Value> decode(YamlNode node, DecodingTarget shape) {
-        return decode(node, shape, "");
-    }
-
-    private Optional<Value> decode(YamlNode node, DecodingTarget shape, String path) {
-        if (node instanceof YamlNode.Scalar scalar && later.test(scalar)) {
-            deferred.add(new PartlyCheckedArguments.Deferred(path, scalar, shape.type()));
-            return Optional.of(new Value.Nothing());
-        }
         return switch (shape) {
-            case DecodingTarget.One(ValueType type, Class<?> as) -> byType(node, type, as, path);
-            case DecodingTarget.Maybe(DecodingTarget of) -> isNothing(node) ? nothing() : decode(node, of, path);
-            case DecodingTarget.Many(DecodingTarget of) -> items(node, of, path);
-            case DecodingTarget.Named(DecodingTarget of) -> table(node, of, path);
-            case DecodingTarget.Nested(RecordSchema<?> schema) -> fields(node, schema, path);
+            case DecodingTarget.One(ValueType type, Class<?> as) -> byType(node, type, as);
+            case DecodingTarget.Maybe(DecodingTarget of) -> YamlNodes.isNull(node) ? nothing() : decode(node, of);
+            case DecodingTarget.Many(DecodingTarget of) -> items(node, of);
+            case DecodingTarget.Named(DecodingTarget of) -> table(node, of);
+            case DecodingTarget.Nested(RecordSchema<?> schema) -> fields(node, schema);
         };
     }
 
@@ -61,31 +40,25 @@ public final class NodeDecoder {
         return Optional.of(new Value.Nothing());
     }
 
-    private static boolean isNothing(YamlNode node) {
-        return node instanceof YamlNode.Scalar scalar
-                && scalar.style() == YamlNode.Style.PLAIN
-                && YamlScalarRules.isNothing(scalar.text());
-    }
-
-    private Optional<Value> byType(YamlNode node, ValueType type, Class<?> as, String path) {
+    private Optional<Value> byType(YamlNode node, ValueType type, Class<?> as) {
         if (node instanceof YamlNode.Scalar scalar) {
             return scalar(scalar, type, as);
         }
         return switch (type) {
-            case ValueType.Items(ValueType of) -> items(node, DecodingTarget.of(of), path);
-            case ValueType.Table(ValueType of) -> table(node, DecodingTarget.of(of), path);
-            case ValueType.Fields fields -> fields(node, fields, path);
-            case ValueType.Secret(ValueType of) -> byType(node, of, as, path).map(Value.Secret::new);
-            case ValueType.Simple.ANY -> any(node, path);
+            case ValueType.Items(ValueType of) -> items(node, DecodingTarget.of(of));
+            case ValueType.Table(ValueType of) -> table(node, DecodingTarget.of(of));
+            case ValueType.Fields fields -> fields(node, fields);
+            case ValueType.Secret(ValueType of) -> byType(node, of, as).map(Value.Secret::new);
+            case ValueType.Simple.ANY -> any(node);
             case ValueType.Simple _, ValueType.Choice _ -> wrongKind(node, type);
         };
     }
 
-    /** Decodes a node of any type. Templates inside the node are recorded for later decoding. */
-    private Optional<Value> any(YamlNode node, String path) {
+    /** Decodes a node of any type.  */
+    private Optional<Value> any(YamlNode node) {
         return switch (node) {
-            case YamlNode.Sequence _ -> items(node, DecodingTarget.of(ValueType.Simple.ANY), path);
-            case YamlNode.Mapping _ -> table(node, DecodingTarget.of(ValueType.Simple.ANY), path);
+            case YamlNode.Sequence _ -> items(node, DecodingTarget.of(ValueType.Simple.ANY));
+            case YamlNode.Mapping _ -> table(node, DecodingTarget.of(ValueType.Simple.ANY));
             case YamlNode.Scalar scalar -> Optional.of(UntypedDecoder.fromScalar(scalar));
         };
     }
@@ -136,7 +109,7 @@ public final class NodeDecoder {
         return scalar(scalar, type, Value.class);
     }
 
-    private Optional<Value> items(YamlNode node, DecodingTarget of, String path) {
+    private Optional<Value> items(YamlNode node, DecodingTarget of) {
         ValueType type = new ValueType.Items(of.type());
         if (node instanceof YamlNode.Scalar scalar) {
             return unexpectedScalar(scalar, type);
@@ -145,14 +118,14 @@ public final class NodeDecoder {
             return wrongKind(node, type);
         }
         List<Value> values = new ArrayList<>();
-        int index = 0;
+
         for (YamlNode item : sequence.items()) {
-            decode(item, of, path + "[" + index++ + "]").ifPresent(values::add);
+            decode(item, of).ifPresent(values::add);
         }
         return Optional.of(new Value.ListValue(values));
     }
 
-    private Optional<Value> table(YamlNode node, DecodingTarget of, String path) {
+    private Optional<Value> table(YamlNode node, DecodingTarget of) {
         ValueType type = new ValueType.Table(of.type());
         if (node instanceof YamlNode.Scalar scalar) {
             return unexpectedScalar(scalar, type);
@@ -163,16 +136,12 @@ public final class NodeDecoder {
         SequencedMap<String, Value> fields = new LinkedHashMap<>();
         for (YamlNode.Entry entry : mapping.entries()) {
             String key = entry.key().text();
-            decode(entry.value(), of, at(path, key)).ifPresent(v -> fields.put(key, v));
+            decode(entry.value(), of).ifPresent(v -> fields.put(key, v));
         }
         return Optional.of(new Value.MapValue(fields));
     }
 
-    private static String at(String path, String key) {
-        return path.isEmpty() ? key : path + "." + key;
-    }
-
-    private Optional<Value> fields(YamlNode node, ValueType.Fields type, String path) {
+    private Optional<Value> fields(YamlNode node, ValueType.Fields type) {
         if (node instanceof YamlNode.Scalar scalar) {
             return unexpectedScalar(scalar, type);
         }
@@ -187,7 +156,7 @@ public final class NodeDecoder {
                 unknownKey(entry.key(), List.copyOf(type.fields().keySet()));
             } else {
                 DecodingTarget shape = DecodingTarget.of(expected == null ? ValueType.Simple.ANY : expected);
-                decode(entry.value(), shape, at(path, key)).ifPresent(v -> fields.put(key, v));
+                decode(entry.value(), shape).ifPresent(v -> fields.put(key, v));
             }
         }
         type.fields().forEach((name, expected) -> {
@@ -198,13 +167,13 @@ public final class NodeDecoder {
         return Optional.of(new Value.MapValue(fields));
     }
 
-    private Optional<Value> fields(YamlNode node, RecordSchema<?> schema, String path) {
+    private Optional<Value> fields(YamlNode node, RecordSchema<?> schema) {
         if (node instanceof YamlNode.Scalar scalar) {
             // A bare `module:` means no arguments.
-            if (!isNothing(node)) {
+            if (!YamlNodes.isNull(node)) {
                 return unexpectedScalar(scalar, schema.type());
             }
-            return fields(new YamlNode.Mapping(List.of(), node.span()), schema, path);
+            return fields(new YamlNode.Mapping(List.of(), node.span()), schema);
         }
         if (!(node instanceof YamlNode.Mapping mapping)) {
             return wrongKind(node, schema.type());
@@ -219,7 +188,7 @@ public final class NodeDecoder {
                                 .map(RecordSchema.Component::name)
                                 .toList());
             } else {
-                decode(entry.value(), schema.shape(key), at(path, key)).ifPresent(v -> fields.put(key, v));
+                decode(entry.value(), schema.shape(key)).ifPresent(v -> fields.put(key, v));
             }
         }
         for (RecordSchema.Component component : schema.components()) {

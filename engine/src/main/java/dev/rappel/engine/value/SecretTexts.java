@@ -1,7 +1,5 @@
 package dev.rappel.engine.value;
 
-import java.util.LinkedHashMap;
-import java.util.SequencedMap;
 import java.util.function.Consumer;
 
 /** Extracts the secret strings from values, for masking. */
@@ -10,12 +8,7 @@ public final class SecretTexts {
 
     /** Whether there is a secret anywhere in a value. */
     public static boolean isIn(Value value) {
-        return switch (value) {
-            case Value.Secret _ -> true;
-            case Value.ListValue(var items) -> items.stream().anyMatch(SecretTexts::isIn);
-            case Value.MapValue(var fields) -> fields.values().stream().anyMatch(SecretTexts::isIn);
-            case Value.Scalar _, Value.Nothing _ -> false;
-        };
+        return UntypedDecoder.anyLeaf(value, Value.Secret.class::isInstance);
     }
 
     /** Passes every secret string in a value to {@code mask}. */
@@ -42,16 +35,6 @@ public final class SecretTexts {
 
     /** Returns a value with every secret in it replaced by its plain value. */
     public static Value reveal(Value value) {
-        return switch (value) {
-            case Value.Secret secret -> reveal(secret.reveal());
-            case Value.ListValue(var items) ->
-                new Value.ListValue(items.stream().map(SecretTexts::reveal).toList());
-            case Value.MapValue(var fields) -> {
-                SequencedMap<String, Value> revealed = new LinkedHashMap<>(fields);
-                revealed.replaceAll((_, field) -> reveal(field));
-                yield new Value.MapValue(revealed);
-            }
-            case Value.Scalar _, Value.Nothing _ -> value;
-        };
+        return UntypedDecoder.map(value, leaf -> leaf instanceof Value.Secret secret ? reveal(secret.reveal()) : leaf);
     }
 }

@@ -4,6 +4,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.SequencedMap;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
 /** Decodes nodes where no type is expected, as in a variable file. */
@@ -83,5 +84,14 @@ public final class UntypedDecoder {
         return line.codePointCount(0, line.length()) <= 50
                 ? line
                 : line.substring(0, line.offsetByCodePoints(0, 47)) + "…";
+    }
+
+    /** Whether a predicate holds for any value in the lists and mappings of a value, or for the value itself if it is neither. */
+    public static boolean anyLeaf(Value value, Predicate<Value> test) {
+        return switch (value) {
+            case Value.ListValue(var items) -> items.stream().anyMatch(item -> anyLeaf(item, test));
+            case Value.MapValue(var fields) -> fields.values().stream().anyMatch(field -> anyLeaf(field, test));
+            case Value.Scalar _, Value.Secret _, Value.Nothing _ -> test.test(value);
+        };
     }
 }

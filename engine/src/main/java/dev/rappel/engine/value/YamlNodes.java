@@ -83,4 +83,11 @@ public final class YamlNodes {
     private static YamlNode plain(String written, boolean secret, SourceSpan at) {
         return new YamlNode.Scalar(written, YamlNode.Style.PLAIN, secret, true, at);
     }
+
+    /** Whether the node is an unquoted {@code null}, {@code ~} or empty value. */
+    public static boolean isNull(YamlNode node) {
+        return node instanceof YamlNode.Scalar scalar
+                && scalar.style() == YamlNode.Style.PLAIN
+                && YamlScalarRules.isNothing(scalar.text());
+    }
 }

@@ -1,5 +1,6 @@
 package dev.rappel.lab.cluster;
 
+import dev.rappel.engine.platform.AtomicFile;
 import dev.rappel.engine.text.Failure;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;

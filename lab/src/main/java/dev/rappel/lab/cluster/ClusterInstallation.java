@@ -1,17 +1,16 @@
 package dev.rappel.lab.cluster;
 
 import dev.rappel.engine.module.Parallel;
+import dev.rappel.engine.platform.RandomHex;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.lab.host.LabHost;
 import dev.rappel.lab.process.LocalCommand;
 import dev.rappel.lab.process.ProgressListener;
 import dev.rappel.lab.release.Release;
 import java.nio.file.Path;
-import java.security.SecureRandom;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 
@@ -71,7 +70,8 @@ final class ClusterInstallation {
         List<PlacedMember> placedMembers =
                 voting.stream().map(host -> place(spec, host, false)).toList();
         Optional<CertificateAuthority> pki = pki(spec, directory);
-        MemberInstallation installation = new MemberInstallation(spec, pki, release, newToken(), timeout);
+        MemberInstallation installation =
+                new MemberInstallation(spec, pki, release, "rappel-" + RandomHex.of(8), timeout);
         List<LabMember> all = placedMembers.stream().map(PlacedMember::member).toList();
         Parallel.untilFailure(placedMembers, placed -> {
             installation.install(placed, step);
@@ -87,20 +87,6 @@ final class ClusterInstallation {
         }
         ClusterMetadataFile.save(cluster);
         return cluster;
-    }
-
-    static LabCluster addLearner(
-            LabCluster cluster, LabHost host, Release release, ProgressListener progress, Duration timeout)
-            throws Failure, InterruptedException {
-        try (ProgressListener.Step step = progress.start("etcd: learner " + host.name())) {
-            MemberInstallation.clear(List.of(host));
-            MemberInstallation installation =
-                    new MemberInstallation(cluster.spec(), cluster.pki(), release, cluster.token(), timeout);
-            LabCluster extended = join(cluster, host, installation, step);
-            ClusterMetadataFile.save(extended);
-            step.done();
-            return extended;
-        }
     }
 
     private static LabCluster join(
@@ -169,12 +155,6 @@ final class ClusterInstallation {
             case TlsMode.Mutual(KeyFormat format) ->
                 Optional.of(CertificateAuthority.create(directory.resolve("pki"), format, Clock.systemUTC()));
         };
-    }
-
-    private static String newToken() {
-        byte[] bytes = new byte[8];
-        new SecureRandom().nextBytes(bytes);
-        return "rappel-" + HexFormat.of().formatHex(bytes);
     }
 
     /** Removes etcd from the hosts, even if the thread is interrupted. */

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.rappel.engine.platform.AtomicFile;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.lab.host.LabHost;
 import dev.rappel.lab.release.EtcdVersion;

@@ -143,16 +143,6 @@ public final class LabCluster {
         return status;
     }
 
-    /**
-     * Adds a learner.
-     *
-     * @return the cluster including the learner
-     */
-    public LabCluster addLearner(LabHost host, Release release, ProgressListener progress)
-            throws Failure, InterruptedException {
-        return ClusterInstallation.addLearner(this, host, release, progress, STARTUP_TIMEOUT);
-    }
-
     /** Moves a member from systemd to a kubelet, to simulate a migration in progress. */
     public void moveToKubelet(String name, Release release, ProgressListener progress)
             throws Failure, InterruptedException {

@@ -1,10 +1,7 @@
 package dev.rappel.lab.host;
 
+import dev.rappel.engine.module.ShellResource;
 import dev.rappel.engine.text.Failure;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -27,14 +24,7 @@ record HostStateSnapshot(Map<String, String> sections, FileMetadataSnapshot file
 
     /** Reads a script resource from {@code clean/}. */
     static String script(String name) {
-        try (InputStream in = HostStateSnapshot.class.getResourceAsStream("clean/" + name + ".sh")) {
-            if (in == null) {
-                throw new IllegalStateException("missing resource clean/" + name + ".sh");
-            }
-            return new String(in.readAllBytes(), StandardCharsets.UTF_8) + "\n";
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return ShellResource.text(HostStateSnapshot.class, "clean/" + name + ".sh") + "\n";
     }
 
     static HostStateSnapshot parse(String output) {

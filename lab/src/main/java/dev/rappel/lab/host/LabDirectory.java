@@ -1,5 +1,6 @@
 package dev.rappel.lab.host;
 
+import dev.rappel.engine.platform.AtomicFile;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.lab.process.CacheDirectory;
 import dev.rappel.lab.process.LocalCommand;
@@ -7,9 +8,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.util.Set;
 
 /**
  * A lab's directory in the cache, holding its key pair, SSH client configuration and each host's
@@ -98,18 +97,7 @@ public record LabDirectory(String lab, Path path) {
 
     void write(Path file, byte[] bytes) throws Failure {
         try {
-            Files.createDirectories(file.getParent());
-            Path part = Files.createTempFile(
-                    file.getParent(),
-                    file.getFileName().toString(),
-                    ".part",
-                    PosixFilePermissions.asFileAttribute(Set.copyOf(PosixFilePermissions.fromString("rw-------"))));
-            try {
-                Files.write(part, bytes);
-                Files.move(part, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
-            } finally {
-                Files.deleteIfExists(part);
-            }
+            AtomicFile.write(file, bytes, AtomicFile.PRIVATE);
         } catch (IOException e) {
             throw unwritable(e);
         }

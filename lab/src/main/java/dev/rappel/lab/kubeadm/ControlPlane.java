@@ -1,13 +1,11 @@
 package dev.rappel.lab.kubeadm;
 
 import dev.rappel.engine.module.Parallel;
+import dev.rappel.engine.platform.AtomicFile;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.lab.host.LabHost;
 import dev.rappel.lab.process.ProgressListener;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 
 /** A Kubernetes control plane on hosts whose kubelets already run etcd. */
@@ -31,18 +29,8 @@ public final class ControlPlane {
                 new KubeadmEtcdHost(host).startControlPlane(images, keys);
                 return host;
             });
-            writePrivately(kubeconfig(labDirectory), first.kubeconfig());
+            AtomicFile.writeSecret(kubeconfig(labDirectory), first.kubeconfig());
             step.done("all ready");
-        }
-    }
-
-    private static void writePrivately(Path file, String text) throws Failure {
-        try {
-            Files.deleteIfExists(file);
-            Files.createFile(file, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
-            Files.writeString(file, text);
-        } catch (IOException e) {
-            throw Failure.of(Failure.Kind.FAILED, "cannot write " + file).cause(e);
         }
     }
 }

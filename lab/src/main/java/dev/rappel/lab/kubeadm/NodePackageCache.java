@@ -1,18 +1,15 @@
 package dev.rappel.lab.kubeadm;
 
+import dev.rappel.engine.module.ShellResource;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.lab.host.LabHost;
 import dev.rappel.lab.process.CacheDirectory;
 import dev.rappel.lab.process.LocalCommand;
 import dev.rappel.lab.process.ProgressListener;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Objects;
 import java.util.stream.Stream;
 
 /**
@@ -109,10 +106,6 @@ public final class NodePackageCache {
 
     /** Reads a script resource of this package. */
     static String text(String name) {
-        try (InputStream in = NodePackageCache.class.getResourceAsStream(name)) {
-            return new String(Objects.requireNonNull(in, name).readAllBytes(), StandardCharsets.UTF_8);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return ShellResource.text(NodePackageCache.class, name);
     }
 }

@@ -1,5 +1,6 @@
 package dev.rappel.lab.load;
 
+import dev.rappel.engine.text.TextColumns;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;

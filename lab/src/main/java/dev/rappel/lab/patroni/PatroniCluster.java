@@ -1,21 +1,18 @@
 package dev.rappel.lab.patroni;
 
 import dev.rappel.engine.module.Parallel;
+import dev.rappel.engine.module.ShellResource;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.lab.host.DebianPackages;
 import dev.rappel.lab.host.LabHost;
 import dev.rappel.lab.process.LocalCommand;
 import dev.rappel.lab.process.ProgressListener;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.net.URI;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Objects;
 import java.util.stream.Collectors;
 
 /** Creates a Patroni cluster with the scope {@code pg}, whose members are named after their hosts. */
@@ -91,10 +88,6 @@ public final class PatroniCluster {
     }
 
     private static String script(String name) {
-        try (InputStream in = PatroniCluster.class.getResourceAsStream(name)) {
-            return new String(Objects.requireNonNull(in, name).readAllBytes(), StandardCharsets.UTF_8);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return ShellResource.text(PatroniCluster.class, name);
     }
 }

@@ -1,9 +1,10 @@
 package dev.rappel.lab.release;
 
+import dev.rappel.engine.platform.AtomicFile;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -52,12 +53,6 @@ record ChecksumFile(Map<String, String> byName) {
         new TreeMap<>(byName)
                 .forEach((name, sum) ->
                         text.append(sum).append("  ").append(name).append('\n'));
-        Path part = file.resolveSibling("." + file.getFileName() + ".part");
-        try {
-            Files.writeString(part, text);
-            Files.move(part, file, StandardCopyOption.ATOMIC_MOVE);
-        } finally {
-            Files.deleteIfExists(part);
-        }
+        AtomicFile.write(file, text.toString().getBytes(StandardCharsets.UTF_8), AtomicFile.PUBLIC);
     }
 }

@@ -1,9 +1,10 @@
 package dev.rappel.lab.release;
 
+import dev.rappel.engine.platform.AtomicFile;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.List;
 
 /**
@@ -36,14 +37,8 @@ record OriginFile(ArchiveOrigin origin, String sha256) {
     }
 
     void write(Path archive) throws IOException {
-        Path file = file(archive);
-        Path part = file.resolveSibling("." + file.getFileName() + ".part");
-        try {
-            Files.write(part, List.of(origin.kind().name(), origin.from(), sha256));
-            Files.move(part, file, StandardCopyOption.ATOMIC_MOVE);
-        } finally {
-            Files.deleteIfExists(part);
-        }
+        String text = String.join("\n", origin.kind().name(), origin.from(), sha256) + "\n";
+        AtomicFile.write(file(archive), text.getBytes(StandardCharsets.UTF_8), AtomicFile.PUBLIC);
     }
 
     private static ArchiveOrigin byHand(Path archive) {

@@ -3,6 +3,7 @@ package dev.rappel.lab.release;
 import dev.rappel.engine.module.Sha256;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.lab.process.CacheDirectory;
+import dev.rappel.lab.process.InterprocessLock;
 import dev.rappel.lab.process.ProgressListener;
 import dev.rappel.lab.release.ReleaseSource.Outcome;
 import java.io.IOException;
@@ -127,7 +128,7 @@ public final class ReleaseStore {
             return Optional.of(ready(id, stored.get(), progress));
         }
         try (ProgressListener.Step step = progress.start(id.toString());
-                ReleaseLock _ = lock(id, step);
+                InterprocessLock _ = lock(id, step);
                 WorkDirectory work = WorkDirectory.make(workDirectories(), id)) {
             // Another process may have fetched it while we waited for the lock.
             if (DirectoryReleaseSource.archive(directory, id).isEmpty()) {
@@ -189,7 +190,7 @@ public final class ReleaseStore {
             String sha256 = verifyChecksum(archive, DirectoryReleaseSource.expectedChecksum(archive), "in the store");
             if (!unpacked.isIntact(sha256)) {
                 try (ProgressListener.Step step = progress.start("unpacking " + id);
-                        ReleaseLock _ = lock(id, step);
+                        InterprocessLock _ = lock(id, step);
                         WorkDirectory work = WorkDirectory.make(workDirectories(), id)) {
                     if (!unpacked.isIntact(sha256)) {
                         unpacked.unpack(archive, sha256, id, work.fresh());
@@ -224,7 +225,7 @@ public final class ReleaseStore {
                                 : "the archive is corrupt or has been modified, and was discarded");
     }
 
-    private ReleaseLock lock(ReleaseId id, ProgressListener.Step step) throws Failure, InterruptedException {
+    private InterprocessLock lock(ReleaseId id, ProgressListener.Step step) throws Failure, InterruptedException {
         return ReleaseLock.take(workDirectories().resolve(id.topDirectory() + ".lock"), id, timeouts.lock(), step);
     }
 

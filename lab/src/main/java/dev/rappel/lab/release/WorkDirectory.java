@@ -1,5 +1,6 @@
 package dev.rappel.lab.release;
 
+import dev.rappel.engine.platform.DirectoryDeleter;
 import dev.rappel.engine.text.Failure;
 import java.io.IOException;
 import java.nio.file.Files;

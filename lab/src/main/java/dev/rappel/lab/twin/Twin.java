@@ -134,11 +134,6 @@ public final class Twin {
                 .help("rappel lab status --name " + name());
     }
 
-    /** Returns the log lines that explain why a member is down. */
-    public List<String> journal(String inventoryName) throws Failure, InterruptedException {
-        return member(inventoryName).journal();
-    }
-
     /** Returns what systemd logged when a member last failed, and its memory limit; empty if it has never failed. */
     public List<String> exitReason(String inventoryName) throws Failure, InterruptedException {
         return member(inventoryName).exitReason();

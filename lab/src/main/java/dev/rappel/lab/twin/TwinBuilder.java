@@ -8,6 +8,7 @@ import dev.rappel.lab.host.HostSpec;
 import dev.rappel.lab.host.LabHosts;
 import dev.rappel.lab.load.EtcdLogin;
 import dev.rappel.lab.process.CacheDirectory;
+import dev.rappel.lab.process.InterprocessLock;
 import dev.rappel.lab.process.ProgressListener;
 import dev.rappel.lab.release.ReleaseStore;
 import java.time.Duration;
@@ -52,7 +53,7 @@ public final class TwinBuilder {
      *
      * @throws Failure REFUSED if another rehearsal has it
      */
-    public TwinNameLock reserve(String lab) throws Failure {
+    public InterprocessLock reserve(String lab) throws Failure, InterruptedException {
         return TwinNameLock.acquire(cache, lab);
     }
 
@@ -61,21 +62,6 @@ public final class TwinBuilder {
         DockerCli docker = DockerCli.ready(cache, progress);
         try {
             LabHosts.checkNewName(docker, lab);
-        } finally {
-            cleanUp(docker, Optional.empty(), progress);
-        }
-    }
-
-    /**
-     * Checks that this machine can build the twin, without building anything.
-     *
-     * @throws Failure REFUSED, naming everything that cannot be copied
-     */
-    public void check(Bundle bundle, ProgressListener progress) throws Failure, InterruptedException {
-        checkManifest(bundle.manifest());
-        DockerCli docker = DockerCli.ready(cache, progress);
-        try {
-            checkMachine(docker, bundle, progress);
         } finally {
             cleanUp(docker, Optional.empty(), progress);
         }

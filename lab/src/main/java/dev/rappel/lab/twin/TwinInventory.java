@@ -1,7 +1,7 @@
 package dev.rappel.lab.twin;
 
+import dev.rappel.engine.platform.AtomicFile;
 import dev.rappel.engine.text.Failure;
-import dev.rappel.lab.cluster.AtomicFile;
 import dev.rappel.lab.host.LabDirectory;
 import dev.rappel.lab.load.ClientPemFiles;
 import java.util.HashMap;

@@ -1,7 +1,7 @@
 package dev.rappel.lab.twin;
 
+import dev.rappel.engine.platform.AtomicFile;
 import dev.rappel.engine.text.Failure;
-import dev.rappel.lab.cluster.AtomicFile;
 import dev.rappel.lab.cluster.CertificateAuthority;
 import dev.rappel.lab.cluster.CertificateTerms;
 import dev.rappel.lab.cluster.CrlTerms;

@@ -1,14 +1,10 @@
 package dev.rappel.lab.twin;
 
+import dev.rappel.engine.module.ShellResource;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.lab.host.LabHost;
 import dev.rappel.lab.process.LocalCommand;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.Objects;
 
 /** Loads and runs the shell scripts of this package. */
 final class TwinScripts {
@@ -18,11 +14,7 @@ final class TwinScripts {
     private TwinScripts() {}
 
     static String load(String name) {
-        try (InputStream in = TwinScripts.class.getResourceAsStream(name + ".sh")) {
-            return new String(Objects.requireNonNull(in, name).readAllBytes(), StandardCharsets.UTF_8);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return ShellResource.text(TwinScripts.class, name + ".sh");
     }
 
     static LocalCommand command(LabHost host, String name, List<String> arguments) {

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.rappel.engine.module.Parallel;
 import dev.rappel.engine.text.Failure;
+import dev.rappel.lab.process.InterprocessLock;
 import dev.rappel.lab.process.LocalCommand;
 import dev.rappel.lab.process.ProgressListener;
 import java.io.IOException;
@@ -207,7 +208,7 @@ final class ReleaseStoreTest {
             Path work = Path.of(args[0]);
             Path lock = work.resolve(ID.topDirectory() + ".lock");
             ProgressListener.Step unresponsive = ProgressListener.NO_OP.start("");
-            try (ReleaseLock _ = ReleaseLock.take(lock, ID, Duration.ofMinutes(1), unresponsive)) {
+            try (InterprocessLock _ = ReleaseLock.take(lock, ID, Duration.ofMinutes(1), unresponsive)) {
                 Files.writeString(WorkDirectory.make(work, ID).fresh().resolve("half-made"), "x");
                 System.out.println("locked");
                 System.in.read();

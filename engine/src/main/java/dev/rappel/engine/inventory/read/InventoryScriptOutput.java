@@ -172,7 +172,7 @@ final class InventoryScriptOutput {
         draft.problems.add(Diagnostic.error(
                         InventoryErrorCode.BAD_STRUCTURE,
                         "expected a list of names",
-                        InventoryYamlParser.firstLine(node))
+                        node.span().firstLine())
                 .note("in a file with `_meta`, `hosts` and `children` must be lists"));
         return List.of();
     }

@@ -49,7 +49,7 @@ final class YamlInventoryReader {
             problems.add(Diagnostic.warning(
                             InventoryErrorCode.KIND_REFUSED,
                             "`" + source.name() + "` is not an inventory and is skipped",
-                            InventoryYamlParser.firstLine(node))
+                            node.span().firstLine())
                     .note("it has no `hosts`, `children` or `vars` key"));
             return;
         }
@@ -58,7 +58,7 @@ final class YamlInventoryReader {
                 problems.add(Diagnostic.error(
                                 InventoryErrorCode.BAD_STRUCTURE,
                                 "a YAML inventory must be a mapping of groups",
-                                InventoryYamlParser.firstLine(node))
+                                node.span().firstLine())
                         .note("this is " + (node instanceof YamlNode.Sequence ? "a list" : "a string"))
                         .help("write `all:`, then `hosts:` under it, then one host per line"));
             }
@@ -82,7 +82,7 @@ final class YamlInventoryReader {
             return;
         }
         if (InventoryScriptOutput.isWithoutHostVariables(source, mapping)) {
-            InventoryScriptOutput.refuse(InventoryYamlParser.firstLine(node), problems);
+            InventoryScriptOutput.refuse(node.span().firstLine(), problems);
             return;
         }
         mapping.entries().stream()
@@ -151,7 +151,7 @@ final class YamlInventoryReader {
             problems.add(Diagnostic.error(
                             InventoryErrorCode.BAD_STRUCTURE,
                             "group `" + group.name + "` must be a mapping",
-                            InventoryYamlParser.firstLine(entry.value()))
+                            entry.value().span().firstLine())
                     .help("write `hosts:`, `vars:` or `children:` below `" + group.name + ":`"));
         }
         return Optional.of(group);
@@ -201,7 +201,7 @@ final class YamlInventoryReader {
                                 + group.name
                                 + "` must be a mapping, not "
                                 + (node instanceof YamlNode.Sequence ? "a list" : "a single value"),
-                        InventoryYamlParser.firstLine(node))
+                        node.span().firstLine())
                 .help(
                         switch (sectionName) {
                             case "hosts" -> "write `web1:` instead of `- web1`, one host per line";
@@ -249,7 +249,7 @@ final class YamlInventoryReader {
         problems.add(Diagnostic.error(
                         InventoryErrorCode.BAD_STRUCTURE,
                         "the variables of host `" + key.text() + "` must be a mapping",
-                        InventoryYamlParser.firstLine(value))
+                        value.span().firstLine())
                 .help("write indented `name: value` lines under `" + key.text() + ":`"));
     }
 

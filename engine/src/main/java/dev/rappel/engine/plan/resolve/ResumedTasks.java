@@ -16,6 +16,7 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
@@ -33,6 +34,7 @@ final class ResumedTasks {
     }
 
     private final IdentityHashMap<Task, Position> positions = new IdentityHashMap<>();
+    private final Map<Position, List<TaskPlan.Followed>> followed = new ConcurrentHashMap<>();
     private final ReversedChanges reversed = new ReversedChanges();
     private final List<Play> plays;
     private final Ledger ledger;
@@ -101,7 +103,8 @@ final class ResumedTasks {
         Position position = positions.get(task);
         return position == null
                 ? List.of()
-                : FollowUps.followedBy(plays.subList(0, position.play() + 1), position.task());
+                : followed.computeIfAbsent(
+                        position, _ -> FollowUps.followedBy(plays.subList(0, position.play() + 1), position.task()));
     }
 
     Resumption of(Task task, String host, CallResolution.Ready<?, ?> call) {

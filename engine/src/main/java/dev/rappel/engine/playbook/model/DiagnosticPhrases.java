@@ -2,13 +2,12 @@ package dev.rappel.engine.playbook.model;
 
 import dev.rappel.engine.text.SourceSpan;
 import dev.rappel.engine.value.YamlNode;
+import dev.rappel.engine.value.YamlNodes;
 import java.util.Collection;
 import java.util.List;
-import java.util.Set;
 
 /** Phrases that describe YAML nodes and lists of names in diagnostics. */
 public final class DiagnosticPhrases {
-    private static final Set<String> NULL_LITERALS = Set.of("", "~", "null", "Null", "NULL");
 
     /** The maximum number of names to list before truncating. */
     private static final int MAX_NAMES = 5;
@@ -17,18 +16,11 @@ public final class DiagnosticPhrases {
 
     public static String kind(YamlNode node) {
         return switch (node) {
-            case YamlNode.Scalar scalar when isNothing(scalar) -> "empty";
+            case YamlNode.Scalar scalar when YamlNodes.isNull(scalar) -> "empty";
             case YamlNode.Scalar _ -> "a single value";
             case YamlNode.Sequence _ -> "a list";
             case YamlNode.Mapping _ -> "a mapping";
         };
-    }
-
-    /** Whether the node is a YAML null. */
-    public static boolean isNothing(YamlNode node) {
-        return node instanceof YamlNode.Scalar scalar
-                && scalar.style() == YamlNode.Style.PLAIN
-                && NULL_LITERALS.contains(scalar.text());
     }
 
     /**

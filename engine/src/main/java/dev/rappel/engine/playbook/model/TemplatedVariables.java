@@ -8,6 +8,7 @@ import dev.rappel.engine.value.NameBindings;
 import dev.rappel.engine.value.NameScope;
 import dev.rappel.engine.value.NamedSecrets;
 import dev.rappel.engine.value.SecretTexts;
+import dev.rappel.engine.value.UntypedDecoder;
 import dev.rappel.engine.value.Value;
 import dev.rappel.engine.value.YamlNode;
 import java.util.IdentityHashMap;
@@ -49,13 +50,11 @@ public final class TemplatedVariables {
 
     /** Whether a value contains no templates. This is the common case and needs no compilation. */
     public static boolean isPlain(Value value) {
-        return switch (value) {
-            case Value.Text text -> !text.text().contains("{{");
-            case Value.Scalar _, Value.Nothing _ -> true;
-            case Value.ListValue items -> items.items().stream().allMatch(TemplatedVariables::isPlain);
-            case Value.MapValue fields -> fields.fields().values().stream().allMatch(TemplatedVariables::isPlain);
-            case Value.Secret secret -> isPlain(secret.reveal());
-        };
+        return !UntypedDecoder.anyLeaf(
+                value,
+                leaf -> leaf instanceof Value.Secret secret
+                        ? !isPlain(secret.reveal())
+                        : leaf instanceof Value.Text(String text) && text.contains("{{"));
     }
 
     /** Caches a variable that was compiled in a wider scope. */

@@ -25,6 +25,7 @@ import dev.rappel.engine.value.NameScope;
 import dev.rappel.engine.value.Value;
 import dev.rappel.engine.value.ValueType;
 import dev.rappel.engine.value.YamlNode;
+import dev.rappel.engine.value.YamlNodes;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collections;
@@ -135,7 +136,7 @@ final class ArgumentReader {
         if (given instanceof YamlNode.Mapping mapping) {
             return Optional.of(mapping);
         }
-        if (DiagnosticPhrases.isNothing(given)) {
+        if (YamlNodes.isNull(given)) {
             return Optional.of(new YamlNode.Mapping(List.of(), given.span()));
         }
         if (given instanceof YamlNode.Scalar scalar) {
@@ -207,7 +208,7 @@ final class ArgumentReader {
     private Optional<TemplatedValue> value(YamlNode node, ValueType type) {
         if (!(TypeInference.open(type) instanceof ValueType.Items)
                 || !(node instanceof YamlNode.Scalar scalar)
-                || DiagnosticPhrases.isNothing(scalar)) {
+                || YamlNodes.isNull(scalar)) {
             return inputs.read(node, type);
         }
         YamlNode list = new YamlNode.Sequence(List.of(node), node.span());

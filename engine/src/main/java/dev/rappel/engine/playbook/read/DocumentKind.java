@@ -1,11 +1,11 @@
 package dev.rappel.engine.playbook.read;
 
 import dev.rappel.engine.inventory.VaultDetector;
-import dev.rappel.engine.playbook.model.DiagnosticPhrases;
 import dev.rappel.engine.text.DiagnosticCollector;
 import dev.rappel.engine.text.SourceText;
 import dev.rappel.engine.text.SourceTextReader;
 import dev.rappel.engine.value.YamlNode;
+import dev.rappel.engine.value.YamlNodes;
 import dev.rappel.engine.value.YamlReader;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -72,7 +72,7 @@ public enum DocumentKind {
         return switch (root.orElse(null)) {
             case YamlNode.Sequence list when yaml || holdsMappings(list) -> list(list);
             case YamlNode.Mapping mapping when yaml || isInventory(mapping) -> mapping(mapping, lower);
-            case YamlNode.Scalar scalar when yaml && DiagnosticPhrases.isNothing(scalar) -> PLAYBOOK;
+            case YamlNode.Scalar scalar when yaml && YamlNodes.isNull(scalar) -> PLAYBOOK;
             case null -> yaml ? unreadable(source) : INVENTORY;
             default -> yaml ? PLAYBOOK : INVENTORY;
         };
@@ -120,11 +120,11 @@ public enum DocumentKind {
                 || mapping.entry("_meta").isPresent()
                 || (!mapping.entries().isEmpty()
                         && mapping.entries().stream().allMatch(e -> isGroup(e.value()))
-                        && mapping.entries().stream().anyMatch(e -> !DiagnosticPhrases.isNothing(e.value())));
+                        && mapping.entries().stream().anyMatch(e -> !YamlNodes.isNull(e.value())));
     }
 
     private static boolean isGroup(YamlNode node) {
-        return DiagnosticPhrases.isNothing(node)
+        return YamlNodes.isNull(node)
                 || (node instanceof YamlNode.Mapping group
                         && !group.entries().isEmpty()
                         && group.entries().stream()

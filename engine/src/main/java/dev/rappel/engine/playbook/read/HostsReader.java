@@ -13,6 +13,7 @@ import dev.rappel.engine.text.DiagnosticCollector;
 import dev.rappel.engine.text.SourceSpan;
 import dev.rappel.engine.value.ScalarPositions;
 import dev.rappel.engine.value.YamlNode;
+import dev.rappel.engine.value.YamlNodes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -53,7 +54,7 @@ final class HostsReader {
 
     Selected read(YamlNode.Mapping node, SourceSpan begin) {
         Optional<YamlNode.Entry> entry = node.entry("hosts");
-        if (entry.isEmpty() || DiagnosticPhrases.isNothing(entry.get().value())) {
+        if (entry.isEmpty() || YamlNodes.isNull(entry.get().value())) {
             problems.add(Diagnostic.error(
                             PlaybookErrorCode.PLAY_WITHOUT_HOSTS,
                             "this play has no `hosts`",

@@ -10,6 +10,7 @@ import dev.rappel.engine.text.Diagnostic;
 import dev.rappel.engine.text.DiagnosticCollector;
 import dev.rappel.engine.text.SourceSpan;
 import dev.rappel.engine.value.YamlNode;
+import dev.rappel.engine.value.YamlNodes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -129,7 +130,7 @@ final class IncludeResolver {
 
     private void tasks(YamlNode node, SourceSpan place, Trail trail, List<TaskDraft> tasks) {
         if (!(node instanceof YamlNode.Sequence list)) {
-            boolean nothing = node instanceof YamlNode.Scalar scalar && DiagnosticPhrases.isNothing(scalar);
+            boolean nothing = node instanceof YamlNode.Scalar scalar && YamlNodes.isNull(scalar);
             if (!nothing) {
                 problems.add(Diagnostic.error(PlaybookErrorCode.NOT_TASKS, "tasks must be a list", begin(node))
                         .label("this is " + DiagnosticPhrases.kind(node))
@@ -184,7 +185,7 @@ final class IncludeResolver {
             block.entry(part.keyword()).ifPresent(entry -> {
                 boolean empty = entry.value() instanceof YamlNode.Sequence list
                         ? list.items().isEmpty()
-                        : DiagnosticPhrases.isNothing(entry.value());
+                        : YamlNodes.isNull(entry.value());
                 if (!empty) {
                     Trail inside = trail.inBlock(block, id.map(name -> new BlockSection(name, part)));
                     tasks(entry.value(), entry.key().span(), inside, tasks);

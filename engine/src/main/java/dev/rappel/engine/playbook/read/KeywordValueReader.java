@@ -10,6 +10,7 @@ import dev.rappel.engine.value.NodeDecoder;
 import dev.rappel.engine.value.Value;
 import dev.rappel.engine.value.ValueType;
 import dev.rappel.engine.value.YamlNode;
+import dev.rappel.engine.value.YamlNodes;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -153,7 +154,7 @@ final class KeywordValueReader {
     static List<YamlNode> elements(YamlNode.Mapping node, String keyword) {
         return node.entry(keyword)
                 .map(YamlNode.Entry::value)
-                .filter(value -> !DiagnosticPhrases.isNothing(value))
+                .filter(value -> !YamlNodes.isNull(value))
                 .map(value -> value instanceof YamlNode.Sequence list ? list.items() : List.of(value))
                 .orElse(List.of());
     }

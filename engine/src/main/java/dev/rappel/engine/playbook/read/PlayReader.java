@@ -34,6 +34,7 @@ import dev.rappel.engine.text.SourceSpan;
 import dev.rappel.engine.value.NameScope;
 import dev.rappel.engine.value.Value;
 import dev.rappel.engine.value.YamlNode;
+import dev.rappel.engine.value.YamlNodes;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -362,9 +363,7 @@ final class PlayReader {
     private void noTasks(YamlNode.Mapping play, PlayDraft draft) {
         if (draft.tasks().isEmpty()
                 && !draft.hasRoles()
-                && play.entry("tasks")
-                        .filter(e -> !DiagnosticPhrases.isNothing(e.value()))
-                        .isEmpty()) {
+                && play.entry("tasks").filter(e -> !YamlNodes.isNull(e.value())).isEmpty()) {
             problems.add(Diagnostic.warning(
                     PlaybookErrorCode.NOTHING_TO_DO, "this play has no tasks", DiagnosticPhrases.begin(play)));
         }

@@ -16,6 +16,7 @@ import dev.rappel.engine.text.SourceSpan;
 import dev.rappel.engine.value.UntypedDecoder;
 import dev.rappel.engine.value.Value;
 import dev.rappel.engine.value.YamlNode;
+import dev.rappel.engine.value.YamlNodes;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
@@ -65,7 +66,7 @@ final class PlayVariablesReader {
         if (node instanceof YamlNode.Mapping mapping) {
             return mapping.entries();
         }
-        if (!DiagnosticPhrases.isNothing(node)) {
+        if (!YamlNodes.isNull(node)) {
             problems.add(Diagnostic.error(
                             PlaybookErrorCode.NOT_VARIABLES,
                             "variables must be a mapping",
@@ -124,7 +125,7 @@ final class PlayVariablesReader {
      * @param extra the {@code -e} variables, which the file's path may reference in addition to the play's variables
      */
     void file(YamlNode node, Path directory, VariableLayers.Layer extra) {
-        if (!(node instanceof YamlNode.Scalar path) || DiagnosticPhrases.isNothing(node)) {
+        if (!(node instanceof YamlNode.Scalar path) || YamlNodes.isNull(node)) {
             problems.add(Diagnostic.error(
                             PlaybookErrorCode.NOT_VARIABLES,
                             "`vars_files` must be a list of paths",

@@ -1,9 +1,9 @@
 package dev.rappel.engine.playbook.read;
 
 import dev.rappel.engine.playbook.model.BlockSection;
-import dev.rappel.engine.playbook.model.DiagnosticPhrases;
 import dev.rappel.engine.registry.Modules;
 import dev.rappel.engine.value.YamlNode;
+import dev.rappel.engine.value.YamlNodes;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -40,7 +40,7 @@ final class PlaybookDraft {
                     .map(YamlNode.Entry::value)
                     .filter(roles -> roles instanceof YamlNode.Sequence list
                             ? !list.items().isEmpty()
-                            : !DiagnosticPhrases.isNothing(roles))
+                            : !YamlNodes.isNull(roles))
                     .isPresent();
         }
 

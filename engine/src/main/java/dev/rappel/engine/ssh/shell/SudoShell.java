@@ -1,15 +1,14 @@
 package dev.rappel.engine.ssh.shell;
 
 import dev.rappel.engine.host.RunAs;
+import dev.rappel.engine.platform.RandomHex;
 import dev.rappel.engine.ssh.transport.Connection;
 import dev.rappel.engine.ssh.transport.ShellQuoting;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.security.SecureRandom;
 import java.time.Duration;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.regex.Pattern;
 
@@ -63,9 +62,7 @@ public final class SudoShell {
 
     /** Returns an unguessable random token. */
     public static String nonce() {
-        byte[] bytes = new byte[12];
-        new SecureRandom().nextBytes(bytes);
-        return HexFormat.of().formatHex(bytes);
+        return RandomHex.of(12);
     }
 
     /** Whether sudo is needed, that is, the target user differs from the login user. */

@@ -5,6 +5,9 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.StringReader;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
 import java.security.PrivateKey;
@@ -41,6 +44,16 @@ public record PemReader(String name, String text) {
     /** Creates a reader for a file's bytes. */
     public PemReader(String name, byte[] bytes) {
         this(name, new String(bytes, StandardCharsets.ISO_8859_1));
+    }
+
+    /** Reads a file on this machine. */
+    public static PemReader read(Path file) throws Failure {
+        try {
+            return new PemReader(file.toString(), Files.readAllBytes(file));
+        } catch (IOException e) {
+            throw Failure.of(Failure.Kind.INVALID, "cannot read " + file)
+                    .why(e instanceof NoSuchFileException ? "no such file" : String.valueOf(e.getMessage()));
+        }
     }
 
     /** Returns only the name, because the content may be secret. */

@@ -9,6 +9,7 @@ import dev.rappel.engine.text.syntax.PythonJson;
 import dev.rappel.engine.value.PythonPrinter;
 import dev.rappel.engine.value.SecretTexts;
 import dev.rappel.engine.value.Value;
+import dev.rappel.modules.DelegatedCalls;
 import dev.rappel.modules.file.path.ExpandedPath;
 import dev.rappel.modules.file.path.HostQueries;
 import java.io.IOException;
@@ -55,7 +56,7 @@ public final class AnsibleCopyModule extends PathModule<AnsibleCopyArguments, Co
         if (args.remoteSrc() && args.src().isPresent()) {
             return observePaths(call, List.of(args.src().get(), dest), paths -> {
                 paths.forEach(ExpandedPath::location);
-                return new ObservationMethod.Direct<>(host -> HostQueries.observe(
+                return new ObservationMethod.Direct<>(host -> DelegatedCalls.observe(
                         host,
                         HostTreeOperation.of(host, paths.get(0), paths.get(1), args)
                                 .observe(deadline)));

@@ -6,12 +6,12 @@ import dev.rappel.engine.module.ModuleSpec;
 import dev.rappel.engine.module.ObservationMethod;
 import dev.rappel.engine.module.Remover;
 import dev.rappel.engine.value.Value;
+import dev.rappel.modules.DelegatedCalls;
 import dev.rappel.modules.ScriptFactory;
 import dev.rappel.modules.file.path.ExpandedPath;
 import dev.rappel.modules.file.path.FileEffect;
 import dev.rappel.modules.file.path.FileOwnership;
 import dev.rappel.modules.file.path.HostPath;
-import dev.rappel.modules.file.path.HostQueries;
 import dev.rappel.modules.file.path.PathChangeSteps;
 import dev.rappel.modules.file.path.PathEntry;
 import dev.rappel.modules.file.path.PathQuery;
@@ -69,7 +69,7 @@ public final class AnsibleFileModule extends PathModule<AnsibleFileArguments, An
             if (!args.recurse()) {
                 return observe(args, paths, TreePermissions.EMPTY);
             }
-            return new ObservationMethod.Direct<>(host -> HostQueries.observe(
+            return new ObservationMethod.Direct<>(host -> DelegatedCalls.observe(
                     host,
                     observe(
                             args,

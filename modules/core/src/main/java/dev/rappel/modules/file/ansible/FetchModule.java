@@ -13,10 +13,10 @@ import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
 import dev.rappel.engine.value.ValueType;
+import dev.rappel.modules.DelegatedCalls;
 import dev.rappel.modules.ResultBuilder;
 import dev.rappel.modules.file.path.ExpandedPath;
 import dev.rappel.modules.file.path.FileOwnership;
-import dev.rappel.modules.file.path.HostQueries;
 import dev.rappel.modules.file.path.PathEntry;
 import dev.rappel.modules.file.path.PathPrediction;
 import dev.rappel.modules.file.path.PathQuery;
@@ -82,7 +82,7 @@ public final class FetchModule implements LocalFileWriter<FetchArguments, FetchM
                     .observe(args.deadline(), snapshot -> snapshot.state(query));
             return new ObservationMethod.Direct<>(host -> {
                 Path local = args.localFile(source, host.name());
-                return new State(source, HostQueries.observe(host, remote), local, read(local), true);
+                return new State(source, DelegatedCalls.observe(host, remote), local, read(local), true);
             });
         });
     }

@@ -12,6 +12,7 @@ import dev.rappel.engine.module.ObservationMethod;
 import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.Sha256;
 import dev.rappel.engine.module.Undo;
+import dev.rappel.engine.platform.RandomHex;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
 import dev.rappel.engine.value.ValueType;
@@ -21,8 +22,6 @@ import dev.rappel.modules.file.path.ExpandedPath;
 import dev.rappel.modules.file.path.FileEffect;
 import dev.rappel.modules.file.path.HostPath;
 import dev.rappel.modules.file.path.PathUndo;
-import java.security.SecureRandom;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -78,17 +77,12 @@ public final class TempfileModule implements Module<TempfileArguments, TempfileM
                         Map<String, String> output =
                                 ScriptFactory.parseOutput(reply, "cannot find a temporary directory");
                         Optional<HostPath> fresh = Optional.ofNullable(output.get("directory"))
-                                .map(directory ->
-                                        new HostPath("/").leadsTo(directory).in(name(args, random())));
+                                .map(directory -> new HostPath("/")
+                                        .leadsTo(directory)
+                                        .in(name(args, RandomHex.of(RANDOM_LENGTH / 2))));
                         return new State(earlier.or(() -> fresh), output.containsKey("exists"));
                     });
         });
-    }
-
-    private static String random() {
-        byte[] bytes = new byte[RANDOM_LENGTH / 2];
-        new SecureRandom().nextBytes(bytes);
-        return HexFormat.of().formatHex(bytes);
     }
 
     private static String name(TempfileArguments args, String middle) {

@@ -4,6 +4,7 @@ import dev.rappel.engine.module.ObservationMethod;
 import dev.rappel.engine.module.Script;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
+import dev.rappel.modules.DelegatedCalls;
 import dev.rappel.modules.ScriptFactory;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -60,7 +61,7 @@ public record ExpandedPath(String text, String resolved) {
                         .help("check that the user or environment variable exists on the host")
                         .cause(e);
             }
-            return HostQueries.observe(host, method);
+            return DelegatedCalls.observe(host, method);
         });
     }
 

@@ -1,6 +1,5 @@
 package dev.rappel.modules.file.path;
 
-import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.ObservationMethod;
 import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.ScriptResult;
@@ -15,14 +14,6 @@ import java.util.List;
 /** Support for observations that take several round trips. */
 public final class HostQueries {
     private HostQueries() {}
-
-    public static <S> S observe(HostAccess host, ObservationMethod<S> method) throws Failure, InterruptedException {
-        return switch (method) {
-            case ObservationMethod.Scripted<S>(var script, var reader) -> reader.read(host.run(script));
-            case ObservationMethod.Direct<S>(var observer) -> observer.at(host);
-            case ObservationMethod.Known<S>(S state) -> state;
-        };
-    }
 
     /** Returns an observation that fails. A plan treats it as known later if earlier tasks change anything. */
     public static <S> ObservationMethod<S> failing(Failure failure) {

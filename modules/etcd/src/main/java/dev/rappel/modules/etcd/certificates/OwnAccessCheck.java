@@ -4,6 +4,7 @@ import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.etcd.cluster.ClusterProblem;
 import dev.rappel.modules.etcd.cluster.MemberAccess;
 import dev.rappel.modules.tls.CertificateChainCheck;
+import dev.rappel.modules.tls.PemReader;
 import java.nio.file.Path;
 import java.util.Optional;
 
@@ -19,8 +20,7 @@ final class OwnAccessCheck {
             Path trusted = access.cacert().get();
             var shown = member.certificates("cert-file");
             if (!shown.isEmpty()
-                    && !CertificateChainCheck.of(
-                            shown, RenewedMember.read(trusted).certificates())) {
+                    && !CertificateChainCheck.of(shown, PemReader.read(trusted).certificates())) {
                 return Optional.of(new ClusterProblem(
                         host,
                         "its new certificate is signed by a CA that is not in " + trusted + " (etcd_client_cacert)",
@@ -34,7 +34,7 @@ final class OwnAccessCheck {
                     ? member.certificates("trusted-ca-file")
                     : member.caCertificates("trusted-ca-file");
             if (!trusted.isEmpty()
-                    && !CertificateChainCheck.of(RenewedMember.read(own).certificates(), trusted)) {
+                    && !CertificateChainCheck.of(PemReader.read(own).certificates(), trusted)) {
                 return Optional.of(new ClusterProblem(
                         host,
                         "the member would no longer accept " + own

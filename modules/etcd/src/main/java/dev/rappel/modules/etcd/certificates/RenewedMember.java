@@ -5,9 +5,7 @@ import dev.rappel.engine.module.Sha256;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
 import dev.rappel.modules.tls.PemReader;
-import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.cert.CertificateEncodingException;
 import java.security.cert.X509Certificate;
@@ -44,19 +42,10 @@ record RenewedMember(MemberTlsFiles current, SequencedMap<String, PemReader> new
             if (found.isPresent()
                     && KubernetesClients.isReplaceable(
                             file.getKey(), file.getValue().path())) {
-                given.put(file.getKey(), read(found.get()));
+                given.put(file.getKey(), PemReader.read(found.get()));
             }
         }
         return new RenewedMember(now, given);
-    }
-
-    /** Reads a local PEM file. */
-    static PemReader read(Path file) throws Failure {
-        try {
-            return new PemReader(file.toString(), Files.readAllBytes(file));
-        } catch (IOException e) {
-            throw Failure.of(Failure.Kind.INVALID, "cannot read " + file).why(String.valueOf(e.getMessage()));
-        }
     }
 
     Optional<PemReader> newFiles(String option) {

@@ -5,10 +5,6 @@ import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.etcd.rpc.EtcdClientTls;
 import dev.rappel.modules.tls.CertificateNames;
 import dev.rappel.modules.tls.PemReader;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
-import java.nio.file.Path;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -38,7 +34,7 @@ record ClientCertificates(EtcdClientTls client, Optional<X509Certificate> servin
             throws Failure, InterruptedException {
         Optional<EtcdClientTls.Identity> own = clientIdentity(host, access, running);
         if (access.cacert().isPresent()) {
-            List<X509Certificate> given = readLocal(access.cacert().get()).certificates();
+            List<X509Certificate> given = PemReader.read(access.cacert().get()).certificates();
             return new ClientCertificates(new EtcdClientTls(given, own), Optional.empty());
         }
         List<X509Certificate> trusted = new ArrayList<>();
@@ -93,8 +89,8 @@ record ClientCertificates(EtcdClientTls client, Optional<X509Certificate> servin
             HostAccess host, MemberAccess access, RunningMemberOptions running) throws Failure, InterruptedException {
         if (access.cert().isPresent() && access.key().isPresent()) {
             return Optional.of(new EtcdClientTls.Identity(
-                    readLocal(access.cert().get()).certificates(),
-                    readLocal(access.key().get()).privateKey()));
+                    PemReader.read(access.cert().get()).certificates(),
+                    PemReader.read(access.key().get()).privateKey()));
         }
         // Since 3.5 a member may have a separate client certificate, because its serving
         // certificate may be
@@ -108,15 +104,6 @@ record ClientCertificates(EtcdClientTls client, Optional<X509Certificate> servin
         return Optional.of(new EtcdClientTls.Identity(
                 readRemote(host, cert.get()).certificates(),
                 readRemote(host, key.get()).privateKey()));
-    }
-
-    private static PemReader readLocal(Path file) throws Failure {
-        try {
-            return new PemReader(file.toString(), Files.readAllBytes(file));
-        } catch (IOException e) {
-            throw Failure.of(Failure.Kind.INVALID, "cannot read " + file)
-                    .why(e instanceof NoSuchFileException ? "no such file" : String.valueOf(e.getMessage()));
-        }
     }
 
     private static PemReader readRemote(HostAccess host, String path) throws Failure, InterruptedException {

@@ -5,12 +5,12 @@ import dev.rappel.engine.value.DefaultValue;
 import dev.rappel.engine.value.Doc;
 import dev.rappel.engine.value.ExampleValue;
 import dev.rappel.engine.value.FlattenedRecord;
+import dev.rappel.modules.CommaSeparated;
 import dev.rappel.modules.etcd.cluster.MemberAccess;
 import dev.rappel.modules.etcd.consistency.HashTimeout;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /** Arguments of the modules that remove members. */
 public record RemovalArguments(
@@ -42,10 +42,6 @@ public record RemovalArguments(
     }
 
     static List<String> names(Optional<String> member) {
-        return member.stream()
-                .flatMap(all -> Stream.of(all.split(",", -1)))
-                .map(String::strip)
-                .filter(name -> !name.isEmpty())
-                .toList();
+        return CommaSeparated.split(member.stream().toList());
     }
 }

@@ -2,6 +2,7 @@ package dev.rappel.modules.etcd.host.binary;
 
 import dev.rappel.engine.host.LocalFileDigest;
 import dev.rappel.engine.module.FileContent;
+import dev.rappel.engine.platform.DirectoryDeleter;
 import dev.rappel.engine.platform.UserCacheDirectory;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.etcd.host.member.BinaryVersionCache;
@@ -16,7 +17,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /**
  * The binaries of a release on the control machine, extracted once and cached by the archive's
@@ -72,7 +72,7 @@ record LocalRelease(Map<String, FileContent.Local> binaries) {
         } catch (FileAlreadyExistsException | DirectoryNotEmptyException _) {
             // Another process extracted the same archive first.
         } finally {
-            remove(temporary);
+            DirectoryDeleter.delete(temporary);
         }
     }
 
@@ -83,18 +83,6 @@ record LocalRelease(Map<String, FileContent.Local> binaries) {
             throw unreadable(archive, Optional.ofNullable(e.getMessage()).orElse(""))
                     .cause(e);
         }
-    }
-
-    private static void remove(Path directory) throws IOException {
-        if (!Files.isDirectory(directory)) {
-            return;
-        }
-        try (Stream<Path> files = Files.list(directory)) {
-            for (Path file : files.toList()) {
-                Files.deleteIfExists(file);
-            }
-        }
-        Files.deleteIfExists(directory);
     }
 
     static Failure unreadable(Path archive, String why) {

@@ -539,33 +539,20 @@ public record DiscoveredMember(
     public DiscoveredMember stopped() {
         Map<String, String> inactive = new HashMap<>(properties);
         inactive.putAll(Map.of("ActiveState", "inactive", "SubState", "dead", "MainPID", "0"));
-        return new DiscoveredMember(
-                unit,
-                inactive,
-                texts,
-                Optional.empty(),
-                binaries,
-                data,
-                freeBytes,
-                readOnlyDirectory,
-                noexecDirectory,
-                home,
-                staged,
-                arch,
-                node,
-                machine,
-                clock,
-                isRoot,
-                others,
-                past);
+        return with(inactive, texts, Optional.empty());
     }
 
     DiscoveredMember withProcess(Optional<RunningMember> other) {
+        return with(properties, texts, other);
+    }
+
+    private DiscoveredMember with(
+            Map<String, String> newProperties, List<FoundText> newTexts, Optional<RunningMember> newProcess) {
         return new DiscoveredMember(
                 unit,
-                properties,
-                texts,
-                other,
+                newProperties,
+                newTexts,
+                newProcess,
                 binaries,
                 data,
                 freeBytes,
@@ -584,25 +571,7 @@ public record DiscoveredMember(
 
     /** Returns a copy with other configuration files, for planning. */
     DiscoveredMember withTexts(List<FoundText> now) {
-        return new DiscoveredMember(
-                unit,
-                properties,
-                now,
-                process,
-                binaries,
-                data,
-                freeBytes,
-                readOnlyDirectory,
-                noexecDirectory,
-                home,
-                staged,
-                arch,
-                node,
-                machine,
-                clock,
-                isRoot,
-                others,
-                past);
+        return with(properties, now, process);
     }
 
     /** Returns a copy with other installed and staged binaries, for planning. */

@@ -1,19 +1,19 @@
-package dev.rappel.lab.load;
+package dev.rappel.engine.text;
 
 import java.util.ArrayList;
 import java.util.List;
 
 /** Formats rows as aligned columns. The last cell of a row may have any length. */
-final class TextColumns {
+public final class TextColumns {
     private final List<List<String>> rows = new ArrayList<>();
 
-    TextColumns row(String... cells) {
+    public TextColumns row(String... cells) {
         rows.add(List.of(cells));
         return this;
     }
 
     /** Returns the rows, each indented by two spaces and terminated by a newline. */
-    String text() {
+    public String text() {
         List<Integer> widths = new ArrayList<>();
         for (List<String> row : rows) {
             for (int i = 0; i < row.size() - 1; i++) {

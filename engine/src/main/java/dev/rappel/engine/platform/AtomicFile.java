@@ -1,0 +1,55 @@
+package dev.rappel.engine.platform;
+
+import dev.rappel.engine.text.Failure;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.PosixFilePermissions;
+
+/** Writes local files atomically, through a temporary file and a rename. Missing directories are created. */
+public final class AtomicFile {
+
+    public static final String PUBLIC = "rw-r--r--";
+    public static final String PRIVATE = "rw-------";
+
+    private AtomicFile() {}
+
+    /** Writes a world-readable file. */
+    public static void writePublic(Path file, String text) throws Failure {
+        writeText(file, text, PUBLIC);
+    }
+
+    /** Writes a file that is never readable by anyone but its owner. */
+    public static void writeSecret(Path file, String text) throws Failure {
+        writeText(file, text, PRIVATE);
+    }
+
+    private static void writeText(Path file, String text, String mode) throws Failure {
+        try {
+            write(file, text.getBytes(StandardCharsets.UTF_8), mode);
+        } catch (IOException e) {
+            throw Failure.of(Failure.Kind.FAILED, "cannot write " + file)
+                    .why(String.valueOf(e.getMessage()))
+                    .cause(e);
+        }
+    }
+
+    /** Writes a file with a mode such as {@link #PUBLIC}, for callers that report errors themselves. */
+    public static void write(Path file, byte[] content, String mode) throws IOException {
+        Path directory = Files.createDirectories(file.toAbsolutePath().getParent());
+        Path part = Files.createTempFile(
+                directory,
+                "." + file.getFileName(),
+                ".part",
+                PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(PRIVATE)));
+        try {
+            Files.write(part, content);
+            Files.setPosixFilePermissions(part, PosixFilePermissions.fromString(mode));
+            Files.move(part, file, StandardCopyOption.ATOMIC_MOVE);
+        } finally {
+            Files.deleteIfExists(part);
+        }
+    }
+}
