@@ -14,6 +14,7 @@ import dev.rappel.engine.value.DataSize;
 import dev.rappel.engine.value.DurationText;
 import dev.rappel.engine.value.FileMode;
 import dev.rappel.engine.value.SecretTexts;
+import dev.rappel.engine.value.UntypedDecoder;
 import dev.rappel.engine.value.Value;
 import dev.rappel.engine.value.VersionNumber;
 import java.util.LinkedHashMap;
@@ -68,6 +69,21 @@ public final class ValueJson {
                 yield list;
             }
             case Value.MapValue fields -> fields(fields);
+        };
+    }
+
+    /** Formats a value for people: indented, and without type tags. */
+    public String display(Value value) {
+        return write(UntypedDecoder.map(value, ValueJson::untagged)).toPrettyString();
+    }
+
+    private static Value untagged(Value leaf) {
+        return switch (leaf) {
+            case Value.Int(long number, String _) -> new Value.Int(number);
+            case Value.Bool(boolean truth, String _) -> new Value.Bool(truth);
+            case Value.Scalar scalar -> new Value.Text(scalar.written());
+            case Value.Secret _ -> new Value.Text(Value.Secret.MASK);
+            default -> leaf;
         };
     }
 

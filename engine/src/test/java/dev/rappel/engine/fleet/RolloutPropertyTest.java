@@ -5,13 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.rappel.engine.fleet.ClusterRecord.State;
 import dev.rappel.engine.plan.Plan;
 import dev.rappel.engine.plan.PlanRequest;
-import dev.rappel.engine.run.control.TimeSource;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.text.KnownSecrets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -137,14 +135,16 @@ final class RolloutPropertyTest {
         }
 
         /** One process. Unlike the command, it accepts edited files under the same name, which Rollout must survive. */
-        private final class Attempt extends SilentListener
-                implements Rollout.Clusters, Reassessment.Observer, TimeSource {
+        private final class Attempt extends SilentListener implements Rollout.Clusters, Reassessment.Observer {
             private final FleetLog log;
             private final Shard shard;
             private final int release = files;
             private final Revision revision = new Revision(String.valueOf(files), List.of());
             private final Set<String> vouchedFor = new HashSet<>();
-            private Duration passed = Duration.ZERO;
+            private final FakeTime time = new FakeTime(_ -> {
+                mayBeKilled();
+                disturb();
+            });
 
             Attempt(FleetLog log, Shard shard) {
                 this.log = log;
@@ -155,8 +155,8 @@ final class RolloutPropertyTest {
                 PlanRequest request = new PlanRequest(
                         List.of("site.yml"), List.of(), Optional.empty(), List.of(), List.of(), List.of(), false);
                 FleetState state = log.start(new FleetEntry.Started(
-                        now(),
-                        new FleetRequest(new Plan("ABC", now(), request, List.of(), List.of()), "cluster", NAMES),
+                        time.now(),
+                        new FleetRequest(new Plan("ABC", time.now(), request, List.of(), List.of()), "cluster", NAMES),
                         policy,
                         shards,
                         "test",
@@ -171,9 +171,9 @@ final class RolloutPropertyTest {
                                 .map(result -> result.needsPlan() ? plan(result.cluster()) : result.cluster())
                                 .toList();
                 mayBeKilled();
-                var _ = log.update(now(), _ -> planned);
+                var _ = log.update(time.now(), _ -> planned);
                 Set<String> names = own.stream().map(ClusterRecord::name).collect(Collectors.toSet());
-                new Rollout(log, shard, names, this, this, this, Duration.ofSeconds(2)).run();
+                new Rollout(log, shard, names, this, this, time, Duration.ofSeconds(2)).run();
             }
 
             private boolean has(String cluster, int wanted) {
@@ -267,23 +267,6 @@ final class RolloutPropertyTest {
             @Override
             public Set<String> resources(String cluster) {
                 return Set.of();
-            }
-
-            @Override
-            public Instant now() {
-                return Instant.EPOCH.plus(passed);
-            }
-
-            @Override
-            public Duration monotonic() {
-                return passed;
-            }
-
-            @Override
-            public void pause(Duration duration) {
-                passed = passed.plus(duration);
-                mayBeKilled();
-                disturb();
             }
         }
     }

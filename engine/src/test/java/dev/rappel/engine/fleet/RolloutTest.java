@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.rappel.engine.fleet.ClusterRecord.State;
 import dev.rappel.engine.plan.Plan;
 import dev.rappel.engine.plan.PlanRequest;
-import dev.rappel.engine.run.control.TimeSource;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.text.KnownSecrets;
 import java.nio.file.Files;
@@ -38,7 +37,7 @@ final class RolloutTest {
     private final Map<String, UnaryOperator<ClusterRecord>> results = new ConcurrentHashMap<>();
     private final Set<String> unhealthy = new HashSet<>();
     private final Failure broken = Failure.of(Failure.Kind.PUT_BACK, "broken");
-    private final FakeTime time = new FakeTime();
+    private final FakeTime time = new FakeTime(duration -> trace.add(duration.equals(SOAK) ? "soak" : "wait"));
 
     private FleetLog start(Shard shard, String waves, int maxFailed, String... clusters) throws Failure {
         FleetLog log = FleetLog.open(directory, shard, new KnownSecrets());
@@ -278,26 +277,6 @@ final class RolloutTest {
         public ClusterRecord check(ClusterRecord cluster) {
             trace.add("check " + cluster.name());
             return unhealthy.contains(cluster.name()) ? cluster.in(State.UNHEALTHY, broken) : cluster.in(State.DONE);
-        }
-    }
-
-    private final class FakeTime implements TimeSource {
-        private Duration passed = Duration.ZERO;
-
-        @Override
-        public Instant now() {
-            return Instant.EPOCH.plus(passed);
-        }
-
-        @Override
-        public Duration monotonic() {
-            return passed;
-        }
-
-        @Override
-        public void pause(Duration duration) {
-            trace.add(duration.equals(SOAK) ? "soak" : "wait");
-            passed = passed.plus(duration);
         }
     }
 }

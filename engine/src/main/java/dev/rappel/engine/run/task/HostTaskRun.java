@@ -40,7 +40,6 @@ import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.NameBindings;
 import dev.rappel.engine.value.NamedSecrets;
 import dev.rappel.engine.value.SecretTexts;
-import dev.rappel.engine.value.UntypedDecoder;
 import dev.rappel.engine.value.Value;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -469,23 +468,9 @@ public final class HostTaskRun {
         String text = switch (message.value()) {
             case Value.Scalar scalar -> log.secrets().mask(scalar.written());
             case Value.Secret _ -> Value.Secret.MASK;
-            default ->
-                new ValueJson(log.secrets()).write(plain(message.value())).toPrettyString();
+            default -> new ValueJson(log.secrets()).display(message.value());
         };
         log.emit(new Event.Message(log.now(), place, text, message.verbosity()));
-    }
-
-    /**
-     * Converts a value to plain JSON types, so that it is printed without the journal's type tags.
-     */
-    private static Value plain(Value value) {
-        return UntypedDecoder.map(value, leaf -> switch (leaf) {
-            case Value.Int(long number, String _) -> new Value.Int(number);
-            case Value.Bool(boolean truth, String _) -> new Value.Bool(truth);
-            case Value.Scalar scalar -> new Value.Text(scalar.written());
-            case Value.Secret _ -> new Value.Text(Value.Secret.MASK);
-            default -> leaf;
-        });
     }
 
     private void end(Event.TaskPlace place, Event.TaskEnd end, String note, TimeSource.Stopwatch watch) {
