@@ -34,7 +34,7 @@ final class CallParser {
         if (Functions.UNSUPPORTED.contains(name.text())) {
             return call(references.refuse("the function `" + name.text() + "`", name.span()));
         }
-        if (!Functions.LOOKUPS.contains(name.text())) {
+        if (Lookups.function(name.text()).isEmpty()) {
             return call(function);
         }
         Token plugin = tokens.peek(1);

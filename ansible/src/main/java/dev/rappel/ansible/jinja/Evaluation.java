@@ -1,5 +1,6 @@
 package dev.rappel.ansible.jinja;
 
+import dev.rappel.engine.inventory.VaultDetector;
 import dev.rappel.engine.text.SourceSpan;
 import dev.rappel.engine.value.Value;
 import java.nio.file.Path;
@@ -220,7 +221,7 @@ final class Evaluation {
     Object read(Object value) {
         return switch (reveal(value)) {
             case Value.Text text
-            when text.text().stripLeading().startsWith(LocalFiles.VAULT_HEADER) ->
+            when text.text().stripLeading().startsWith(VaultDetector.HEADER) ->
                 throw JinjaException.badValue("the value is still encrypted");
             case Value.Int number -> number.number();
             case Value.Decimal number when number.isLongWhole() -> throw JinjaException.overflow();

@@ -44,6 +44,6 @@ final class FileLookups {
     }
 
     static Optional<Path> find(String subdirectory, String name, Evaluation evaluation) {
-        return LocalFiles.find(evaluation.searchPath(), subdirectory, name);
+        return Lookups.findFile(evaluation.searchPath(), subdirectory, name);
     }
 }

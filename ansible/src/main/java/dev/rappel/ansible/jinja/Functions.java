@@ -11,7 +11,6 @@ import java.util.stream.Stream;
 
 /** Global functions. */
 final class Functions {
-    static final Set<String> LOOKUPS = Set.of("lookup", "query", "q");
     static final Set<String> UNSUPPORTED = Set.of("now", "cycler", "lipsum", "super", "caller");
 
     private Functions() {}
@@ -23,8 +22,7 @@ final class Functions {
             case "namespace" -> arguments -> new Members.Namespace(dict(arguments));
             case "joiner" -> Functions::joiner;
             case "undef" -> arguments -> new Py.Undefined(arguments.string("hint", "undef()"));
-            case "lookup" -> arguments -> Lookups.call(arguments, false);
-            case "query", "q" -> arguments -> Lookups.call(arguments, true);
+
             default -> null;
         };
         return Optional.ofNullable(function);

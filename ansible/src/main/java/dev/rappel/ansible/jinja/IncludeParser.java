@@ -11,7 +11,7 @@ import java.util.Optional;
 
 /** Compiles the statements that load other templates, which have the syntax of the template that loads them. */
 record IncludeParser(Tokens tokens, References references, ExpressionParser expressions, Syntax syntax) {
-    StatementParser.Statement include() {
+    Statement include() {
         Expr names = expressions.expression();
         boolean optional = tokens.accept("ignore");
         if (optional) {
@@ -20,7 +20,7 @@ record IncludeParser(Tokens tokens, References references, ExpressionParser expr
         boolean withContext = contextModifier(true);
         return (scope, output) -> {
             Object candidates = names.defined(scope);
-            Optional<JinjaTemplate> template = load(candidates, scope.evaluation());
+            Optional<TemplateLoader.Template> template = load(candidates, scope.evaluation());
             if (template.isPresent() || !optional) {
                 scope.evaluation().call(() -> {
                     template.orElseThrow(() -> notFound(candidates)).execute(scope.forTemplate(withContext), output);
@@ -30,7 +30,7 @@ record IncludeParser(Tokens tokens, References references, ExpressionParser expr
         };
     }
 
-    StatementParser.Statement importModule() {
+    Statement importModule() {
         Expr file = expressions.expression();
         tokens.expect("as");
         String name = tokens.expect(Token.Kind.NAME);
@@ -39,7 +39,7 @@ record IncludeParser(Tokens tokens, References references, ExpressionParser expr
         return (scope, _) -> scope.locals().put(name, new Members.Namespace(exports(file, scope, withContext)));
     }
 
-    StatementParser.Statement importNames() {
+    Statement importNames() {
         Expr file = expressions.expression();
         tokens.expect("import");
         Map<String, String> aliases = new LinkedHashMap<>();
@@ -68,16 +68,16 @@ record IncludeParser(Tokens tokens, References references, ExpressionParser expr
     /** Runs a template and returns its public variables and macros. */
     private Map<Object, Object> exports(Expr file, Scope scope, boolean withContext) {
         String name = Py.string(file.defined(scope));
-        JinjaTemplate template = load(name, scope.evaluation()).orElseThrow(() -> notFound(name));
+        TemplateLoader.Template template = load(name, scope.evaluation()).orElseThrow(() -> notFound(name));
         Scope module = scope.forTemplate(withContext);
-        scope.evaluation().call(() -> Output.capture(template::execute, module));
+        scope.evaluation().call(() -> Output.capture(template, module));
         Map<Object, Object> exports = new HashMap<>(module.locals());
         exports.keySet().removeIf(key -> Py.string(key).startsWith("_"));
         return exports;
     }
 
     /** Loads the first template that exists. As in Jinja, a name cannot leave the search path. */
-    private Optional<JinjaTemplate> load(Object names, Evaluation evaluation) {
+    private Optional<TemplateLoader.Template> load(Object names, Evaluation evaluation) {
         for (Object candidate : names instanceof List ? Py.items(names) : List.of(names)) {
             String name = Py.string(candidate);
             if (Arrays.asList(name.split("/", -1)).contains("..") || name.indexOf('\0') >= 0) {

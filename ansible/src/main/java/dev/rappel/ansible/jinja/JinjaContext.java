@@ -11,4 +11,4 @@ import java.util.function.Function;
  * @param environment the environment variables for {@code lookup('env', …)}
  */
 public record JinjaContext(
-        Function<String, Binding> variables, LocalFiles files, Function<String, Optional<String>> environment) {}
+        Function<String, Binding> variables, TemplateLoader files, Function<String, Optional<String>> environment) {}

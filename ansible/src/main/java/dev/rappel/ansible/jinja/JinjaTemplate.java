@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /** A compiled template, expression or condition with the semantics of ansible-core 2.19. It is thread-safe. */
-public final class JinjaTemplate {
+public final class JinjaTemplate implements TemplateLoader.Template {
     /** Where the text comes from, which decides how it is parsed and what it returns. */
     public enum Kind {
         /** An expression without braces. */
@@ -27,7 +27,7 @@ public final class JinjaTemplate {
     private final SourceSpan span;
 
     private final References references = new References();
-    private final StatementParser.Statement body;
+    private final Statement body;
     private final String newline;
     private final int trailingNewlines;
 
@@ -104,9 +104,10 @@ public final class JinjaTemplate {
                 kind != Kind.FILE);
     }
 
-    /** Returns the output with its own type, and with the trailing newlines of the source if it is a string. */
-    Object value(Evaluation evaluation) {
-        Object result = evaluation.reveal(Output.capture(this::execute, Scope.of(evaluation)));
+    @Override
+    public Object value(Evaluation evaluation) {
+        Object result = evaluation.reveal(Output.capture(
+                this, Scope.of(evaluation, name -> Functions.find(name).or(() -> Lookups.function(name)))));
         return switch (result) {
             case String text -> restoreNewlines(text);
             case Value.Text text -> restoreNewlines(text.text());
@@ -114,7 +115,8 @@ public final class JinjaTemplate {
         };
     }
 
-    String text(Evaluation evaluation) {
+    @Override
+    public String text(Evaluation evaluation) {
         Object result = value(evaluation);
         if (result == Py.Constant.NO_ELSE) {
             throw JinjaException.missingElse().at(span);
@@ -122,7 +124,8 @@ public final class JinjaTemplate {
         return result == Py.Constant.NONE ? "" : Output.print(result, evaluation);
     }
 
-    void execute(Scope scope, Output output) {
+    @Override
+    public void execute(Scope scope, Output output) {
         if (span.source().isDecrypted() && kind == Kind.FILE) {
             scope.evaluation().markSecret();
         }

@@ -1,5 +1,6 @@
 package dev.rappel.ansible.jinja;
 
+import dev.rappel.engine.inventory.VaultDetector;
 import dev.rappel.engine.text.DiagnosticCollector;
 import dev.rappel.engine.text.SourceSpan;
 import dev.rappel.engine.text.SourceText;
@@ -13,18 +14,14 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.FileTime;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.Stream;
 
 /** Finds, reads and renders files on the controller. It is thread-safe, and reads a file again once it has changed. */
-public final class LocalFiles {
-    static final String VAULT_HEADER = "$ANSIBLE_VAULT;";
-
+public final class LocalFiles implements TemplateLoader {
     private record Content(FileTime modified, long size, SourceText source) {}
 
     private record TemplateKey(SourceText source, Syntax syntax, boolean included) {}
@@ -35,25 +32,6 @@ public final class LocalFiles {
 
     public LocalFiles(Vault vault) {
         this.vault = vault;
-    }
-
-    /**
-     * Searches each directory, first in its subdirectory and then directly.
-     *
-     * @param searchPath ends with the playbook's directory
-     */
-    public static Optional<Path> find(List<Path> searchPath, String subdirectory, String name) {
-        if (name.indexOf('\0') >= 0) {
-            return Optional.empty();
-        }
-        Stream<Path> candidates = name.startsWith("/") || name.startsWith("~")
-                ? Stream.of(
-                        Path.of(PathFilters.expandHome(name)).toAbsolutePath().normalize())
-                : searchPath.stream()
-                        .map(directory -> directory.toAbsolutePath().normalize())
-                        .flatMap(directory -> Stream.of(directory.resolve(subdirectory), directory))
-                        .map(directory -> directory.resolve(name));
-        return candidates.filter(Files::exists).findFirst();
     }
 
     /** Returns the text of a file, as a secret if it is encrypted. */
@@ -91,13 +69,15 @@ public final class LocalFiles {
         return Set.copyOf(contents.keySet());
     }
 
-    Value text(Path file) {
+    @Override
+    public Value text(Path file) {
         SourceText source = read(file);
         Value text = new Value.Text(source.text());
         return source.isDecrypted() ? new Value.Secret(text) : text;
     }
 
-    JinjaTemplate compile(Path file, Syntax syntax, boolean included) {
+    @Override
+    public JinjaTemplate compile(Path file, Syntax syntax, boolean included) {
         SourceText source = read(file);
         return templates.computeIfAbsent(
                 new TemplateKey(source, syntax, included),
@@ -137,7 +117,7 @@ public final class LocalFiles {
     }
 
     private SourceText decrypt(Path file, String text) {
-        if (!text.startsWith(VAULT_HEADER)) {
+        if (!text.startsWith(VaultDetector.HEADER)) {
             return new SourceText(file.toString(), text);
         }
         return SourceText.decrypted(

@@ -2,10 +2,14 @@ package dev.rappel.ansible.jinja;
 
 import dev.rappel.engine.text.SourceSpan;
 import dev.rappel.engine.value.Value;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** The lookup plugins. Those that run commands, write files or use the network are not supported. */
 public final class Lookups {
@@ -28,6 +32,34 @@ public final class Lookups {
     }
 
     private Lookups() {}
+
+    /**
+     * Searches each directory, first in its subdirectory and then directly.
+     *
+     * @param searchPath ends with the playbook's directory
+     */
+    public static Optional<Path> findFile(List<Path> searchPath, String subdirectory, String name) {
+        if (name.indexOf('\0') >= 0) {
+            return Optional.empty();
+        }
+        Stream<Path> candidates = name.startsWith("/") || name.startsWith("~")
+                ? Stream.of(
+                        Path.of(PathFilters.expandHome(name)).toAbsolutePath().normalize())
+                : searchPath.stream()
+                        .map(directory -> directory.toAbsolutePath().normalize())
+                        .flatMap(directory -> Stream.of(directory.resolve(subdirectory), directory))
+                        .map(directory -> directory.resolve(name));
+        return candidates.filter(Files::exists).findFirst();
+    }
+
+    /** Returns the global function of this name if it runs a lookup. */
+    static Optional<Py.Callable> function(String name) {
+        return switch (name) {
+            case "lookup" -> Optional.of(arguments -> call(arguments, false));
+            case "query", "q" -> Optional.of(arguments -> call(arguments, true));
+            default -> Optional.empty();
+        };
+    }
 
     public static boolean isSupported(String plugin) {
         return PLUGINS.containsKey(Plugins.shortName(plugin));
@@ -53,8 +85,7 @@ public final class Lookups {
                 : items;
     }
 
-    /** Implements {@code lookup} and {@code query}. */
-    static Object call(Arguments arguments, boolean query) {
+    private static Object call(Arguments arguments, boolean query) {
         Lookup lookup = find(arguments.string("plugin"));
         boolean wantList = arguments.keywordFlag("wantlist") || query;
         boolean strict = !Set.of("ignore", "warn").contains(Printer.str(arguments.keyword("errors", "strict")));

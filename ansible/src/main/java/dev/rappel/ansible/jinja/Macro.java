@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Map;
 
 /** A macro with the scope in which it was defined. */
-record Macro(List<String> parameters, Map<String, Expr> defaults, StatementParser.Statement body, Scope closure)
+record Macro(List<String> parameters, Map<String, Expr> defaults, Statement body, Scope closure)
         implements Py.Callable {
     @Override
     public Object call(Arguments arguments) {

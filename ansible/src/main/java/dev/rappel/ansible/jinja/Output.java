@@ -18,7 +18,7 @@ final class Output {
         this.evaluation = evaluation;
     }
 
-    static Object capture(StatementParser.Statement block, Scope scope) {
+    static Object capture(Statement block, Scope scope) {
         Output output = new Output(scope.evaluation());
         block.execute(scope, output);
         return switch (output.items.size()) {

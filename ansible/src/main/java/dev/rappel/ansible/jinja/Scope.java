@@ -2,29 +2,37 @@ package dev.rappel.ansible.jinja;
 
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** The local variables of a template, a loop iteration or a macro call. */
 final class Scope {
     private final Evaluation evaluation;
+    private final Function<String, Optional<Object>> globals;
     private final Map<String, Object> locals = new HashMap<>();
     private final Function<String, Object> outer;
     private final @Nullable Scope top;
 
-    private Scope(Evaluation evaluation, Function<String, Object> outer, @Nullable Scope top) {
+    private Scope(
+            Evaluation evaluation,
+            Function<String, Optional<Object>> globals,
+            Function<String, Object> outer,
+            @Nullable Scope top) {
         this.evaluation = evaluation;
+        this.globals = globals;
         this.outer = outer;
         this.top = top;
     }
 
-    /** Returns the top scope of a template that sees the context's variables. */
-    static Scope of(Evaluation evaluation) {
+    /** Returns the top scope of a template that sees the context's variables, and then the global functions. */
+    static Scope of(Evaluation evaluation, Function<String, Optional<Object>> globals) {
         return new Scope(
                 evaluation,
+                globals,
                 name -> {
                     Object value = evaluation.variable(name);
-                    return value instanceof Py.Undefined ? Functions.find(name).orElse(value) : value;
+                    return value instanceof Py.Undefined ? globals.apply(name).orElse(value) : value;
                 },
                 null);
     }
@@ -33,12 +41,13 @@ final class Scope {
     Scope forTemplate(boolean withContext) {
         return new Scope(
                 evaluation,
-                withContext ? this::find : name -> Functions.find(name).orElse(new Py.Undefined(name)),
+                globals,
+                withContext ? this::find : name -> globals.apply(name).orElse(new Py.Undefined(name)),
                 null);
     }
 
     Scope child() {
-        return new Scope(evaluation, this::find, top());
+        return new Scope(evaluation, globals, this::find, top());
     }
 
     Scope top() {

@@ -13,11 +13,6 @@ import java.util.stream.Stream;
 
 /** Compiles text and statements. */
 final class StatementParser {
-    @FunctionalInterface
-    interface Statement {
-        void execute(Scope scope, Output output);
-    }
-
     /** The local variable for the output of a filtered body; templates cannot spell it. */
     private static final String CAPTURED = "<body>";
 

@@ -42,7 +42,8 @@ final class TemplateFiles {
                 default -> overrides.put(name, value);
             }
         });
-        JinjaTemplate template = evaluation.context().files().compile(file, Syntax.DEFAULT.with(overrides), false);
+        TemplateLoader.Template template =
+                evaluation.context().files().compile(file, Syntax.DEFAULT.with(overrides), false);
         List<Path> includePath = withTemplateDirectories(
                         Stream.concat(evaluation.searchPath().stream(), directoryOf(file)))
                 .toList();
@@ -65,7 +66,7 @@ final class TemplateFiles {
             variables.put("template_path", term);
             variables.put("template_destpath", Py.Constant.NONE);
             extra.forEach((name, value) -> variables.put(Py.string(name), value));
-            JinjaTemplate template = evaluation.context().files().compile(file, syntax, false);
+            TemplateLoader.Template template = evaluation.context().files().compile(file, syntax, false);
             List<Path> includePath = Stream.concat(
                             directoryOf(file), withTemplateDirectories(evaluation.searchPath().stream()))
                     .toList();

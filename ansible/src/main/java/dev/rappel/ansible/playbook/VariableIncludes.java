@@ -1,7 +1,7 @@
 package dev.rappel.ansible.playbook;
 
 import dev.rappel.ansible.jinja.Binding;
-import dev.rappel.ansible.jinja.LocalFiles;
+import dev.rappel.ansible.jinja.Lookups;
 import dev.rappel.ansible.task.Action;
 import dev.rappel.ansible.task.Nodes;
 import dev.rappel.ansible.task.Refusal;
@@ -86,7 +86,7 @@ record VariableIncludes(TaskExpander expander) {
     /** Returns the first of one or more names that is a variable file. */
     static Optional<Path> find(List<String> names, List<Path> searchPath) {
         return names.stream()
-                .flatMap(name -> LocalFiles.find(searchPath, "vars", name).stream())
+                .flatMap(name -> Lookups.findFile(searchPath, "vars", name).stream())
                 .findFirst();
     }
 

@@ -2,6 +2,7 @@ package dev.rappel.ansible.task;
 
 import dev.rappel.ansible.jinja.Binding;
 import dev.rappel.ansible.jinja.LocalFiles;
+import dev.rappel.ansible.jinja.Lookups;
 import dev.rappel.ansible.vars.Evaluable;
 import dev.rappel.ansible.vars.HostScope;
 import dev.rappel.engine.inventory.VaultDetector;
@@ -51,7 +52,7 @@ public final class LocalSource {
                     }
                     try {
                         List<Path> searchPath = searchPath(scope);
-                        Path file = LocalFiles.find(searchPath, subdirectory, text)
+                        Path file = Lookups.findFile(searchPath, subdirectory, text)
                                 .orElseGet(() -> searchPath
                                         .getFirst()
                                         .resolve(subdirectory)
@@ -76,7 +77,7 @@ public final class LocalSource {
                                         + "does not exist",
                                 span));
                     }
-                    LocalFiles files = scope.context().files();
+                    LocalFiles files = scope.files();
                     Binding result =
                             files.render(Path.of(text), scope.context(), ((Value.MapValue) given).fields(), span);
                     if (result instanceof Binding.Unknown) {
@@ -94,7 +95,7 @@ public final class LocalSource {
                     return plain instanceof Value.Text(String text)
                                     && !Coercion.truth(remote).orElse(false)
                                     && VaultDetector.isEncrypted(Path.of(text))
-                            ? scope.context().files().text(Path.of(text), span)
+                            ? scope.files().text(Path.of(text), span)
                             : new Binding.Known(new Value.Nothing());
                 })
                 .evaluate(scope));

@@ -4,6 +4,7 @@ import dev.rappel.ansible.jinja.Binding;
 import dev.rappel.ansible.jinja.JinjaContext;
 import dev.rappel.ansible.jinja.JinjaErrorCode;
 import dev.rappel.ansible.jinja.JinjaTemplate;
+import dev.rappel.ansible.jinja.LocalFiles;
 import dev.rappel.engine.inventory.Host;
 import dev.rappel.engine.inventory.InventoryVariable;
 import dev.rappel.engine.inventory.VariableLayers;
@@ -173,7 +174,11 @@ public final class HostScope implements NameBindings {
     }
 
     public JinjaContext context() {
-        return new JinjaContext(this::lookup, play().playbook().files(), this::environment);
+        return new JinjaContext(this::lookup, files(), this::environment);
+    }
+
+    public LocalFiles files() {
+        return play().playbook().files();
     }
 
     private Optional<String> environment(String name) {

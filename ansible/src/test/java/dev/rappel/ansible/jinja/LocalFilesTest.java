@@ -13,6 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -22,7 +23,9 @@ final class LocalFilesTest {
     Path root;
 
     private final Map<String, Binding> variables = new HashMap<>();
-    private final JinjaContext context = Templates.context(variables);
+    private final LocalFiles files = new LocalFiles(new Vault(List.of()));
+    private final JinjaContext context =
+            new JinjaContext(Templates.context(variables).variables(), files, _ -> Optional.empty());
 
     @BeforeEach
     void setSearchPath() {
@@ -36,8 +39,8 @@ final class LocalFilesTest {
     }
 
     private Binding render(String text, Map<String, Value> options) throws IOException {
-        return context.files()
-                .render(write("role/templates/main.j2", text), context, new LinkedHashMap<>(options), Templates.SPAN);
+        return files.render(
+                write("role/templates/main.j2", text), context, new LinkedHashMap<>(options), Templates.SPAN);
     }
 
     private Binding evaluate(String expression) {
@@ -48,7 +51,7 @@ final class LocalFilesTest {
     void the_search_prefers_the_role_and_the_subdirectory() throws IOException {
         for (String name : List.of("a", "files/a", "role/a", "role/files/a")) {
             Path file = write(name, "");
-            assertThat(LocalFiles.find(List.of(root.resolve("role"), root), "files", "a"))
+            assertThat(Lookups.findFile(List.of(root.resolve("role"), root), "files", "a"))
                     .contains(file);
         }
     }
@@ -65,7 +68,7 @@ final class LocalFilesTest {
                 {{ lib.m() }}{{ seen() }}
                 """;
         assertThat(render(text, Map.of())).isEqualTo(Templates.text("# Ansible managed\n<1><2>-V\n"));
-        assertThat(context.files().used()).hasSize(3);
+        assertThat(files.used()).hasSize(3);
     }
 
     @Test
@@ -135,6 +138,6 @@ final class LocalFilesTest {
                         new LinkedHashMap<>(),
                         Templates.SPAN))
                 .isEqualTo(new Binding.Known(new Value.Secret(new Value.Text("a2"))));
-        assertThat(context.files().text(file, Templates.SPAN)).isInstanceOf(Binding.Failed.class);
+        assertThat(files.text(file, Templates.SPAN)).isInstanceOf(Binding.Failed.class);
     }
 }

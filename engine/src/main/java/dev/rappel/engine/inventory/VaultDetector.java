@@ -20,7 +20,7 @@ import java.util.Optional;
 /** Detects files and values encrypted with ansible-vault. */
 public final class VaultDetector {
     /** The beginning of encrypted files and values. */
-    static final String HEADER = "$ANSIBLE_VAULT;";
+    public static final String HEADER = "$ANSIBLE_VAULT;";
 
     private VaultDetector() {}
 

@@ -5,7 +5,6 @@ import dev.rappel.engine.event.EventListener;
 import dev.rappel.engine.event.ForwardingListener;
 import dev.rappel.engine.plan.ValueJson;
 import dev.rappel.engine.text.KnownSecrets;
-import dev.rappel.engine.value.UntypedDecoder;
 import dev.rappel.engine.value.Value;
 import java.time.Instant;
 import java.util.HashMap;
@@ -74,17 +73,6 @@ public final class AdHocResultView extends ForwardingListener {
                     .filter(part -> !part.isEmpty())
                     .collect(Collectors.joining("\n"));
         }
-        return json.write(UntypedDecoder.map(result, AdHocResultView::plain)).toPrettyString();
-    }
-
-    /** Converts a value that JSON would show with a type tag. */
-    private static Value plain(Value leaf) {
-        return switch (leaf) {
-            case Value.Int(long number, String _) -> new Value.Int(number);
-            case Value.Bool(boolean truth, String _) -> new Value.Bool(truth);
-            case Value.Scalar scalar -> new Value.Text(scalar.written());
-            case Value.Secret _ -> new Value.Text(Value.Secret.MASK);
-            default -> leaf;
-        };
+        return json.display(result);
     }
 }
