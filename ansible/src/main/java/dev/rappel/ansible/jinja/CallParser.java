@@ -1,5 +1,13 @@
 package dev.rappel.ansible.jinja;
 
+import dev.rappel.ansible.jinja.filter.Plugins;
+import dev.rappel.ansible.jinja.lookup.Lookups;
+import dev.rappel.ansible.jinja.runtime.Arguments;
+import dev.rappel.ansible.jinja.runtime.Evaluation;
+import dev.rappel.ansible.jinja.runtime.Functions;
+import dev.rappel.ansible.jinja.runtime.JinjaException;
+import dev.rappel.ansible.jinja.runtime.Py;
+import dev.rappel.ansible.jinja.runtime.Scope;
 import dev.rappel.engine.text.SourceSpan;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -1,5 +1,9 @@
 package dev.rappel.ansible.jinja;
 
+import dev.rappel.ansible.jinja.runtime.Evaluation;
+import dev.rappel.ansible.jinja.runtime.JinjaException;
+import dev.rappel.ansible.jinja.runtime.Py;
+import dev.rappel.ansible.jinja.runtime.Scope;
 import dev.rappel.engine.text.SourceSpan;
 import java.nio.file.InvalidPathException;
 import java.util.function.Function;

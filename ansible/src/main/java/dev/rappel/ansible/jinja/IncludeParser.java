@@ -1,5 +1,15 @@
 package dev.rappel.ansible.jinja;
 
+import dev.rappel.ansible.jinja.runtime.Evaluation;
+import dev.rappel.ansible.jinja.runtime.JinjaException;
+import dev.rappel.ansible.jinja.runtime.Members;
+import dev.rappel.ansible.jinja.runtime.Output;
+import dev.rappel.ansible.jinja.runtime.Printer;
+import dev.rappel.ansible.jinja.runtime.Py;
+import dev.rappel.ansible.jinja.runtime.Scope;
+import dev.rappel.ansible.jinja.runtime.Statement;
+import dev.rappel.ansible.jinja.runtime.Syntax;
+import dev.rappel.ansible.jinja.runtime.TemplateLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;

@@ -1,5 +1,9 @@
 package dev.rappel.ansible.jinja;
 
+import dev.rappel.ansible.jinja.runtime.Binding;
+import dev.rappel.ansible.jinja.runtime.Evaluation;
+import dev.rappel.ansible.jinja.runtime.JinjaContext;
+import dev.rappel.ansible.jinja.runtime.JinjaException;
 import dev.rappel.engine.inventory.InventoryTemplates;
 import dev.rappel.engine.text.DiagnosticCollector;
 import dev.rappel.engine.text.SourceSpan;

@@ -1,5 +1,18 @@
 package dev.rappel.ansible.jinja;
 
+import dev.rappel.ansible.jinja.lookup.Lookups;
+import dev.rappel.ansible.jinja.runtime.Binding;
+import dev.rappel.ansible.jinja.runtime.Evaluation;
+import dev.rappel.ansible.jinja.runtime.Functions;
+import dev.rappel.ansible.jinja.runtime.JinjaContext;
+import dev.rappel.ansible.jinja.runtime.JinjaException;
+import dev.rappel.ansible.jinja.runtime.Output;
+import dev.rappel.ansible.jinja.runtime.Py;
+import dev.rappel.ansible.jinja.runtime.Scope;
+import dev.rappel.ansible.jinja.runtime.Statement;
+import dev.rappel.ansible.jinja.runtime.Strings;
+import dev.rappel.ansible.jinja.runtime.Syntax;
+import dev.rappel.ansible.jinja.runtime.TemplateLoader;
 import dev.rappel.engine.text.Diagnostic;
 import dev.rappel.engine.text.DiagnosticCollector;
 import dev.rappel.engine.text.SourceSpan;

@@ -1,5 +1,8 @@
 package dev.rappel.ansible.jinja;
 
+import dev.rappel.ansible.jinja.runtime.JinjaException;
+import dev.rappel.ansible.jinja.runtime.Strings;
+import dev.rappel.ansible.jinja.runtime.Syntax;
 import dev.rappel.engine.value.EmbeddedPosition;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -1,5 +1,13 @@
 package dev.rappel.ansible.jinja;
 
+import dev.rappel.ansible.jinja.lookup.TemplateFiles;
+import dev.rappel.ansible.jinja.runtime.Binding;
+import dev.rappel.ansible.jinja.runtime.Budget;
+import dev.rappel.ansible.jinja.runtime.Evaluation;
+import dev.rappel.ansible.jinja.runtime.JinjaContext;
+import dev.rappel.ansible.jinja.runtime.JinjaException;
+import dev.rappel.ansible.jinja.runtime.Syntax;
+import dev.rappel.ansible.jinja.runtime.TemplateLoader;
 import dev.rappel.engine.inventory.VaultDetector;
 import dev.rappel.engine.text.DiagnosticCollector;
 import dev.rappel.engine.text.SourceSpan;

@@ -1,5 +1,10 @@
 package dev.rappel.ansible.jinja;
 
+import dev.rappel.ansible.jinja.runtime.Arguments;
+import dev.rappel.ansible.jinja.runtime.Output;
+import dev.rappel.ansible.jinja.runtime.Py;
+import dev.rappel.ansible.jinja.runtime.Scope;
+import dev.rappel.ansible.jinja.runtime.Statement;
 import java.util.List;
 import java.util.Map;
 

@@ -1,5 +1,6 @@
 package dev.rappel.ansible.jinja;
 
+import dev.rappel.ansible.jinja.runtime.JinjaException;
 import dev.rappel.engine.text.Diagnostic;
 import dev.rappel.engine.text.SourceSpan;
 import java.util.ArrayList;

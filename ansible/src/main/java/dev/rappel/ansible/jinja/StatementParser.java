@@ -1,5 +1,13 @@
 package dev.rappel.ansible.jinja;
 
+import dev.rappel.ansible.jinja.runtime.JinjaException;
+import dev.rappel.ansible.jinja.runtime.Loop;
+import dev.rappel.ansible.jinja.runtime.Members;
+import dev.rappel.ansible.jinja.runtime.Output;
+import dev.rappel.ansible.jinja.runtime.Py;
+import dev.rappel.ansible.jinja.runtime.Scope;
+import dev.rappel.ansible.jinja.runtime.Statement;
+import dev.rappel.ansible.jinja.runtime.Syntax;
 import dev.rappel.engine.text.SourceSpan;
 import java.util.ArrayList;
 import java.util.Arrays;

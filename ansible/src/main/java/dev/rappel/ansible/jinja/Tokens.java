@@ -1,5 +1,7 @@
 package dev.rappel.ansible.jinja;
 
+import dev.rappel.ansible.jinja.runtime.Budget;
+import dev.rappel.ansible.jinja.runtime.JinjaException;
 import java.util.List;
 import java.util.function.Supplier;
 

@@ -1,4 +1,7 @@
-/** A Jinja interpreter that follows ansible-core 2.19 and refuses what it does not implement. */
+/**
+ * A Jinja interpreter that follows ansible-core 2.19 and refuses what it does not implement. This package parses
+ * templates; the subpackages, which must not depend on it, evaluate them. Must not depend on playbooks or modules.
+ */
 @NullMarked
 package dev.rappel.ansible.jinja;
 

@@ -1,6 +1,6 @@
 package dev.rappel.ansible.playbook;
 
-import dev.rappel.ansible.jinja.Binding;
+import dev.rappel.ansible.jinja.runtime.Binding;
 import dev.rappel.ansible.task.Keywords;
 import dev.rappel.ansible.task.Nodes;
 import dev.rappel.ansible.task.TaskContext;

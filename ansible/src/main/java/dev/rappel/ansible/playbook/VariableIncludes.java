@@ -1,7 +1,7 @@
 package dev.rappel.ansible.playbook;
 
-import dev.rappel.ansible.jinja.Binding;
-import dev.rappel.ansible.jinja.Lookups;
+import dev.rappel.ansible.jinja.lookup.Lookups;
+import dev.rappel.ansible.jinja.runtime.Binding;
 import dev.rappel.ansible.task.Action;
 import dev.rappel.ansible.task.Nodes;
 import dev.rappel.ansible.task.Refusal;

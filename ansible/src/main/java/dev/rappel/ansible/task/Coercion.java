@@ -1,7 +1,7 @@
 package dev.rappel.ansible.task;
 
-import dev.rappel.ansible.jinja.Binding;
 import dev.rappel.ansible.jinja.JinjaTemplate;
+import dev.rappel.ansible.jinja.runtime.Binding;
 import dev.rappel.ansible.vars.Evaluable;
 import dev.rappel.ansible.vars.HostScope;
 import dev.rappel.ansible.vars.Templates;

@@ -1,8 +1,8 @@
 package dev.rappel.ansible.task;
 
-import dev.rappel.ansible.jinja.Binding;
-import dev.rappel.ansible.jinja.JinjaErrorCode;
-import dev.rappel.ansible.jinja.Lookups;
+import dev.rappel.ansible.jinja.lookup.Lookups;
+import dev.rappel.ansible.jinja.runtime.Binding;
+import dev.rappel.ansible.jinja.runtime.JinjaErrorCode;
 import dev.rappel.ansible.vars.AnsibleErrorCode;
 import dev.rappel.ansible.vars.Evaluable;
 import dev.rappel.ansible.vars.HostScope;

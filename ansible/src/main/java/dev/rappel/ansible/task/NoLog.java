@@ -1,6 +1,6 @@
 package dev.rappel.ansible.task;
 
-import dev.rappel.ansible.jinja.Binding;
+import dev.rappel.ansible.jinja.runtime.Binding;
 import dev.rappel.ansible.vars.Evaluable;
 import dev.rappel.ansible.vars.HostScope;
 import dev.rappel.engine.value.Value;

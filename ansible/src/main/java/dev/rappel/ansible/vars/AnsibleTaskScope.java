@@ -1,6 +1,6 @@
 package dev.rappel.ansible.vars;
 
-import dev.rappel.ansible.jinja.JinjaErrorCode;
+import dev.rappel.ansible.jinja.runtime.JinjaErrorCode;
 import dev.rappel.engine.inventory.Host;
 import dev.rappel.engine.playbook.model.TaskScope;
 import dev.rappel.engine.text.Diagnostic;

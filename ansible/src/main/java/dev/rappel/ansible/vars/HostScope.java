@@ -1,10 +1,10 @@
 package dev.rappel.ansible.vars;
 
-import dev.rappel.ansible.jinja.Binding;
-import dev.rappel.ansible.jinja.JinjaContext;
-import dev.rappel.ansible.jinja.JinjaErrorCode;
 import dev.rappel.ansible.jinja.JinjaTemplate;
 import dev.rappel.ansible.jinja.LocalFiles;
+import dev.rappel.ansible.jinja.runtime.Binding;
+import dev.rappel.ansible.jinja.runtime.JinjaContext;
+import dev.rappel.ansible.jinja.runtime.JinjaErrorCode;
 import dev.rappel.engine.inventory.Host;
 import dev.rappel.engine.inventory.InventoryVariable;
 import dev.rappel.engine.inventory.VariableLayers;

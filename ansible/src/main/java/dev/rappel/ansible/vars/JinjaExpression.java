@@ -1,7 +1,7 @@
 package dev.rappel.ansible.vars;
 
-import dev.rappel.ansible.jinja.Binding;
-import dev.rappel.ansible.jinja.JinjaErrorCode;
+import dev.rappel.ansible.jinja.runtime.Binding;
+import dev.rappel.ansible.jinja.runtime.JinjaErrorCode;
 import dev.rappel.engine.expr.Expression;
 import dev.rappel.engine.playbook.model.PlaybookErrorCode;
 import dev.rappel.engine.playbook.model.TemplatedValue;

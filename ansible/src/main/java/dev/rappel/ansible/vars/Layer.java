@@ -1,6 +1,6 @@
 package dev.rappel.ansible.vars;
 
-import dev.rappel.ansible.jinja.Binding;
+import dev.rappel.ansible.jinja.runtime.Binding;
 import dev.rappel.engine.inventory.InventoryVariable;
 import dev.rappel.engine.value.Value;
 import java.util.Collection;

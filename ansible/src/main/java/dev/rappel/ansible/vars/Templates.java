@@ -1,7 +1,7 @@
 package dev.rappel.ansible.vars;
 
-import dev.rappel.ansible.jinja.Binding;
 import dev.rappel.ansible.jinja.JinjaTemplate;
+import dev.rappel.ansible.jinja.runtime.Binding;
 import dev.rappel.engine.inventory.InventoryErrorCode;
 import dev.rappel.engine.inventory.InventoryVariable;
 import dev.rappel.engine.text.Diagnostic;

@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.rappel.ansible.jinja.runtime.Binding;
+import dev.rappel.ansible.jinja.runtime.JinjaContext;
+import dev.rappel.ansible.jinja.runtime.ResultExporter;
 import dev.rappel.engine.value.Value;
 import java.io.IOException;
 import java.io.InputStream;

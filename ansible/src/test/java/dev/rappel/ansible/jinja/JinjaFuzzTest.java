@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.code_intelligence.jazzer.api.FuzzedDataProvider;
 import com.code_intelligence.jazzer.junit.FuzzTest;
+import dev.rappel.ansible.jinja.runtime.Binding;
 import dev.rappel.engine.text.Diagnostic;
 import java.util.Map;
 

@@ -2,6 +2,9 @@ package dev.rappel.ansible.jinja;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rappel.ansible.jinja.lookup.Lookups;
+import dev.rappel.ansible.jinja.runtime.Binding;
+import dev.rappel.ansible.jinja.runtime.JinjaContext;
 import dev.rappel.engine.value.Value;
 import dev.rappel.engine.value.Vault;
 import java.io.IOException;

@@ -1,6 +1,6 @@
 package dev.rappel.cli.command;
 
-import dev.rappel.ansible.jinja.JinjaErrorCode;
+import dev.rappel.ansible.jinja.runtime.JinjaErrorCode;
 import dev.rappel.cli.help.Examples;
 import dev.rappel.cli.help.OptionGroup;
 import dev.rappel.cli.help.OptionGroup.Heading;

@@ -54,6 +54,14 @@ final class PackageBoundariesTest {
                     + " StartupPlacesCheck Supervisor UnreadableWalEntries V2KeysCheck VersionChangeCheck");
 
     @ArchTest
+    static final ArchRule jinja =
+            boundary("ansible.jinja", "Binding JinjaContext JinjaErrorCode JinjaTemplate LocalFiles Lookups");
+
+    @ArchTest
+    static final ArchRule ansible_is_free_of_cycles =
+            slices().matching("dev.rappel.ansible.(**)").should().beFreeOfCycles();
+
+    @ArchTest
     static final ArchRule cli = boundary("cli", "");
 
     /** @param exported simple names, separated by spaces; each includes its nested types */

@@ -1,7 +1,0 @@
-package dev.rappel.ansible.jinja;
-
-/** Compiled text or a compiled statement. */
-@FunctionalInterface
-public interface Statement {
-    void execute(Scope scope, Output output);
-}

@@ -1,0 +1,113 @@
+package dev.rappel.ansible.jinja.filter;
+
+import dev.rappel.ansible.jinja.runtime.Arguments;
+import dev.rappel.ansible.jinja.runtime.Evaluation;
+import dev.rappel.ansible.jinja.runtime.JinjaException;
+import dev.rappel.ansible.jinja.runtime.Printer;
+import dev.rappel.ansible.jinja.runtime.Py;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** Finds filters and tests by name, and decides how they treat undefined input. */
+public final class Plugins {
+    @FunctionalInterface
+    public interface Plugin {
+        Object apply(Object input, Arguments arguments);
+    }
+
+    private static final Set<String> READ_AS_WRITTEN = Set.of("string", "lower", "upper", "trim");
+    private static final Map<String, Plugin> FILTERS = new HashMap<>();
+    private static final Map<String, Plugin> TESTS = new HashMap<>();
+
+    static {
+        ScalarFilters.register(FILTERS);
+        TextFilters.register(FILTERS);
+        ListFilters.register(FILTERS);
+        SetFilters.register(FILTERS);
+        DictFilters.register(FILTERS);
+        EncodingFilters.register(FILTERS);
+        JsonFilters.register(FILTERS);
+        YamlFilters.register(FILTERS);
+        UrlFilters.register(FILTERS);
+        SizeFilters.register(FILTERS);
+        RandomFilters.register(FILTERS);
+        PathFilters.register(FILTERS, TESTS);
+        AddressFilters.register(FILTERS);
+        Regexes.register(FILTERS, TESTS);
+        Versions.register(FILTERS, TESTS);
+        ValueTests.register(TESTS);
+    }
+
+    private Plugins() {}
+
+    public static String shortName(String name) {
+        return name.replaceFirst("^ansible\\.(builtin|legacy)\\.", "");
+    }
+
+    public static Optional<Plugin> findFilter(String qualifiedName) {
+        String name = shortName(qualifiedName);
+        Optional<Plugin> found = switch (name) {
+            case "default", "d" -> Optional.of(Plugins::applyDefault);
+            case "mandatory" -> Optional.of(Plugins::requireDefined);
+            default ->
+                Optional.ofNullable(FILTERS.get(name))
+                        .map(filter -> onDefinedInput(filter, READ_AS_WRITTEN.contains(name)));
+        };
+        return found.map(filter -> (input, arguments) -> arguments.invoke(_ -> {
+            Object result = filter.apply(input, arguments);
+            return result instanceof Py.Range ? Py.items(result) : result;
+        }));
+    }
+
+    public static Optional<Plugin> findTest(String qualifiedName) {
+        String name = shortName(qualifiedName);
+        Optional<Plugin> found = switch (name) {
+            case "defined" -> Optional.of((input, _) -> isDefined(input));
+            case "undefined" -> Optional.of((input, _) -> !isDefined(input));
+            default ->
+                Optional.ofNullable(TESTS.get(name))
+                        .map(test -> (input, arguments) -> test.apply(arguments.read(input), arguments));
+        };
+        return found.map(test -> (input, arguments) -> arguments.invoke(_ -> test.apply(input, arguments)));
+    }
+
+    private static boolean isDefined(Object value) {
+        return !(value instanceof Py.Undefined) && value != Py.Constant.NO_ELSE;
+    }
+
+    private static Plugin onDefinedInput(Plugin filter, boolean asWritten) {
+        return (input, arguments) -> {
+            if (input instanceof Py.Undefined) {
+                arguments.discard();
+                return input;
+            }
+            Evaluation evaluation = arguments.evaluation();
+            Object value = evaluation.isLenient() && asWritten ? evaluation.print(input) : arguments.read(input);
+            return filter.apply(evaluation.budget().charge(evaluation.share(value)), arguments);
+        };
+    }
+
+    private static Object applyDefault(Object input, Arguments arguments) {
+        Object fallback = arguments.optional("default_value").orElse("");
+        if (!(arguments.get("boolean", false) instanceof Boolean replaceFalse)) {
+            throw JinjaException.badValue("the second argument of `default` must be a boolean");
+        }
+        return input instanceof Py.Undefined
+                        || (replaceFalse && !arguments.evaluation().isTrue(input))
+                ? fallback
+                : input;
+    }
+
+    private static Object requireDefined(Object input, Arguments arguments) {
+        Object message = arguments.get("msg", Py.Constant.NONE);
+        if (input instanceof Py.Undefined(String name)) {
+            throw JinjaException.badValue(
+                    message == Py.Constant.NONE
+                            ? "the mandatory variable `" + name + "` is undefined"
+                            : Printer.str(message));
+        }
+        return input;
+    }
+}

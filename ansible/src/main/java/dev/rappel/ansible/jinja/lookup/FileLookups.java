@@ -1,0 +1,57 @@
+package dev.rappel.ansible.jinja.lookup;
+
+import dev.rappel.ansible.jinja.filter.Glob;
+import dev.rappel.ansible.jinja.filter.PathFilters;
+import dev.rappel.ansible.jinja.filter.ScalarFilters;
+import dev.rappel.ansible.jinja.runtime.Arguments;
+import dev.rappel.ansible.jinja.runtime.Evaluation;
+import dev.rappel.ansible.jinja.runtime.JinjaException;
+import dev.rappel.ansible.jinja.runtime.Py;
+import dev.rappel.ansible.jinja.runtime.Strings;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Lookups that read files on the controller. */
+final class FileLookups {
+    private FileLookups() {}
+
+    static List<Object> file(List<Object> terms, Arguments options) {
+        Evaluation evaluation = options.evaluation();
+        boolean left = ScalarFilters.isYes(options.keyword("lstrip", false));
+        boolean right = ScalarFilters.isYes(options.keyword("rstrip", true));
+        return Py.list(terms.stream()
+                .map(term -> evaluation.context().files().text(require("files", term, evaluation)))
+                .map(text -> Strings.strip(Py.string(evaluation.read(text)), Strings::isSpace, left, right)));
+    }
+
+    /** Each pattern takes its matches from the first directory that has any. */
+    static List<Object> fileglob(List<Object> terms, Arguments options) {
+        Evaluation evaluation = options.evaluation();
+        List<Object> matches = new ArrayList<>();
+        for (Object term : terms) {
+            String pattern = Py.string(term);
+            Stream<Path> directories = pattern.contains("/")
+                    ? find("files", PathFilters.dirname(pattern), evaluation).stream()
+                    : evaluation.searchPath().stream().flatMap(base -> Stream.of(base.resolve("files"), base));
+            directories
+                    .map(directory -> Glob.files(directory + "/" + PathFilters.basename(pattern), evaluation.budget()))
+                    .filter(found -> !found.isEmpty())
+                    .findFirst()
+                    .ifPresent(matches::addAll);
+        }
+        return matches;
+    }
+
+    static Path require(String subdirectory, Object term, Evaluation evaluation) {
+        String name = Py.string(term);
+        return find(subdirectory, name, evaluation)
+                .orElseThrow(() -> JinjaException.unreadable("file `" + name + "` not found"));
+    }
+
+    static Optional<Path> find(String subdirectory, String name, Evaluation evaluation) {
+        return Lookups.findFile(evaluation.searchPath(), subdirectory, name);
+    }
+}

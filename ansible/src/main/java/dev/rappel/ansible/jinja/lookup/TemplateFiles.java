@@ -1,0 +1,106 @@
+package dev.rappel.ansible.jinja.lookup;
+
+import dev.rappel.ansible.jinja.filter.EncodingFilters;
+import dev.rappel.ansible.jinja.filter.ScalarFilters;
+import dev.rappel.ansible.jinja.runtime.Arguments;
+import dev.rappel.ansible.jinja.runtime.Binding;
+import dev.rappel.ansible.jinja.runtime.Evaluation;
+import dev.rappel.ansible.jinja.runtime.JinjaException;
+import dev.rappel.ansible.jinja.runtime.Py;
+import dev.rappel.ansible.jinja.runtime.Syntax;
+import dev.rappel.ansible.jinja.runtime.TemplateLoader;
+import dev.rappel.engine.value.Value;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/** Renders template files with the variables and include paths of the {@code template} module and lookup. */
+public final class TemplateFiles {
+    private static final List<String> LOOKUP_OPTIONS = List.of(
+            "variable_start_string",
+            "variable_end_string",
+            "comment_start_string",
+            "comment_end_string",
+            "trim_blocks");
+
+    /** Variables that depend on the controller or the clock. */
+    private static final List<String> UNSUPPORTED_VARIABLES = List.of(
+            "template_host",
+            "template_uid",
+            "template_mtime",
+            "template_run_date",
+            "template_path",
+            "template_destpath");
+
+    private TemplateFiles() {}
+
+    public static Object renderForModule(Path file, Map<String, Value> options, Evaluation evaluation) {
+        Map<String, Object> variables = variables(file, evaluation);
+        Map<String, Object> overrides = new LinkedHashMap<>();
+        options.forEach((name, option) -> {
+            Object value = evaluation.read(option);
+            switch (name) {
+                case "src" -> variables.put("template_path", value);
+                case "dest" -> variables.put("template_destpath", value);
+                case "trim_blocks", "lstrip_blocks" -> overrides.put(name, ScalarFilters.isYes(value));
+                case "newline_sequence" -> overrides.put(name, Syntax.unescapeNewlines(Py.string(value)));
+                case "output_encoding" -> EncodingFilters.requireUtf8(value);
+                default -> overrides.put(name, value);
+            }
+        });
+        TemplateLoader.Template template =
+                evaluation.context().files().compile(file, Syntax.DEFAULT.with(overrides), false);
+        List<Path> includePath = withTemplateDirectories(
+                        Stream.concat(evaluation.searchPath().stream(), directoryOf(file)))
+                .toList();
+        return evaluation.inFile(variables, includePath, () -> template.text(evaluation));
+    }
+
+    static List<Object> lookup(List<Object> terms, Arguments options) {
+        Evaluation evaluation = options.evaluation();
+        Map<Object, Object> extra = Py.dict(options.keyword("template_vars", Map.of()));
+        // Ansible 2.19 accepts these and ignores them.
+        options.keyword("convert_data");
+        options.keyword("jinja2_native");
+        Map<String, Object> overrides = new LinkedHashMap<>();
+        LOOKUP_OPTIONS.forEach(
+                name -> options.keyword(name).ifPresent(value -> overrides.put(name, options.read(value))));
+        Syntax syntax = Syntax.DEFAULT.with(overrides);
+        return Py.list(terms.stream().map(term -> {
+            Path file = FileLookups.require("templates", term, evaluation);
+            Map<String, Object> variables = variables(file, evaluation);
+            variables.put("template_path", term);
+            variables.put("template_destpath", Py.Constant.NONE);
+            extra.forEach((name, value) -> variables.put(Py.string(name), value));
+            TemplateLoader.Template template = evaluation.context().files().compile(file, syntax, false);
+            List<Path> includePath = Stream.concat(
+                            directoryOf(file), withTemplateDirectories(evaluation.searchPath().stream()))
+                    .toList();
+            return evaluation.inFile(variables, includePath, () -> template.value(evaluation));
+        }));
+    }
+
+    private static Map<String, Object> variables(Path file, Evaluation evaluation) {
+        Map<String, Object> variables = new HashMap<>();
+        UNSUPPORTED_VARIABLES.forEach(name -> variables.put(name, new Evaluation.Pending(() -> {
+            throw JinjaException.unsupported("the variable `" + name + "`");
+        })));
+        variables.put("template_fullpath", file.toAbsolutePath().toString());
+        variables.put("ansible_managed", new Evaluation.Pending(() -> {
+            Binding given = evaluation.context().variables().apply("ansible_managed");
+            return given instanceof Binding.Undefined ? new Binding.Known(new Value.Text("Ansible managed")) : given;
+        }));
+        return variables;
+    }
+
+    private static Stream<Path> directoryOf(Path file) {
+        return Stream.ofNullable(file.toAbsolutePath().getParent());
+    }
+
+    private static Stream<Path> withTemplateDirectories(Stream<Path> directories) {
+        return directories.flatMap(directory -> Stream.of(directory.resolve("templates"), directory));
+    }
+}

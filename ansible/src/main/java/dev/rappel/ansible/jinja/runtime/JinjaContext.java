@@ -1,0 +1,14 @@
+package dev.rappel.ansible.jinja.runtime;
+
+import java.util.Optional;
+import java.util.function.Function;
+
+/**
+ * What an evaluation can read.
+ *
+ * @param variables returns {@link Binding.Undefined} for a name that is not set
+ * @param files the files for includes and lookups
+ * @param environment the environment variables for {@code lookup('env', …)}
+ */
+public record JinjaContext(
+        Function<String, Binding> variables, TemplateLoader files, Function<String, Optional<String>> environment) {}

@@ -1,0 +1,90 @@
+package dev.rappel.ansible.jinja.runtime;
+
+import dev.rappel.engine.text.Diagnostic;
+import dev.rappel.engine.text.SourceSpan;
+import java.util.Optional;
+
+/** Aborts compilation or evaluation. The innermost node that it passes sets its position. */
+public final class JinjaException extends RuntimeException {
+    private static final long serialVersionUID = 1L;
+    private final JinjaErrorCode code;
+    private transient Optional<SourceSpan> span = Optional.empty();
+    private transient Optional<Py.Undefined> undefined = Optional.empty();
+    private boolean deferrable;
+
+    JinjaException(JinjaErrorCode code, String message) {
+        super(message, null, false, false);
+        this.code = code;
+    }
+
+    public static JinjaException syntax(String message) {
+        return new JinjaException(JinjaErrorCode.SYNTAX, message);
+    }
+
+    public static JinjaException unsupported(String what) {
+        return new JinjaException(JinjaErrorCode.UNSUPPORTED, what + " is not supported");
+    }
+
+    public static JinjaException badValue(String message) {
+        return new JinjaException(JinjaErrorCode.BAD_VALUE, message);
+    }
+
+    public static JinjaException limit(String what, long limit) {
+        return new JinjaException(JinjaErrorCode.LIMIT, what + " (limit " + limit + ")");
+    }
+
+    public static JinjaException overflow() {
+        return unsupported("a number outside the 64-bit range");
+    }
+
+    public static JinjaException missingElse() {
+        return badValue("the inline `if` is false and has no `else`");
+    }
+
+    public static JinjaException unreadable(String message) {
+        return new JinjaException(JinjaErrorCode.UNREADABLE_FILE, message);
+    }
+
+    static JinjaException of(Py.Undefined value) {
+        JinjaException error = new JinjaException(JinjaErrorCode.UNDEFINED, "`" + value.name() + "` is undefined");
+        error.undefined = Optional.of(value);
+        return error;
+    }
+
+    /** Returns the undefined value whose use caused this error. */
+    Optional<Py.Undefined> undefined() {
+        return undefined;
+    }
+
+    /** Whether Ansible fails here too, as opposed to a limit or a refusal of this interpreter. */
+    public boolean isInputError() {
+        return code == JinjaErrorCode.BAD_VALUE || code == JinjaErrorCode.UNREADABLE_FILE;
+    }
+
+    /** Marks this as the error of a call, which Ansible raises only when the result of the call is used. */
+    JinjaException deferrable() {
+        deferrable = true;
+        return this;
+    }
+
+    public boolean isDeferrable() {
+        return deferrable;
+    }
+
+    public JinjaException at(SourceSpan position) {
+        if (span.isEmpty()) {
+            span = Optional.of(position);
+        }
+        return this;
+    }
+
+    /** Converts this to a diagnostic, without its message if that could quote a secret. */
+    public Diagnostic toDiagnostic(SourceSpan fallback, boolean secret) {
+        String title = secret
+                        || span.filter(position -> position.source().isDecrypted())
+                                .isPresent()
+                ? "evaluation failed; the details are hidden because a secret was read"
+                : String.valueOf(getMessage());
+        return Diagnostic.error(code, title, span.orElse(fallback));
+    }
+}

@@ -1,0 +1,21 @@
+package dev.rappel.ansible.jinja.runtime;
+
+import dev.rappel.engine.value.Value;
+import java.nio.file.Path;
+
+/** Loads the files that includes and lookups name. Its methods throw {@link JinjaException}. */
+public interface TemplateLoader {
+    /** A compiled template file. */
+    interface Template extends Statement {
+        /** Returns the output with its own type, and with the trailing newlines of the source if it is a string. */
+        Object value(Evaluation evaluation);
+
+        String text(Evaluation evaluation);
+    }
+
+    /** Returns the text of a file, as a secret if it is encrypted. */
+    Value text(Path file);
+
+    /** @param included whether another template includes or imports this one */
+    Template compile(Path file, Syntax syntax, boolean included);
+}
