@@ -6,6 +6,7 @@ import dev.rappel.engine.event.EventListener;
 import dev.rappel.engine.platform.Threads;
 import dev.rappel.engine.report.OutputSanitizer;
 import dev.rappel.engine.report.RunText;
+import dev.rappel.engine.text.TerminalCapabilities;
 import java.io.IOError;
 import java.io.IOException;
 import java.time.Duration;
@@ -162,13 +163,10 @@ public final class LiveRunView implements EventListener, AutoCloseable {
         List<String> lines = new ArrayList<>();
         long now = System.nanoTime();
         int maxLines = Math.max(1, Math.min(MAX_LINES, terminal.getSize().getRows() - 3));
+        boolean twoLines = 2 * running.size() <= maxLines;
         running.forEach((place, task) -> {
             if (lines.size() < maxLines) {
-                String what = place.host() + "  " + place.title() + (task.detail.isEmpty() ? "" : ": " + task.detail);
-                String elapsed = "  " + OutputSanitizer.time(Duration.ofNanos(now - task.since));
-                lines.add(style.truncate(
-                                style.text(" ▸ ") + style.line(what), LiveLines.width(terminal) - elapsed.length())
-                        + elapsed);
+                lines.addAll(lines(place, task, now, twoLines));
             }
         });
         if (running.size() > maxLines) {
@@ -176,6 +174,20 @@ public final class LiveRunView implements EventListener, AutoCloseable {
         }
         backgroundStatus.get().forEach((name, line) -> lines.add("   " + style.line(name + "  " + line)));
         show(lines);
+    }
+
+    /** @param twoLines whether a detail that does not fit after the task's title may go below it */
+    private List<String> lines(Event.TaskPlace place, RunningTask task, long now, boolean twoLines) {
+        String head = style.text(" ▸ ") + style.line(place.host() + "  " + place.title());
+        String detail = style.line(task.detail);
+        String whole = detail.isEmpty() ? head : head + ": " + detail;
+        String elapsed = "  " + OutputSanitizer.time(Duration.ofNanos(now - task.since));
+        int width = LiveLines.width(terminal);
+        int available = width - elapsed.length();
+        if (twoLines && !detail.isEmpty() && TerminalCapabilities.cells(whole) > available) {
+            return List.of(style.truncate(head, available) + elapsed, style.truncate("     " + detail, width));
+        }
+        return List.of(style.truncate(whole, available) + elapsed);
     }
 
     private void show(List<String> lines) {

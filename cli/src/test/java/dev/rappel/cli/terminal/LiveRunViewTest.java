@@ -71,6 +71,17 @@ final class LiveRunViewTest {
     }
 
     @Test
+    void a_wait_that_does_not_fit_after_its_task_is_shown_whole_below_it() throws Exception {
+        String wait = "waiting for cluster and storage version 3.6 on etcd1, etcd2, etcd3";
+        ByteArrayOutputStream screen = new ByteArrayOutputStream();
+        try (LiveRunView view = view(new Line(screen))) {
+            view.on(new Event.Progress(
+                    Instant.EPOCH, new Event.TaskPlace(0, 0, 0, "etcd1", "Enable the downgrade"), wait));
+        }
+        assertThat(screen.toString(StandardCharsets.UTF_8)).contains("etcd1  Enable the downgrade", wait);
+    }
+
+    @Test
     void a_frozen_terminal_does_not_keep_it_from_closing() throws Exception {
         CountDownLatch thawed = new CountDownLatch(1);
         LiveRunView view = view(new Line(new OutputStream() {

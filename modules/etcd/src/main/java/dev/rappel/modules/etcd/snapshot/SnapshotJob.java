@@ -55,7 +55,7 @@ final class SnapshotJob {
         if (args.testRestore()) {
             lines.add("test-restored in a temporary directory on a member's host");
         }
-        retention.describe().ifPresent(limits -> lines.add("of this job and cluster, keeping " + limits));
+        retention.describe().ifPresent(limits -> lines.add("keeps, per job and cluster, " + limits));
         try {
             List<StoredSnapshot> expired = retention.expired(
                     earlier(source), source.clusterVersion(), source.status().revision(), Instant.now());
