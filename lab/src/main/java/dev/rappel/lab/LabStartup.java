@@ -8,6 +8,7 @@ import dev.rappel.lab.cluster.LabCluster;
 import dev.rappel.lab.host.DockerCli;
 import dev.rappel.lab.host.LabHosts;
 import dev.rappel.lab.process.CacheDirectory;
+import dev.rappel.lab.process.Cleanup;
 import dev.rappel.lab.process.ProgressListener;
 import dev.rappel.lab.release.EtcdVersion;
 import dev.rappel.lab.release.Release;
@@ -99,17 +100,11 @@ final class LabStartup {
     }
 
     private void cleanUp() throws Failure, InterruptedException {
-        // Clear the interrupt flag, or the cleanup commands could not run.
-        boolean interrupted = Thread.interrupted();
-        try {
+        Cleanup.runDespiteInterrupt(() -> {
             if (booted) {
                 LabHosts.down(docker, cache, spec.name(), progress);
             }
             docker.stopIfOurs(progress);
-        } finally {
-            if (interrupted) {
-                Thread.currentThread().interrupt();
-            }
-        }
+        });
     }
 }

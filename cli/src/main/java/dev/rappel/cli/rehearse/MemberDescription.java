@@ -23,7 +23,6 @@ import dev.rappel.modules.etcd.rpc.ListedMember;
 import dev.rappel.modules.etcd.rpc.MemberStatus;
 import java.math.BigInteger;
 import java.net.InetAddress;
-import java.security.cert.CertificateEncodingException;
 import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
@@ -163,15 +162,7 @@ record MemberDescription(InspectedMember member, List<InspectedMember> cluster, 
                 attributes(file),
                 terms.isPresent() ? Encoding.PEM : otherwise,
                 terms,
-                cas.stream().map(MemberDescription::pem).toList());
-    }
-
-    private static String pem(X509Certificate certificate) {
-        try {
-            return KeyPem.pem("CERTIFICATE", certificate.getEncoded());
-        } catch (CertificateEncodingException e) {
-            throw new IllegalStateException("a parsed certificate has an encoding", e);
-        }
+                cas.stream().map(KeyPem::pem).toList());
     }
 
     private CapturedTls.CrlFile crlFile(String path) {

@@ -13,7 +13,6 @@ import dev.rappel.testkit.LabTest;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -194,13 +193,7 @@ final class MembershipFaultsIT {
     }
 
     private static String run(TestRoll roll, int status, String... arguments) throws Exception {
-        LocalCommand.Result result = roll.rappel(
-                "run",
-                PLAYBOOK,
-                Stream.concat(Stream.of("-y"), Stream.of(arguments)).toArray(String[]::new));
-        String output = result.out() + result.err();
-        assertThat(result.status()).as(output).isEqualTo(status);
-        return output.replaceAll("\\s+", " ");
+        return Operator.run(roll, status, PLAYBOOK, arguments);
     }
 
     private static List<String> members(String host) throws Exception {

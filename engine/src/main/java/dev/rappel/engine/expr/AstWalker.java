@@ -63,4 +63,11 @@ final class AstWalker {
             default -> Optional.empty();
         };
     }
+
+    /** Returns the value of a string literal. */
+    static Optional<String> stringLiteral(CelExpr node) {
+        return constant(node)
+                .filter(c -> c.getKind() == CelConstant.Kind.STRING_VALUE)
+                .map(CelConstant::stringValue);
+    }
 }

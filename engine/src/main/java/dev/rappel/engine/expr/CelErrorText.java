@@ -1,7 +1,6 @@
 package dev.rappel.engine.expr;
 
 import dev.cel.common.CelIssue;
-import dev.cel.common.ast.CelConstant;
 import dev.cel.common.ast.CelExpr;
 import dev.rappel.engine.text.Diagnostic;
 import dev.rappel.engine.text.DidYouMean;
@@ -157,7 +156,7 @@ final class CelErrorText {
         if (function.equals("@in") && types.get(1).equals("string")) {
             return Optional.of("to search a string, write `text.contains('…')`");
         }
-        Optional<String> field = literal(operands.get(0));
+        Optional<String> field = AstWalker.stringLiteral(operands.get(0));
         if (function.equals("@in") && field.isPresent() && word(types, 1).equals("a mapping")) {
             return Optional.of("write `has(%s.%s)`"
                     .formatted(layout.textOf(layout.range(operands.get(1), positions)), field.get()));
@@ -194,16 +193,10 @@ final class CelErrorText {
                         + " numbers");
     }
 
-    private static Optional<String> literal(CelExpr node) {
-        return AstWalker.constant(node)
-                .filter(c -> c.getKind() == CelConstant.Kind.STRING_VALUE)
-                .map(CelConstant::stringValue);
-    }
-
     /** Suggests how to convert {@code other} to {@code type}. */
     private Optional<String> conversion(String type, String otherType, CelExpr other) {
         String written = layout.textOf(layout.range(other, positions));
-        Optional<String> literal = literal(other);
+        Optional<String> literal = AstWalker.stringLiteral(other);
         boolean number = otherType.equals("int") || otherType.equals("double");
         if (type.equals("@version") && (number || otherType.equals("string"))) {
             return Optional.of(

@@ -40,7 +40,7 @@ final class LiteralCheck {
             if (node.exprKind().getKind() == CelExpr.ExprKind.Kind.CALL) {
                 call(node.call());
             }
-            text(node).filter(t -> t.contains("{{")).ifPresent(_ -> braces(node));
+            AstWalker.stringLiteral(node).filter(t -> t.contains("{{")).ifPresent(_ -> braces(node));
         });
     }
 
@@ -51,7 +51,7 @@ final class LiteralCheck {
                 onlyText(arguments).ifPresent(t -> checkParses(call.function(), t, arguments));
             case "matches" -> {
                 CelExpr last = arguments.getLast();
-                text(last).ifPresent(t -> pattern(t, last));
+                AstWalker.stringLiteral(last).ifPresent(t -> pattern(t, last));
             }
             case "_/_", "_%_" -> zero(arguments);
             case "_==_", "_!=_" -> {
@@ -119,7 +119,8 @@ final class LiteralCheck {
      * lexicographically.
      */
     private void order(CelExpr name, CelExpr literal) {
-        Optional<String> number = text(literal).filter(t -> NUMBERS.matcher(t).matches());
+        Optional<String> number =
+                AstWalker.stringLiteral(literal).filter(t -> NUMBERS.matcher(t).matches());
         boolean converted = name.exprKind().getKind() == CelExpr.ExprKind.Kind.CALL
                 && name.call().function().equals("string")
                 && name.call().args().size() == 1;
@@ -154,7 +155,7 @@ final class LiteralCheck {
     }
 
     private void choice(CelExpr name, CelExpr word) {
-        Optional<String> text = text(word);
+        Optional<String> text = AstWalker.stringLiteral(word);
         Optional<ValueType.Choice> choice = AstWalker.path(name)
                 .flatMap(scope::resolve)
                 .flatMap(LiteralCheck::typeOf)
@@ -193,13 +194,7 @@ final class LiteralCheck {
     }
 
     private static Optional<String> onlyText(List<CelExpr> arguments) {
-        return arguments.size() == 1 ? text(arguments.getFirst()) : Optional.empty();
-    }
-
-    private static Optional<String> text(CelExpr node) {
-        return AstWalker.constant(node)
-                .filter(c -> c.getKind() == CelConstant.Kind.STRING_VALUE)
-                .map(CelConstant::stringValue);
+        return arguments.size() == 1 ? AstWalker.stringLiteral(arguments.getFirst()) : Optional.empty();
     }
 
     private SourceSpan span(CelExpr node) {

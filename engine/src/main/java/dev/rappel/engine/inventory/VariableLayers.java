@@ -85,20 +85,6 @@ public final class VariableLayers {
         return find(name).map(definition -> definition.variable().value());
     }
 
-    /**
-     * Returns every definition of a variable, including overridden ones, lowest precedence first.
-     */
-    public List<Definition> definitions(String name) {
-        List<Definition> found = new ArrayList<>();
-        for (Layer layer : layers) {
-            InventoryVariable variable = layer.variables().get(name);
-            if (variable != null) {
-                found.add(new Definition(layer.origin(), variable));
-            }
-        }
-        return found;
-    }
-
     /** Returns the effective definition of every variable. */
     public SequencedMap<String, Definition> all() {
         SequencedMap<String, Definition> merged = new LinkedHashMap<>();

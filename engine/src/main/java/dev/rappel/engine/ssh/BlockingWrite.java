@@ -1,8 +1,8 @@
 package dev.rappel.engine.ssh;
 
+import dev.rappel.engine.module.Parallel;
 import dev.rappel.engine.platform.Threads;
 import dev.rappel.engine.text.Failure;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 
 /** Keeps the caller interruptible during a socket write, which blocks uninterruptibly if the host stops reading. */
@@ -25,17 +25,10 @@ final class BlockingWrite {
         });
         Thread thread = Threads.start(name, task);
         try {
-            boolean _ = task.get();
+            boolean _ = Parallel.result(task);
         } catch (InterruptedException e) {
             thread.interrupt();
             throw e;
-        } catch (ExecutionException e) {
-            switch (e.getCause()) {
-                case Failure failure -> throw failure;
-                case InterruptedException interrupted -> throw interrupted;
-                case RuntimeException broken -> throw broken;
-                case null, default -> throw new IllegalStateException(e);
-            }
         }
     }
 }

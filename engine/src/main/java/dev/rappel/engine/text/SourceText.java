@@ -123,4 +123,27 @@ public final class SourceText {
     public String toString() {
         return name;
     }
+
+    /**
+     * Marks the value of a YAML key as secret: the rest of a line, and the following lines that are indented further.
+     *
+     * @param line the line of the key
+     * @param start the offset at which the value may begin
+     * @return the offset at which it ends
+     */
+    public int hideIndentedValue(int line, int start) {
+        int end = Math.max(start, lineStart(line) + lineText(line).length());
+        hide(start, end);
+        for (int next = line + 1;
+                next <= lineCount() && (lineText(next).isBlank() || indent(next) > indent(line));
+                next++) {
+            end = Math.max(start, lineStart(next) + lineText(next).length());
+            hide(lineStart(next), end);
+        }
+        return end;
+    }
+
+    private int indent(int line) {
+        return lineText(line).length() - lineText(line).stripLeading().length();
+    }
 }

@@ -22,32 +22,12 @@ final class SyntaxErrorMasking {
         Matcher mark = MARK.matcher(source.text());
         int at = 0;
         while (at < source.text().length() && mark.find(at)) {
-            int line = source.line(mark.start());
-            int indent = indent(source.lineText(line));
-            int end = source.lineStart(line) + source.lineText(line).length();
-            source.hide(mark.end(), end);
-            for (int next = line + 1; next <= source.lineCount(); next++) {
-                String below = source.lineText(next);
-                if (!below.isBlank() && indent(below) <= indent) {
-                    break;
-                }
-                end = source.lineStart(next) + below.length();
-                source.hide(source.lineStart(next), end);
-            }
-            at = Math.max(end, mark.end());
+            at = source.hideIndentedValue(source.line(mark.start()), mark.end());
         }
     }
 
     /** Whether {@link #hide} would mask part of this line. */
     static boolean isIn(String line) {
         return MARK.matcher(line).find();
-    }
-
-    private static int indent(String line) {
-        int i = 0;
-        while (i < line.length() && (line.charAt(i) == ' ' || line.charAt(i) == '\t')) {
-            i++;
-        }
-        return i;
     }
 }

@@ -134,7 +134,7 @@ public final class CertificateAuthority {
 
     /** Returns the CA certificate as PEM. */
     public String caText() throws Failure {
-        return pem(certificate);
+        return KeyPem.pem(certificate);
     }
 
     /** Returns this CA's certificate in DER, with the validity period and key usage of another CA. */
@@ -206,7 +206,7 @@ public final class CertificateAuthority {
                 builder.addExtension(
                         Extension.subjectAlternativeName, subject.getName().isEmpty(), subjectAltNames(names));
             }
-            return new Identity(pem(signed(builder, format, key)), KeyPem.of(format, keyPair));
+            return new Identity(KeyPem.pem(signed(builder, format, key)), KeyPem.of(format, keyPair));
         } catch (IOException | GeneralSecurityException | OperatorCreationException e) {
             throw generationFailure(e);
         }
@@ -319,14 +319,6 @@ public final class CertificateAuthority {
     static X509Certificate parse(String pem) throws GeneralSecurityException {
         return (X509Certificate) CertificateFactory.getInstance("X.509")
                 .generateCertificate(new ByteArrayInputStream(pem.getBytes(StandardCharsets.US_ASCII)));
-    }
-
-    private static String pem(X509Certificate certificate) throws Failure {
-        try {
-            return KeyPem.pem("CERTIFICATE", certificate.getEncoded());
-        } catch (GeneralSecurityException e) {
-            throw generationFailure(e);
-        }
     }
 
     private static Failure generationFailure(Exception e) {

@@ -5,6 +5,8 @@ import java.security.GeneralSecurityException;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
 import java.security.PrivateKey;
+import java.security.cert.CertificateEncodingException;
+import java.security.cert.X509Certificate;
 import java.security.spec.ECGenParameterSpec;
 import java.util.Base64;
 import org.bouncycastle.asn1.ASN1BitString;
@@ -78,5 +80,13 @@ public final class KeyPem {
                 SubjectPublicKeyInfo.getInstance(pair.getPublic().getEncoded()).getPublicKeyData();
         ASN1Encodable curve = info.getPrivateKeyAlgorithm().getParameters();
         return new ECPrivateKey(256, bare.getKey(), publicKey, curve);
+    }
+
+    public static String pem(X509Certificate certificate) {
+        try {
+            return pem("CERTIFICATE", certificate.getEncoded());
+        } catch (CertificateEncodingException e) {
+            throw new IllegalStateException("a parsed certificate has an encoding", e);
+        }
     }
 }

@@ -2,6 +2,7 @@ package dev.rappel.lab.host;
 
 import dev.rappel.engine.text.Failure;
 import dev.rappel.lab.process.CacheDirectory;
+import dev.rappel.lab.process.Cleanup;
 import dev.rappel.lab.process.LocalCommand;
 import dev.rappel.lab.process.ProgressListener;
 import java.io.IOException;
@@ -78,15 +79,13 @@ final class HostImageBuild {
                     .why("cannot write to " + work + ": " + e.getMessage())
                     .cause(e);
         } finally {
-            boolean interrupted = Thread.interrupted();
-            delete(work);
-            docker.command("image", "rm", "--no-prune", ownBase).run().ok();
-            docker.command("image", "prune", "-f", "--filter", "label=dev.rappel.image=host")
-                    .run()
-                    .ok();
-            if (interrupted) {
-                Thread.currentThread().interrupt();
-            }
+            Cleanup.runDespiteInterrupt(() -> {
+                delete(work);
+                docker.command("image", "rm", "--no-prune", ownBase).run().ok();
+                docker.command("image", "prune", "-f", "--filter", "label=dev.rappel.image=host")
+                        .run()
+                        .ok();
+            });
         }
     }
 

@@ -3,6 +3,7 @@ package dev.rappel.lab.host;
 import dev.rappel.engine.module.Parallel;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.lab.process.CacheDirectory;
+import dev.rappel.lab.process.Cleanup;
 import dev.rappel.lab.process.ProgressListener;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -78,9 +79,7 @@ final class HostStartup {
      * client is killed, so resources may still appear a moment later.
      */
     private void cleanUp() throws Failure, InterruptedException {
-        // Clear the interrupt flag, or the cleanup commands could not run.
-        boolean interrupted = Thread.interrupted();
-        try {
+        Cleanup.runDespiteInterrupt(() -> {
             boolean ours = false;
             long end = System.nanoTime() + CLEANUP_WINDOW.toNanos();
             do {
@@ -90,11 +89,7 @@ final class HostStartup {
                 }
                 TimeUnit.MILLISECONDS.sleep(100);
             } while (System.nanoTime() < end);
-        } finally {
-            if (interrupted) {
-                Thread.currentThread().interrupt();
-            }
-        }
+        });
     }
 
     private boolean ownsNetwork() throws Failure, InterruptedException {

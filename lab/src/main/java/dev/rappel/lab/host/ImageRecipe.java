@@ -1,5 +1,6 @@
 package dev.rappel.lab.host;
 
+import dev.rappel.engine.module.Sha256;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -7,7 +8,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.List;
 
@@ -22,16 +22,12 @@ final class ImageRecipe {
      * results in a new image tag.
      */
     static String hash() {
-        try {
-            MessageDigest sha = MessageDigest.getInstance("SHA-256");
-            for (String file : FILES) {
-                sha.update(file.getBytes(StandardCharsets.UTF_8));
-                sha.update(read(file));
-            }
-            return HexFormat.of().formatHex(sha.digest()).substring(0, 12);
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java has SHA-256", e);
+        MessageDigest sha = Sha256.newDigest();
+        for (String file : FILES) {
+            sha.update(file.getBytes(StandardCharsets.UTF_8));
+            sha.update(read(file));
         }
+        return HexFormat.of().formatHex(sha.digest()).substring(0, 12);
     }
 
     /** Writes the files to a directory that serves as the {@code docker build} context. */

@@ -32,10 +32,6 @@ final class EndpointChannel implements AutoCloseable {
     private final ManagedChannel channel;
     private final AuthSession session;
 
-    EndpointChannel(URI endpoint, Optional<SslContext> tls) {
-        this(endpoint, tls, Optional.empty());
-    }
-
     EndpointChannel(URI endpoint, Optional<SslContext> tls, Optional<EtcdLogin> login) {
         this.endpoint = endpoint;
         this.channel = channel("dns:///" + address(endpoint), tls).build();

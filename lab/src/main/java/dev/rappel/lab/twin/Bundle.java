@@ -1,5 +1,6 @@
 package dev.rappel.lab.twin;
 
+import dev.rappel.engine.module.Sha256;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.text.syntax.ShellWords;
 import java.io.ByteArrayOutputStream;
@@ -87,7 +88,7 @@ public final class Bundle {
     }
 
     private static void copy(Path path, long offset, Blob blob, OutputStream out) throws Failure, IOException {
-        MessageDigest digest = BundleFormat.newDigest();
+        MessageDigest digest = Sha256.newDigest();
         byte[] buffer = new byte[1 << 16];
         try (RandomAccessFile file = new RandomAccessFile(path.toFile(), "r")) {
             file.seek(offset);

@@ -2,7 +2,6 @@ package dev.rappel.lab.twin;
 
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
 import java.util.HexFormat;
 
@@ -25,14 +24,6 @@ final class BundleFormat {
         byte[] magic = (VERSION_ENTRY + "\0").getBytes(StandardCharsets.US_ASCII);
         int length = Math.min(start.length, magic.length);
         return Arrays.equals(start, 0, length, magic, 0, length);
-    }
-
-    static MessageDigest newDigest() {
-        try {
-            return MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every JVM has SHA-256", e);
-        }
     }
 
     static String hex(MessageDigest digest) {

@@ -1,5 +1,6 @@
 package dev.rappel.lab.twin;
 
+import dev.rappel.engine.module.Sha256;
 import dev.rappel.engine.text.Failure;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
@@ -156,7 +157,7 @@ public final class BundleWriter implements AutoCloseable {
     private Blob append(Content content) throws IOException, Failure, InterruptedException {
         file.setLength(end + BLOCK);
         file.seek(end + BLOCK);
-        MessageDigest digest = BundleFormat.newDigest();
+        MessageDigest digest = Sha256.newDigest();
         try (OutputStream out = new BufferedOutputStream(new DigestOutputStream(new Appender(), digest), 1 << 16)) {
             content.writeTo(out);
         }

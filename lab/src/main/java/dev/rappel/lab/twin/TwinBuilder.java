@@ -8,6 +8,7 @@ import dev.rappel.lab.host.HostSpec;
 import dev.rappel.lab.host.LabHosts;
 import dev.rappel.lab.load.EtcdLogin;
 import dev.rappel.lab.process.CacheDirectory;
+import dev.rappel.lab.process.Cleanup;
 import dev.rappel.lab.process.InterprocessLock;
 import dev.rappel.lab.process.ProgressListener;
 import dev.rappel.lab.release.ReleaseStore;
@@ -133,17 +134,11 @@ public final class TwinBuilder {
 
     private void cleanUp(DockerCli docker, Optional<String> lab, ProgressListener progress)
             throws Failure, InterruptedException {
-        // Clear the interrupt flag, or the cleanup commands could not run.
-        boolean interrupted = Thread.interrupted();
-        try {
+        Cleanup.runDespiteInterrupt(() -> {
             if (lab.isPresent()) {
                 LabHosts.down(docker, cache, lab.get(), progress);
             }
             docker.stopIfOurs(progress);
-        } finally {
-            if (interrupted) {
-                Thread.currentThread().interrupt();
-            }
-        }
+        });
     }
 }

@@ -132,13 +132,16 @@ final class LocalEtcd implements AutoCloseable {
     }
 
     EndpointChannel link(URI endpoint) {
-        return new EndpointChannel(endpoint, tls.map(certificates -> {
-            try {
-                return LoadClientTls.of(certificates.client());
-            } catch (Failure e) {
-                throw new IllegalStateException(e);
-            }
-        }));
+        return new EndpointChannel(
+                endpoint,
+                tls.map(certificates -> {
+                    try {
+                        return LoadClientTls.of(certificates.client());
+                    } catch (Failure e) {
+                        throw new IllegalStateException(e);
+                    }
+                }),
+                Optional.empty());
     }
 
     private EndpointStatus awaitLeader() throws InterruptedException {

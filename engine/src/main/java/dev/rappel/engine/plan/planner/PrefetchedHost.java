@@ -5,6 +5,7 @@ import dev.rappel.engine.host.RunAs;
 import dev.rappel.engine.inventory.Host;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.ObservationMethod;
+import dev.rappel.engine.module.Parallel;
 import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.ScriptResult;
 import dev.rappel.engine.plan.observe.HostAccessWithPeers;
@@ -161,21 +162,10 @@ final class PrefetchedHost {
             public ScriptResult run(Script script) throws Failure, InterruptedException {
                 PendingResult answer = await(workedOut).answers().get(new ScriptKey(privileges, script));
                 Optional<ScriptResult> reply =
-                        answer == null || !name().equals(host.name()) ? Optional.empty() : reply(answer);
+                        answer == null || !name().equals(host.name()) ? Optional.empty() : Parallel.result(answer);
                 return reply.isPresent() ? reply.get() : super.run(script);
             }
         };
-    }
-
-    private static Optional<ScriptResult> reply(PendingResult answer) throws Failure, InterruptedException {
-        try {
-            return answer.get();
-        } catch (ExecutionException e) {
-            if (e.getCause() instanceof Failure failure) {
-                throw failure;
-            }
-            throw new IllegalStateException(e);
-        }
     }
 
     private static Prefetched await(CompletableFuture<Prefetched> workedOut) throws InterruptedException {

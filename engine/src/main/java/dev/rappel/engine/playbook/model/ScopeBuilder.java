@@ -5,7 +5,6 @@ import dev.rappel.engine.inventory.VariableLayers;
 import dev.rappel.engine.text.Diagnostic;
 import dev.rappel.engine.text.DiagnosticCollector;
 import dev.rappel.engine.text.SourceSpan;
-import dev.rappel.engine.text.SourceText;
 import dev.rappel.engine.value.NameScope;
 import dev.rappel.engine.value.NodeDecoder;
 import dev.rappel.engine.value.TypeNames;
@@ -126,24 +125,6 @@ public final class ScopeBuilder {
      * indented lines below.
      */
     public static void hideValue(SourceSpan name) {
-        SourceText source = name.source();
-        int line = name.line();
-        int indent = indent(source.lineText(line));
-        source.hide(
-                name.end(),
-                Math.max(
-                        name.end(),
-                        source.lineStart(line) + source.lineText(line).length()));
-        for (int next = line + 1; next <= source.lineCount(); next++) {
-            String below = source.lineText(next);
-            if (!below.isBlank() && indent(below) <= indent) {
-                return;
-            }
-            source.hide(source.lineStart(next), source.lineStart(next) + below.length());
-        }
-    }
-
-    private static int indent(String line) {
-        return line.length() - line.stripLeading().length();
+        int _ = name.source().hideIndentedValue(name.line(), name.end());
     }
 }

@@ -1,6 +1,7 @@
 package dev.rappel.engine.run.control;
 
 import dev.rappel.engine.event.Event;
+import dev.rappel.engine.module.Parallel;
 import dev.rappel.engine.text.Failure;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -11,7 +12,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
 
 /**
  * Deduplicates prompts within a batch: when a task asks the same question on several hosts, the
@@ -67,15 +67,7 @@ public final class SharedPrompts {
                 asked.answer.completeExceptionally(error);
             }
         }
-        try {
-            return asked.answer.get();
-        } catch (ExecutionException e) {
-            switch (e.getCause()) {
-                case Failure failure -> throw failure;
-                case InterruptedException stopped -> throw stopped;
-                case null, default -> throw new IllegalStateException(e.getCause());
-            }
-        }
+        return Parallel.result(asked.answer);
     }
 
     private synchronized SharedQuestion sharedQuestion(Event.TaskPlace place, String question) {

@@ -1,9 +1,8 @@
 package dev.rappel.engine.ssh.keys;
 
+import dev.rappel.engine.module.Sha256;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.security.PublicKey;
 import java.util.Arrays;
 import java.util.Base64;
@@ -53,12 +52,10 @@ public final class PublicKeyBlob {
 
     /** The fingerprint that {@code ssh-keygen -l} prints: {@code SHA256:…}. */
     public String fingerprint() {
-        try {
-            byte[] hash = MessageDigest.getInstance("SHA-256").digest(bytes);
-            return "SHA256:" + Base64.getEncoder().withoutPadding().encodeToString(hash);
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every JDK provides SHA-256", e);
-        }
+        return "SHA256:"
+                + Base64.getEncoder()
+                        .withoutPadding()
+                        .encodeToString(Sha256.newDigest().digest(bytes));
     }
 
     public String base64() {

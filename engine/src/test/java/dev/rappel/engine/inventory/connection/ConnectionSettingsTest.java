@@ -65,11 +65,11 @@ final class ConnectionSettingsTest {
     }
 
     @Test
-    void every_definition_of_a_variable_is_kept() {
+    void a_variable_has_the_origin_of_its_highest_layer() {
         VariableLayers vars = inventory.vars(inventory.host("w1").orElseThrow());
-        assertThat(vars.definitions("ansible_user"))
+        assertThat(vars.find("ansible_user").stream())
                 .extracting(d -> d.origin() + " at " + d.variable().span().at())
-                .containsExactly("group web at hosts.ini:7:1", "host w1 at hosts.ini:2:45");
+                .containsExactly("host w1 at hosts.ini:2:45");
     }
 
     @Test

@@ -38,21 +38,6 @@ public record PathState(
         within = List.copyOf(within);
     }
 
-    /** Creates a state that was not observed on a host. */
-    public PathState(
-            Optional<HostPath> place,
-            PathEntry at,
-            NearestParent above,
-            Account me,
-            Optional<Account> owner,
-            Optional<Account> group,
-            List<Within> within,
-            boolean withinCut,
-            boolean withinLater,
-            Optional<PathState> source) {
-        this(place, at, above, me, owner, group, within, withinCut, withinLater, source, "");
-    }
-
     /**
      * A user and their primary group, or just a group.
      *

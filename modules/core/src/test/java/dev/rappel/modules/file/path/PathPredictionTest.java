@@ -59,7 +59,8 @@ final class PathPredictionTest {
                 List.of(),
                 false,
                 false,
-                Optional.empty());
+                Optional.empty(),
+                "");
     }
 
     /** Whether deploy may make a folder there after these acts. */

@@ -48,10 +48,6 @@ record MemberTlsFiles(
         replacedCas = Map.copyOf(replacedCas);
     }
 
-    MemberTlsFiles(String host, DiscoveredMember member, SequencedMap<String, HostFile> files) {
-        this(host, member, files, Map.of(), KubernetesClients.NONE);
-    }
-
     static MemberTlsFiles on(HostAccess host, MemberDiscovery discovery, String unit)
             throws Failure, InterruptedException {
         DiscoveredMember member = discovery.on(host, unit);

@@ -1,6 +1,7 @@
 package dev.rappel.modules.etcd.certificates;
 
 import dev.rappel.engine.text.Failure;
+import dev.rappel.modules.CommaSeparated;
 import dev.rappel.modules.etcd.cluster.ClusterProblem;
 import dev.rappel.modules.etcd.cluster.InitialCluster;
 import dev.rappel.modules.etcd.rpc.Endpoint;
@@ -271,10 +272,7 @@ final class NewCertificateCheck {
     }
 
     private static List<String> listed(RenewedMember member, String option) {
-        return Stream.of(member.current().option(option).orElse("").split(",", -1))
-                .map(String::strip)
-                .filter(one -> !one.isEmpty())
-                .toList();
+        return CommaSeparated.split(member.current().option(option).stream().toList());
     }
 
     private void add(RenewedMember member, String seen, String help) {

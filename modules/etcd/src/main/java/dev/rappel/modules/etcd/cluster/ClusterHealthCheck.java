@@ -155,20 +155,9 @@ public final class ClusterHealthCheck {
                         .toList();
     }
 
-    /**
-     * Returns the enabled downgrade, if any. During a downgrade a new member cannot join with
-     * either version.
-     */
-    private static Optional<MemberStatus.Downgrade> downgrade(ClusterState state) {
-        return state.answered().stream()
-                .flatMap(a -> a.status().downgrade().stream())
-                .filter(MemberStatus.Downgrade::enabled)
-                .findFirst();
-    }
-
     /** Describes the step required before a member can be added; empty if there is none. */
     private static String afterDowngrade(ClusterState state) {
-        return downgrade(state)
+        return state.enabledDowngrade()
                 .filter(_ -> state.voters().size() != 2) // with two voters the join cancels it
                 .map(d -> "once the downgrade is finished, or cancelled"
                         + MinorVersion.parse(d.target())

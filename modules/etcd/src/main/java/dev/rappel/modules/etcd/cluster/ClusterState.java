@@ -144,4 +144,12 @@ public record ClusterState(List<MemberReport> reports, Map<String, String> units
                 .findFirst()
                 .orElseGet(() -> name(voter.id()));
     }
+
+    /** Returns the enabled downgrade that a member reports, if any. */
+    public Optional<MemberStatus.Downgrade> enabledDowngrade() {
+        return answered().stream()
+                .flatMap(member -> member.status().downgrade().stream())
+                .filter(MemberStatus.Downgrade::enabled)
+                .findFirst();
+    }
 }

@@ -2,6 +2,7 @@ package dev.rappel.modules.etcd.cluster;
 
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.text.Failure;
+import dev.rappel.modules.CommaSeparated;
 import dev.rappel.modules.etcd.rpc.Endpoint;
 import dev.rappel.modules.etcd.rpc.EtcdClient;
 import dev.rappel.modules.etcd.rpc.EtcdClientTls;
@@ -155,11 +156,8 @@ public final class MemberConnector {
      * names, unless the list is {@code *} (server/embed/serve.go, accessController).
      */
     static String listedName(RunningMemberOptions running, String name) {
-        List<String> listed = running.option("host-whitelist").stream()
-                .flatMap(all -> Arrays.stream(all.split(",", -1)))
-                .map(String::strip)
-                .filter(one -> !one.isEmpty())
-                .toList();
+        List<String> listed =
+                CommaSeparated.split(running.option("host-whitelist").stream().toList());
         return listed.isEmpty() || listed.contains("*") || listed.contains(name) ? name : listed.getFirst();
     }
 

@@ -76,30 +76,6 @@ public record ConfigSources(
         scripts = List.copyOf(scripts);
     }
 
-    /** Creates the sources of a member outside a container. */
-    public ConfigSources(
-            String unit,
-            List<TextFile> unitFiles,
-            List<TextFile> environmentFiles,
-            Map<String, String> configFiles,
-            Optional<Running> process,
-            Map<String, String> specifiers,
-            Map<String, String> links,
-            List<String> scripts,
-            Optional<ParsedPodManifest> manifest) {
-        this(
-                unit,
-                unitFiles,
-                environmentFiles,
-                configFiles,
-                process,
-                specifiers,
-                links,
-                scripts,
-                manifest,
-                Optional.empty());
-    }
-
     /** Creates sources without symbolic links, scripts or a pod manifest. */
     public ConfigSources(
             String unit,
@@ -117,6 +93,7 @@ public record ConfigSources(
                 specifiers,
                 Map.of(),
                 List.of(),
+                Optional.empty(),
                 Optional.empty());
     }
 

@@ -37,6 +37,17 @@ record HashRound(HostAccess host, MemberAccessByHost connections, ClusterState c
      */
     private static final long NEWEST = 0;
 
+    /** Reads the voters' databases into the page cache. Doing so during {@link #run} would give compactions more time to interfere. */
+    void prefetch(List<MemberReport.Answered> voters) throws InterruptedException {
+        for (MemberReport.Answered voter : voters) {
+            for (HostAccess own : host.partitionHosts()) {
+                if (own.name().equals(voter.host())) {
+                    DatabasePrefetch.run(own, connections, voter.status().dbSize(), timeout);
+                }
+            }
+        }
+    }
+
     /** Returns the comparison; empty if a compaction or a write has made the hashes incomparable. */
     Optional<DataComparison> run(List<MemberReport.Answered> voters) throws InterruptedException {
         List<ClusterProblem> obstacles = new ArrayList<>();
@@ -68,11 +79,6 @@ record HashRound(HostAccess host, MemberAccessByHost connections, ClusterState c
     }
 
     private DataHash hash(MemberReport.Answered voter, long revision) throws Failure, InterruptedException {
-        for (HostAccess own : host.partitionHosts()) {
-            if (own.name().equals(voter.host())) {
-                DatabasePrefetch.run(own, connections, voter.status().dbSize(), timeout);
-            }
-        }
         try (EtcdClient rpc = connect(voter)) {
             DataHash hash = rpc.hash(revision, timeout);
             // An advertised URL may lead to a load balancer, and so to any member.

@@ -76,11 +76,7 @@ final class DowngradeProgress {
 
     /** Returns the target of the enabled downgrade, if any. */
     static Optional<String> target(ClusterState state) {
-        return state.answered().stream()
-                .flatMap(a -> a.status().downgrade().stream())
-                .filter(MemberStatus.Downgrade::enabled)
-                .map(MemberStatus.Downgrade::target)
-                .findFirst();
+        return state.enabledDowngrade().map(MemberStatus.Downgrade::target);
     }
 
     static boolean allRun(ClusterState state, MinorVersion target) {

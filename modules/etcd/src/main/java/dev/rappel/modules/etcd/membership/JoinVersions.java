@@ -10,7 +10,6 @@ import dev.rappel.modules.etcd.cluster.MemberConnector;
 import dev.rappel.modules.etcd.cluster.MemberReport;
 import dev.rappel.modules.etcd.rpc.DowngradeAction;
 import dev.rappel.modules.etcd.rpc.EtcdClient;
-import dev.rappel.modules.etcd.rpc.MemberStatus;
 import dev.rappel.modules.etcd.version.MinorVersion;
 import java.time.Duration;
 import java.util.List;
@@ -57,19 +56,13 @@ final class JoinVersions {
      * @throws Failure if the downgrade can and must be finished first
      */
     static boolean mustCancelDowngrade(ClusterState cluster, long voters) throws Failure {
-        boolean enabled = isDowngradeEnabled(cluster);
+        boolean enabled = cluster.enabledDowngrade().isPresent();
         if (enabled && voters != 2) {
             throw Failure.of(Failure.Kind.REFUSED, "a downgrade is enabled, and no member can join until it has ended")
                     .help(
                             "exclude the new host with -l, and finish the downgrade with the playbook that started it; a lost member can be removed first");
         }
         return enabled;
-    }
-
-    private static boolean isDowngradeEnabled(ClusterState cluster) {
-        return cluster.answered().stream()
-                .flatMap(member -> member.status().downgrade().stream())
-                .anyMatch(MemberStatus.Downgrade::enabled);
     }
 
     /**
@@ -81,7 +74,7 @@ final class JoinVersions {
         Countdown time = new Countdown(timeout);
         while (true) {
             ClusterState cluster = ClusterQuery.at(host, connections);
-            if (cluster.hasQuorum() && !isDowngradeEnabled(cluster)) {
+            if (cluster.hasQuorum() && !cluster.enabledDowngrade().isPresent()) {
                 return;
             }
             if (time.isOver()) {

@@ -14,6 +14,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
@@ -87,6 +88,7 @@ record NewMemberConfig(MemberConfig config, SequencedMap<String, String> files, 
                 old.specifiers(),
                 old.links(),
                 old.scripts(),
-                old.manifest());
+                old.manifest(),
+                Optional.empty());
     }
 }

@@ -8,7 +8,6 @@ import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 
 /**
@@ -33,7 +32,7 @@ public record SnapshotFile(Path file, long size, String sha256) {
             if (size % SECTOR != HASH || size < SECTOR) {
                 throw broken(file, "its size of " + size + " bytes is not valid for a database followed by a hash");
             }
-            MessageDigest digest = MessageDigest.getInstance("SHA-256");
+            MessageDigest digest = Sha256.newDigest();
             byte[] trailer = new byte[HASH];
             try (var in = new RandomAccessFile(file.toFile(), "r")) {
                 byte[] part = new byte[1 << 16];
@@ -56,8 +55,6 @@ public record SnapshotFile(Path file, long size, String sha256) {
             return new SnapshotFile(file, size, HexFormat.of().formatHex(trailer));
         } catch (IOException e) {
             throw broken(file, "it cannot be read: " + e.getMessage());
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException(e);
         }
     }
 

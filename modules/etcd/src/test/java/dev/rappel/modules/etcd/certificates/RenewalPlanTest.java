@@ -242,7 +242,8 @@ final class RenewalPlanTest {
         files.put("peer-cert-file", file("/pki/peer.pem", identity.certificate()));
         files.put("peer-trusted-ca-file", file("/pki/ca.pem", trusted));
         files.put("peer-key-file", file("/pki/peer-key.pem", identity.key()));
-        return RenewedMember.of(new MemberTlsFiles(host, discovered(host), files), directory);
+        return RenewedMember.of(
+                new MemberTlsFiles(host, discovered(host), files, Map.of(), KubernetesClients.NONE), directory);
     }
 
     private static HostFile file(String path, String text) {
