@@ -9,30 +9,51 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.function.Predicate;
 
-/** Decodes YAML nodes to an expected type and reports mismatches with their locations. */
+/**
+ * Decodes YAML nodes to an expected type and reports mismatches with their locations.
+ *
+ * <p>Scalars that contain templates cannot be decoded until they are rendered, so each is recorded with its expected
+ * type and replaced by {@link Value.Nothing}.
+ */
 public final class NodeDecoder {
     private final DiagnosticCollector problems;
+    private final Predicate<YamlNode.Scalar> later;
+    private final List<PartlyCheckedArguments.Deferred> deferred = new ArrayList<>();
 
-    NodeDecoder(DiagnosticCollector problems) {
+    NodeDecoder(DiagnosticCollector problems, Predicate<YamlNode.Scalar> later) {
         this.problems = problems;
+        this.later = later;
     }
 
     /** Decodes a node without templates; empty if an error was reported. */
     public static Optional<Value> decode(YamlNode node, ValueType type, DiagnosticCollector problems) {
         DiagnosticCollector own = new DiagnosticCollector();
-        Optional<Value> value = new NodeDecoder(own).decode(node, DecodingTarget.of(type));
+        Optional<Value> value = new NodeDecoder(own, s -> false).decode(node, DecodingTarget.of(type));
         problems.addAll(own);
         return own.hasErrors() ? Optional.empty() : value;
     }
 
+    List<PartlyCheckedArguments.Deferred> deferred() {
+        return deferred;
+    }
+
     Optional<Value> decode(YamlNode node, DecodingTarget shape) {
+        return decode(node, shape, "");
+    }
+
+    private Optional<Value> decode(YamlNode node, DecodingTarget shape, String path) {
+        if (node instanceof YamlNode.Scalar scalar && later.test(scalar)) {
+            deferred.add(new PartlyCheckedArguments.Deferred(path, scalar, shape.type()));
+            return Optional.of(new Value.Nothing());
+        }
         return switch (shape) {
-            case DecodingTarget.One(ValueType type, Class<?> as) -> byType(node, type, as);
-            case DecodingTarget.Maybe(DecodingTarget of) -> YamlNodes.isNull(node) ? nothing() : decode(node, of);
-            case DecodingTarget.Many(DecodingTarget of) -> items(node, of);
-            case DecodingTarget.Named(DecodingTarget of) -> table(node, of);
-            case DecodingTarget.Nested(RecordSchema<?> schema) -> fields(node, schema);
+            case DecodingTarget.One(ValueType type, Class<?> as) -> byType(node, type, as, path);
+            case DecodingTarget.Maybe(DecodingTarget of) -> YamlNodes.isNull(node) ? nothing() : decode(node, of, path);
+            case DecodingTarget.Many(DecodingTarget of) -> items(node, of, path);
+            case DecodingTarget.Named(DecodingTarget of) -> table(node, of, path);
+            case DecodingTarget.Nested(RecordSchema<?> schema) -> fields(node, schema, path);
         };
     }
 
@@ -40,25 +61,25 @@ public final class NodeDecoder {
         return Optional.of(new Value.Nothing());
     }
 
-    private Optional<Value> byType(YamlNode node, ValueType type, Class<?> as) {
+    private Optional<Value> byType(YamlNode node, ValueType type, Class<?> as, String path) {
         if (node instanceof YamlNode.Scalar scalar) {
             return scalar(scalar, type, as);
         }
         return switch (type) {
-            case ValueType.Items(ValueType of) -> items(node, DecodingTarget.of(of));
-            case ValueType.Table(ValueType of) -> table(node, DecodingTarget.of(of));
-            case ValueType.Fields fields -> fields(node, fields);
-            case ValueType.Secret(ValueType of) -> byType(node, of, as).map(Value.Secret::new);
-            case ValueType.Simple.ANY -> any(node);
+            case ValueType.Items(ValueType of) -> items(node, DecodingTarget.of(of), path);
+            case ValueType.Table(ValueType of) -> table(node, DecodingTarget.of(of), path);
+            case ValueType.Fields fields -> fields(node, fields, path);
+            case ValueType.Secret(ValueType of) -> byType(node, of, as, path).map(Value.Secret::new);
+            case ValueType.Simple.ANY -> any(node, path);
             case ValueType.Simple _, ValueType.Choice _ -> wrongKind(node, type);
         };
     }
 
-    /** Decodes a node of any type.  */
-    private Optional<Value> any(YamlNode node) {
+    /** Decodes a node of any type. Templates inside the node are recorded for later decoding. */
+    private Optional<Value> any(YamlNode node, String path) {
         return switch (node) {
-            case YamlNode.Sequence _ -> items(node, DecodingTarget.of(ValueType.Simple.ANY));
-            case YamlNode.Mapping _ -> table(node, DecodingTarget.of(ValueType.Simple.ANY));
+            case YamlNode.Sequence _ -> items(node, DecodingTarget.of(ValueType.Simple.ANY), path);
+            case YamlNode.Mapping _ -> table(node, DecodingTarget.of(ValueType.Simple.ANY), path);
             case YamlNode.Scalar scalar -> Optional.of(UntypedDecoder.fromScalar(scalar));
         };
     }
@@ -109,7 +130,7 @@ public final class NodeDecoder {
         return scalar(scalar, type, Value.class);
     }
 
-    private Optional<Value> items(YamlNode node, DecodingTarget of) {
+    private Optional<Value> items(YamlNode node, DecodingTarget of, String path) {
         ValueType type = new ValueType.Items(of.type());
         if (node instanceof YamlNode.Scalar scalar) {
             return unexpectedScalar(scalar, type);
@@ -118,14 +139,14 @@ public final class NodeDecoder {
             return wrongKind(node, type);
         }
         List<Value> values = new ArrayList<>();
-
+        int index = 0;
         for (YamlNode item : sequence.items()) {
-            decode(item, of).ifPresent(values::add);
+            decode(item, of, path + "[" + index++ + "]").ifPresent(values::add);
         }
         return Optional.of(new Value.ListValue(values));
     }
 
-    private Optional<Value> table(YamlNode node, DecodingTarget of) {
+    private Optional<Value> table(YamlNode node, DecodingTarget of, String path) {
         ValueType type = new ValueType.Table(of.type());
         if (node instanceof YamlNode.Scalar scalar) {
             return unexpectedScalar(scalar, type);
@@ -136,12 +157,16 @@ public final class NodeDecoder {
         SequencedMap<String, Value> fields = new LinkedHashMap<>();
         for (YamlNode.Entry entry : mapping.entries()) {
             String key = entry.key().text();
-            decode(entry.value(), of).ifPresent(v -> fields.put(key, v));
+            decode(entry.value(), of, at(path, key)).ifPresent(v -> fields.put(key, v));
         }
         return Optional.of(new Value.MapValue(fields));
     }
 
-    private Optional<Value> fields(YamlNode node, ValueType.Fields type) {
+    private static String at(String path, String key) {
+        return path.isEmpty() ? key : path + "." + key;
+    }
+
+    private Optional<Value> fields(YamlNode node, ValueType.Fields type, String path) {
         if (node instanceof YamlNode.Scalar scalar) {
             return unexpectedScalar(scalar, type);
         }
@@ -156,7 +181,7 @@ public final class NodeDecoder {
                 unknownKey(entry.key(), List.copyOf(type.fields().keySet()));
             } else {
                 DecodingTarget shape = DecodingTarget.of(expected == null ? ValueType.Simple.ANY : expected);
-                decode(entry.value(), shape).ifPresent(v -> fields.put(key, v));
+                decode(entry.value(), shape, at(path, key)).ifPresent(v -> fields.put(key, v));
             }
         }
         type.fields().forEach((name, expected) -> {
@@ -167,13 +192,13 @@ public final class NodeDecoder {
         return Optional.of(new Value.MapValue(fields));
     }
 
-    private Optional<Value> fields(YamlNode node, RecordSchema<?> schema) {
+    private Optional<Value> fields(YamlNode node, RecordSchema<?> schema, String path) {
         if (node instanceof YamlNode.Scalar scalar) {
             // A bare `module:` means no arguments.
             if (!YamlNodes.isNull(node)) {
                 return unexpectedScalar(scalar, schema.type());
             }
-            return fields(new YamlNode.Mapping(List.of(), node.span()), schema);
+            return fields(new YamlNode.Mapping(List.of(), node.span()), schema, path);
         }
         if (!(node instanceof YamlNode.Mapping mapping)) {
             return wrongKind(node, schema.type());
@@ -188,7 +213,7 @@ public final class NodeDecoder {
                                 .map(RecordSchema.Component::name)
                                 .toList());
             } else {
-                decode(entry.value(), schema.shape(key)).ifPresent(v -> fields.put(key, v));
+                decode(entry.value(), schema.shape(key), at(path, key)).ifPresent(v -> fields.put(key, v));
             }
         }
         for (RecordSchema.Component component : schema.components()) {

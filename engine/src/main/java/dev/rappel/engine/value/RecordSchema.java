@@ -1,6 +1,5 @@
 package dev.rappel.engine.value;
 
-import dev.rappel.engine.text.Diagnostic;
 import dev.rappel.engine.text.DiagnosticCollector;
 import dev.rappel.engine.text.SourceText;
 import java.lang.reflect.Constructor;
@@ -16,6 +15,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 
 /**
  * Describes a mapping by the Java record it decodes to. The record is the single source of argument
@@ -138,7 +138,7 @@ public final class RecordSchema<R extends Record> {
         DiagnosticCollector problems = new DiagnosticCollector();
         SourceText source = new SourceText("default of " + component.name, text);
         return YamlReader.read(source, YamlReader.Dialect.VARIABLES, problems)
-                .flatMap(n -> new NodeDecoder(problems).decode(n, shape(component.name)))
+                .flatMap(n -> new NodeDecoder(problems, s -> false).decode(n, shape(component.name)))
                 .orElseThrow(() -> new IllegalArgumentException(record.getName()
                         + ": `"
                         + text
@@ -200,22 +200,22 @@ public final class RecordSchema<R extends Record> {
 
     /** Decodes a mapping without templates; empty if an error was reported. */
     public Optional<R> decode(YamlNode node, DiagnosticCollector problems) {
+        return new PartlyCheckedArguments<>(this, node, List.of()).record(problems);
+    }
+
+    /**
+     * Validates the names, required arguments and constant values of a mapping that may contain
+     * templates; empty if an error was reported.
+     */
+    public Optional<PartlyCheckedArguments<R>> bind(
+            YamlNode node, Predicate<YamlNode.Scalar> later, DiagnosticCollector problems) {
         DiagnosticCollector own = new DiagnosticCollector();
-        Optional<Value> value = new NodeDecoder(own).decode(node, new DecodingTarget.Nested(this));
+        NodeDecoder decoder = new NodeDecoder(own, later);
+        Optional<Value> value = decoder.decode(node, new DecodingTarget.Nested(this));
         problems.addAll(own);
-        if (own.hasErrors() || !(value.orElse(null) instanceof Value.MapValue fields)) {
-            return Optional.empty();
-        }
-        try {
-            return Optional.of(construct(fields));
-        } catch (IllegalArgumentException e) {
-            String reason = e.getMessage();
-            problems.add(Diagnostic.error(
-                    YamlErrorCode.OUT_OF_RANGE,
-                    reason == null ? "these values are incompatible" : reason,
-                    node.span()));
-            return Optional.empty();
-        }
+        return own.hasErrors() || value.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new PartlyCheckedArguments<>(this, node, decoder.deferred()));
     }
 
     R construct(Value.MapValue fields) {
