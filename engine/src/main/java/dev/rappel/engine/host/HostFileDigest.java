@@ -1,7 +1,5 @@
 package dev.rappel.engine.host;
 
-import dev.rappel.engine.module.ShellResource;
-
 /**
  * Shell functions that compute the SHA-256 of files on a host. Root caches the hashes of large
  * files on the host until the next boot, because each file is checked before and after its change
@@ -26,6 +24,36 @@ public final class HostFileDigest {
     // too. openssl uses the CPU's SHA instructions, which reduces the load on the host, but starts
     // too
     // slowly for small files.
-    public static final String SCRIPT =
-            "sums=" + CACHE_DIRECTORY + ShellResource.text(HostFileDigest.class, "file-digest.sh");
+    public static final String SCRIPT = "sums=" + CACHE_DIRECTORY + """
+
+        stamp() { TZ=UTC0 stat -L -c '%d/%i/%s/%y/%z' -- "$1"; }
+        note() {
+          {
+            # Others may have notes of their own beside these, which are for all to read.
+            [ -d "${sums%/*}" ] || (umask 022 && mkdir -p "${sums%/*}")
+            (umask 077 && mkdir -p -- "$sums${1%/*}" && printf '%s %s\\n' "$3" "$2" >"$sums$1=")
+          } 2>/dev/null || :
+        }
+        fresh() {
+          case ${rappel_files-} in *"  $1
+        "*)
+            h=${rappel_files%%"  $1
+        "*}
+            h=${h##*"
+        "}
+            return ;;
+          esac
+          { [ "$2" -gt 4194304 ] && h=$(openssl dgst -sha256 -r 2>/dev/null <"$1"); } || h=$(sha256sum 2>&1 <"$1") || return
+          h=${h%% *}
+        }
+        digest() {
+          [ "$2" -gt 4194304 ] || { fresh "$@"; return; }
+          is=$(stamp "$1")
+          { read -r h was <"$sums$1="; } 2>/dev/null && [ "$was" = "$is" ] && return
+          fresh "$@" && note "$1" "$is" "$h"
+        }
+        placed() {
+          is=$(stamp "$1") && [ "${is%/*}" = "${2%/*}" ] && note "$1" "$is" "$3"
+        }
+        """;
 }

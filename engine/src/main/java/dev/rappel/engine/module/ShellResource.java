@@ -10,11 +10,10 @@ import java.util.Objects;
 public final class ShellResource {
     private ShellResource() {}
 
-    /** Loads a script from the package of the given class, without its ShellCheck directives. */
+    /** Loads a script from the package of the given class. */
     public static String text(Class<?> owner, String file) {
         try (InputStream in = owner.getResourceAsStream(file)) {
-            String script = new String(Objects.requireNonNull(in, file).readAllBytes(), StandardCharsets.UTF_8);
-            return script.contains("# shellcheck ") ? script.replaceAll("(?m)^ *# shellcheck .*\n", "") : script;
+            return new String(Objects.requireNonNull(in, file).readAllBytes(), StandardCharsets.UTF_8);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

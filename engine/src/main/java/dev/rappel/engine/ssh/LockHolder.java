@@ -2,7 +2,6 @@ package dev.rappel.engine.ssh;
 
 import dev.rappel.engine.host.RunAs;
 import dev.rappel.engine.module.Script;
-import dev.rappel.engine.module.ShellResource;
 import dev.rappel.engine.ssh.shell.RemoteShell;
 import dev.rappel.engine.ssh.shell.SudoShell;
 import dev.rappel.engine.ssh.transport.Connection;
@@ -32,7 +31,28 @@ record LockHolder(
      * holder's SSH session too. Killing the session orphans its other processes, which are later detected as {@link
      * OrphanedScript}s.
      */
-    private static final String KILL = ShellResource.text(LockHolder.class, "kill-holder.sh");
+    private static final String KILL = """
+        holds() { tr '\\0' '\\n' <"/proc/$pid/cmdline" | grep -qxF -e "$word"; }
+        pid=$1 word=$2 all=$3 list=$1
+        exec 2>/dev/null
+        holds || exit 0
+        up=$pid
+        while [ "$all" = yes ] && [ "$up" -gt 1 ]; do
+          read -r line <"/proc/$up/stat" || break
+          name=${line#*'('}
+          case ${name%')'*} in sshd* | dropbear*) list="$up $pid"; break ;; esac
+          set -- ${line##*) }
+          up=$2
+        done
+        kill $list
+        n=0
+        while holds; do
+          [ $n -lt 30 ] || exit 1
+          sleep 0.1
+          n=$((n + 1))
+        done
+        exit 0
+        """;
 
     /**
      * Parses the lines that {@link HostLock} receives: PID and user, then the process's arguments.

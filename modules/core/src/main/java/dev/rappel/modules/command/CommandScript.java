@@ -3,7 +3,6 @@ package dev.rappel.modules.command;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.ScriptResult;
-import dev.rappel.engine.module.ShellResource;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
 import dev.rappel.modules.HostLocale;
@@ -21,13 +20,57 @@ final class CommandScript {
      * IFS is empty so that an unquoted glob is expanded without word splitting. {@code unless} never appears on a
      * command line, because it may contain a secret.
      */
-    private static final String NEEDED = ShellResource.text(CommandScript.class, "command-needed.sh");
+    private static final String NEEDED = """
+        folder=$1 creates=$2 removes=$3 unless=$4
+        case $folder in '~/'*) folder=$HOME/${folder#??} ;; esac
+        case $creates in '~/'*) creates=$HOME/${creates#??} ;; esac
+        case $removes in '~/'*) removes=$HOME/${removes#??} ;; esac
+        if [ -n "$folder" ]; then
+          cd -- "$folder" 2>/dev/null || { echo folder; exit 0; }
+        fi
+        there() {
+          pattern=$1 ifs=$IFS
+          IFS=
+          set -- $1
+          IFS=$ifs
+          for f do
+            if [ -e "$f" ] || [ -L "$f" ]; then return 0; fi
+          done
+          case $(LC_ALL=C stat -- "$pattern" 2>&1) in *'Permission denied'*) echo denied; exit 0 ;; esac
+          return 1
+        }
+        if [ -n "$creates" ] && there "$creates"; then echo creates; exit 0; fi
+        if [ -n "$removes" ]; then there "$removes" || { echo removes; exit 0; }; fi
+        if [ -n "$unless" ] && (use_host_locale; eval "$unless") < /dev/null > /dev/null 2>&1; then
+          echo unless
+          exit 0
+        fi
+        echo needed
+        """;
 
     /**
      * Runs the command. Parameters: $1 working directory, $2 whether there is standard input, $3 the input, then the
      * command. A final newline is appended to the input, because line-oriented programs require one.
      */
-    private static final String RUN = ShellResource.text(CommandScript.class, "run-command.sh");
+    private static final String RUN = """
+        case $1 in
+        '') ;;
+        '~/'*) cd -- "$HOME/${1#??}" || exit 126 ;;
+        *) cd -- "$1" || exit 126 ;;
+        esac
+        use_host_locale
+        if [ "$2" = 1 ]; then
+          input=$3
+          shift 3
+          end='
+        '
+          case $input in '' | *"$end") end= ;; esac
+          printf '%s' "$input$end" | "$@"
+        else
+          shift 3
+          exec "$@" < /dev/null
+        fi
+        """;
 
     static Script needed(ModuleCall<? extends CommandOrShellArguments> call) {
         CommandOptions args = call.args().options();

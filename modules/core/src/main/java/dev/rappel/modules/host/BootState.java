@@ -1,7 +1,6 @@
 package dev.rappel.modules.host;
 
 import dev.rappel.engine.module.ScriptResult;
-import dev.rappel.engine.module.ShellResource;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.NameValueParser;
 import java.util.ArrayList;
@@ -59,7 +58,30 @@ public record BootState(String id, boolean root, String system, List<String> nee
      * <p>{@code dnf needs-restarting -r} exits with 1 both if a reboot is needed and if the plugin
      * is missing, so its output is checked instead.
      */
-    static final String SCRIPT = ShellResource.text(BootState.class, "boot-state.sh");
+    static final String SCRIPT = """
+        # The boot of a host, and its units
+        read -r boot < /proc/sys/kernel/random/boot_id && read -r one < /proc/1/stat || exit
+        needed=$1
+        set -f; set -- ${one##*) }; set +f
+        echo "boot=$boot/${20}"
+        echo "me=$(id -u)"
+        echo "system=$(systemctl is-system-running 2>/dev/null)"
+        if [ "$needed" = true ]; then
+          for f in /run/reboot-required /run/reboot-needed; do
+            [ ! -e "$f" ] || echo "needs=$f exists"
+          done
+          echo "kernel=$(uname -r)"
+          for f in /boot/vmlinuz-[0-9]* /boot/Image-[0-9]*; do
+            [ ! -e "$f" ] || echo "installed=${f#*-}"
+          done
+          ! command -v dnf > /dev/null || case $(dnf -q needs-restarting -r 2>/dev/null) in
+          *"Reboot is required"*) echo "needs=dnf needs-restarting reports it" ;;
+          esac
+        fi
+        echo units
+        systemctl show -p Id,ActiveState,SubState,UnitFileState,WantedBy,RequiredBy,TriggeredBy \\
+          -- '*.service' '*.mount'
+        """;
 
     static BootState read(ScriptResult reply) throws Failure {
         List<String> lines = reply.out().lines().toList();

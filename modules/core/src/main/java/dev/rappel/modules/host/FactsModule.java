@@ -6,7 +6,6 @@ import dev.rappel.engine.module.ModuleSpec;
 import dev.rappel.engine.module.ObservationMethod;
 import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.ScriptResult;
-import dev.rappel.engine.module.ShellResource;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.DataSize;
 import dev.rappel.engine.value.Value;
@@ -27,7 +26,28 @@ public final class FactsModule implements ReadOnlyModule<FactsArguments, FactsMo
     private static final Duration DEADLINE = Duration.ofSeconds(30);
 
     /** os-release is designed to be sourced by a shell; the subshell isolates its variables. */
-    private static final String SCRIPT = ShellResource.text(FactsModule.class, "facts.sh");
+    private static final String SCRIPT = """
+        echo "hostname=$(uname -n)"
+        for f in /etc/os-release /usr/lib/os-release; do
+          [ -r "$f" ] || continue
+          (ID= ID_LIKE= VERSION_ID= VERSION_CODENAME= PRETTY_NAME=
+           . "$f" > /dev/null 2>&1
+           echo "os=$ID"; echo "os_like=$ID_LIKE"; echo "os_codename=$VERSION_CODENAME"
+           echo "os_version=$VERSION_ID"; echo "os_name=$PRETTY_NAME")
+          break
+        done
+        echo "kernel=$(uname -r)"
+        echo "arch=$(uname -m)"
+        echo "cpus=$(nproc 2>/dev/null)"
+        while read -r k v _; do
+          if [ "$k" = MemTotal: ]; then echo "memory=$v"; break; fi
+        done < /proc/meminfo
+        v=$(systemctl --version 2>/dev/null) && { set -- $v; echo "systemd=$2"; }
+        echo "virtualization=$(systemd-detect-virt 2>/dev/null)"
+        echo "user=$(id -un)"
+        echo "boot_id=$(cat /proc/sys/kernel/random/boot_id 2>/dev/null)"
+        echo "clock=$(date +%s)"
+        """;
 
     /**
      * The facts by name, without the {@code host.} prefix. Facts that the host does not report are

@@ -9,7 +9,6 @@ import dev.rappel.engine.module.ModuleSpec;
 import dev.rappel.engine.module.ObservationMethod;
 import dev.rappel.engine.module.ScriptResult;
 import dev.rappel.engine.module.Sha256;
-import dev.rappel.engine.module.ShellResource;
 import dev.rappel.engine.module.Step;
 import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.text.Failure;
@@ -75,13 +74,47 @@ public final class SysctlModule implements Module<SysctlArguments, SysctlModule.
      * are swapped if the first separator is a dot, as in {@code net.ipv4.conf.eth0/5.forwarding}. In a container
      * {@code /proc/sys} may be read-only even for root.
      */
-    private static final String OBSERVE = ShellResource.text(SysctlModule.class, "sysctl-observe.sh");
+    private static final String OBSERVE = """
+        # A setting of the kernel
+        echo "me=$(id -u)"
+        f=$2
+        if [ -z "$f" ]; then
+          f=/etc/sysctl.d/99-sysctl.conf
+          for l in /etc/sysctl.d/99-sysctl.conf /usr/lib/sysctl.d/99-sysctl.conf; do
+            [ ! -L "$l" ] || f=/etc/sysctl.conf
+          done
+        fi
+        echo "path=$f"
+        d=$(readlink -m -- "$f") missing=
+        echo "target=$d"
+        [ ! -e "$d" ] || echo "stamp=$(stat -c %i/%.9Y -- "$d")"
+        while d=${d%/*} && [ -n "$d" ] && [ ! -e "$d" ]; do missing=$d; done
+        [ -z "$missing" ] || echo "missing=$missing"
+        [ ! -e "$f" ] || { f=$(base64 -w 0 < "$f") && echo "file=$f"; } || exit
+        case ${1%%/*} in *.*) p=$(echo "$1" | tr ./ /.) ;; *) p=$1 ;; esac
+        p=/proc/sys/$p
+        if [ -e "$p" ]; then
+          echo "live=$(cat "$p" 2>/dev/null | tr '\\n\\t' '  ')"
+          [ ! -w "$p" ] || echo settable=yes
+        fi
+        """;
 
     /**
      * Writes the file unless it was modified in the meantime. $1 file, $2 new content, $3 expected
      * current content (empty if the file may be missing).
      */
-    private static final String WRITE = ShellResource.text(SysctlModule.class, "sysctl-write.sh");
+    private static final String WRITE = """
+        f=$(readlink -m -- "$1") || exit
+        if [ -e "$f" ]; then [ "$(cat -- "$f"; echo .)" = "$3." ] || exit 0
+        elif [ -n "$3" ]; then exit 0
+        fi
+        mkdir -p -- "${f%/*}/" || exit
+        t=$f.rappel.$$ new=
+        # A copy has the owner, the mode and the SELinux label.
+        if [ -e "$f" ]; then cp -a -- "$f" "$t"; else new=yes && (umask 022 && : > "$t"); fi &&
+          printf %s "$2" > "$t" && mv -f -- "$t" "$f" || { rm -f -- "$t"; exit 1; }
+        [ -z "$new" ] || ! command -v restorecon > /dev/null || restorecon -- "$f"
+        """;
 
     @Override
     public ModuleSpec<SysctlArguments> spec() {

@@ -2,7 +2,6 @@ package dev.rappel.modules.probe;
 
 import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.ScriptResult;
-import dev.rappel.engine.module.ShellResource;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
 import dev.rappel.modules.NameValueParser;
@@ -31,7 +30,29 @@ final class PathProbe {
      * Polls a path. $1 path, $2 whether the content matters, $3 the file's fingerprint from the previous poll, $4 the
      * maximum number of polls, $5 head or tail, $6 the number of bytes to read.
      */
-    private static final String SCRIPT = ShellResource.text(PathProbe.class, "path-probe.sh");
+    private static final String SCRIPT = """
+        i=0
+        while :; do
+          if s=$(stat -L -c %F -- "$1" 2>&1); then
+            if [ "$2" = no ]; then s=there
+            elif [ ! -r "$1" ]; then s=closed
+            elif [ -d "$1" ]; then s=folder
+            else s=$("$5" -c "$6" -- "$1" | sha256sum); s=${s%% *}
+            fi
+          else
+            case $s in
+            *"Permission denied") s=hidden ;;
+            *"No such file or directory" | *"Not a directory") s=none ;;
+            *) echo "$s" >&2; exit 1 ;;
+            esac
+          fi
+          i=$((i + 1))
+          [ "$s" = "$3" ] && [ "$i" -lt "$4" ] || break
+          sleep 0.05
+        done
+        echo "stamp=$s"
+        if [ "${#s}" = 64 ]; then echo "text=$("$5" -c "$6" -- "$1" | base64 -w0)"; fi
+        """;
 
     private PathProbe() {}
 

@@ -1,6 +1,5 @@
 package dev.rappel.modules.systemd;
 
-import dev.rappel.engine.module.ShellResource;
 import dev.rappel.engine.module.Undo;
 import dev.rappel.modules.ScriptFactory;
 import dev.rappel.modules.file.path.BackupScripts;
@@ -42,8 +41,23 @@ final class UnitFileActions {
         """;
 
     /** Restores the recorded links. $1 unit, $2 the action to roll back. */
-    private static final String ROLL_BACK =
-            COMMON + ShellResource.text(UnitFileActions.class, "roll-back-unit-files.sh");
+    private static final String ROLL_BACK = COMMON + """
+        search "$record" || exit 0
+        [ -e "$backup.changed" ] || changed || exit
+        while IFS= read -r l; do
+          case $l in "$tab"*) ;; *) continue ;; esac
+          l=${l#"$tab"} path=${l%%"$tab"*}
+          if [ -L "$path" ] && [ "$(readlink -- "$path")" = "${l#*"$tab"}" ]; then rm -f -- "$path" || exit; fi
+          case $path in *.wants/* | *.requires/* | *.upholds/*) rmdir -- "${path%/*}" 2>/dev/null ;; esac
+        done < "$backup.changed"
+        while IFS= read -r l; do
+          case $l in "$tab"*) continue ;; esac
+          path=${l%%"$tab"*}
+          if [ -e "$path" ] || [ -L "$path" ]; then continue; fi
+          mkdir -p -- "${path%/*}" && ln -s -- "${l#*"$tab"}" "$path" || exit
+        done < "$backup.changed"
+        discard
+        """;
 
     private static final String INSPECT =
             COMMON + BackupScripts.REPORT + ScriptFactory.text(UnitFileActions.class, "inspect-links.sh");

@@ -4,7 +4,6 @@ import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.ScriptResult;
-import dev.rappel.engine.module.ShellResource;
 import dev.rappel.engine.module.Step;
 import dev.rappel.engine.module.StepRunner;
 import dev.rappel.engine.text.Failure;
@@ -38,22 +37,93 @@ final class DownloadScripts {
      * <p>{@code published NAME ALGORITHM} extracts a file's hash from the output of {@code sha256sum}, {@code
      * sha256sum --tag} or {@code openssl dgst}, or from a bare hash.
      */
-    static final String FUNCTIONS = ShellResource.text(DownloadScripts.class, "download-functions.sh");
+    static final String FUNCTIONS = """
+        get() {
+          if [ "${url#file://}" != "$url" ]; then
+            cat -- "${url#file://}"
+          elif command -v curl >/dev/null; then
+            printf '%s' "$curl" | curl -fsSLg -K -
+          elif command -v wget >/dev/null; then
+            printf '%s' "$wget" >"$1" &&
+              printf '%s\\n' "$url" | wget -nv --tries=1 --config="$1" -O - -i -
+          else
+            echo "neither curl nor wget is installed: install one of them, or send the file with 'copy'" >&2
+            return 127
+          fi
+        }
+        published() {
+          tr -d '\\r' | {
+            alone=
+            while read -r hash name || [ -n "$hash" ]; do
+              line="$hash $name"
+              case $line in *"("*")"*=*)
+                tag=${line%%"("*}
+                case $2/${tag% } in
+                md5/MD5 | sha1/SHA1 | "$2/SHA${2#sha}" | "$2/SHA2-${2#sha}")
+                  hash=${line##*[= ]} name=${line#*"("} name=${name%")"*} ;;
+                esac ;;
+              esac
+              name=${name#"*"}
+              case $hash in '' | *[!0-9a-fA-F]*) continue ;; esac
+              [ -n "$name" ] || alone=$hash
+              [ "${name#./}" != "$1" ] || { alone=$hash; break; }
+            done
+            printf '%s\\n' "$alone"
+          } | tr A-F a-f
+        }
+        """;
 
     /**
      * Reports whether the existing file matches the checksum. This fragment is appended to a {@code PathQuery}
      * script. Parameters: $1 algorithm, $2 hash or empty, $3 the file name on the server. $4, $5 and $6 are the curl
      * config, wgetrc and URL for downloading the checksum file.
      */
-    private static final String CHECK = ShellResource.text(DownloadScripts.class, "check-download.sh");
+    private static final String CHECK = """
+        shift 10
+        sum=$2 curl=$4 wget=$5 url=$6
+        if [ -n "$h" ]; then
+          if [ -z "$sum" ] && rc=$(mktemp); then
+            sum=$(get "$rc" 2>/dev/null | published "$3" "$1")
+            rm -f -- "$rc"
+          fi
+          [ "$1" = sha256 ] || h=$("$1sum" <"$p")
+          [ -z "$sum" ] || [ "$sum" != "${h%% *}" ] || echo genuine
+        fi
+        """;
 
     /**
      * Downloads, verifies and installs a file. $1 to $6 are the same as for {@link #CHECK}. The remaining parameters
      * describe the download: $7 a curl config, $8 a wgetrc, $9 URL, $10 temporary path, $11 destination, $12 mode,
      * $13 uid:gid or empty.
      */
-    private static final String FETCH =
-            ShellResource.text(DownloadScripts.class, "fetch-download.sh") + PathChangeSteps.NOTE_AND_MOVE + """
+    private static final String FETCH = """
+        algorithm=$1 want=$2 name=$3 curl=$4 wget=$5 url=$6
+        shift 6
+        part=$4 dest=$5
+        clean() { rm -f -- "$part" "$part.rc"; }
+        fail() { clean; echo "$1" >&2; exit 1; }
+        clean
+        umask 077
+        if [ -n "$url" ]; then
+          want=$(get "$part.rc") || { rc=$?; clean; exit $rc; }
+          want=$(printf '%s\\n' "$want" | published "$name" "$algorithm")
+          [ -n "$want" ] || fail "the checksum file has no entry for $name"
+        fi
+        curl=$1 wget=$2 url=$3
+        get "$part.rc" >"$part" || { rc=$?; clean; exit $rc; }
+        sum=$(sha256sum <"$part") || exit
+        sum=${sum%% *} is=$sum
+        if [ "$algorithm" != sha256 ]; then
+          is=$("${algorithm}sum" <"$part") || exit
+          is=${is%% *}
+        fi
+        [ "${want:-$is}" = "$is" ] || fail "checksum mismatch: got $algorithm $is, expected $want"
+        { [ -z "$7" ] || chown -- "$7" "$part"; } && chmod -- "$6" "$part" || exit
+        # Without -d uutils (Ubuntu since 25.10) flushes the whole machine.
+        sync -d -- "$part" 2>/dev/null || :
+        rm -f -- "$part.rc"
+        set -- "$part" "$dest"
+        """ + PathChangeSteps.NOTE_AND_MOVE + """
         echo "$sum"
         """;
 

@@ -1,6 +1,5 @@
 package dev.rappel.modules.file.path;
 
-import dev.rappel.engine.module.ShellResource;
 import dev.rappel.engine.module.Step;
 import java.util.Optional;
 
@@ -13,7 +12,19 @@ public record HostContent(HostPath source, HostPath dest, String sha256) impleme
     /**
      * Copies a file. $1 source, $2 temporary path, $3 destination, $4 mode, $5 uid:gid or empty.
      */
-    private static final String COPY = ShellResource.text(HostContent.class, "copy-on-host.sh") + PathChangeSteps.MOVE;
+    private static final String COPY = """
+        rm -f -- "$2"
+        umask 077
+        cp -- "$1" "$2" && { [ -z "$5" ] || chown -- "$5" "$2"; } && chmod -- "$4" "$2" || {
+          rc=$?
+          rm -f -- "$2"
+          exit $rc
+        }
+        # Without -d uutils (Ubuntu since 25.10) flushes the whole machine.
+        sync -d -- "$2" 2>/dev/null || :
+        [ "$2" != "$3" ] || exit 0
+        shift
+        """ + PathChangeSteps.MOVE;
 
     @Override
     public Optional<HostPath> origin() {

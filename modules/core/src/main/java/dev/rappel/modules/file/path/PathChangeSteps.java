@@ -1,7 +1,6 @@
 package dev.rappel.modules.file.path;
 
 import dev.rappel.engine.module.Script;
-import dev.rappel.engine.module.ShellResource;
 import dev.rappel.engine.module.Step;
 import dev.rappel.engine.value.FileMode;
 import dev.rappel.engine.value.Value;
@@ -56,7 +55,19 @@ public final class PathChangeSteps {
      * Sets permissions recursively. $1 directory, $2 mode or empty, $3 owner in chown's format or
      * empty. Skips entries that already match, because chown clears setuid bits.
      */
-    static final String WITHIN = ShellResource.text(PathChangeSteps.class, "set-within.sh");
+    static final String WITHIN = """
+        folder=$1 mode=$2 owner=$3
+        if [ -n "$owner" ]; then
+          user=${owner%%:*}
+          group=${owner#"$user"}
+          group=${group#:}
+          set --
+          [ -z "$user" ] || set -- ! -user "$user"
+          [ -z "$group" ] || set -- "$@" ${user:+-o} ! -group "$group"
+          find -H "$folder" -mindepth 1 -ignore_readdir_race ! -type l \\( "$@" \\) -exec chown -- "$owner" {} + || exit
+        fi
+        [ -z "$mode" ] || find -H "$folder" -mindepth 1 -ignore_readdir_race ! -type l ! -perm "$mode" -exec chmod -- "$mode" {} +
+        """;
 
     /** Restores permissions. Takes uid:gid, mode and path for each entry. */
     static final String WITHIN_BACK = """

@@ -3,7 +3,6 @@ package dev.rappel.modules.etcd.host.member;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.ScriptResult;
-import dev.rappel.engine.module.ShellResource;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
 import dev.rappel.engine.value.VersionNumber;
@@ -40,8 +39,19 @@ public final class UnreadableWalEntries {
      * line, and a path's length byte may equal a newline. A file name ends with the index of its
      * first entry, so files older than the snapshot are skipped.
      */
-    private static final String FIND_LAST_REQUEST =
-            ShellResource.text(UnreadableWalEntries.class, "find-last-request.sh");
+    private static final String FIND_LAST_REQUEST = """
+        cd -- "$1" || exit 1
+        request=$(printf "$2")
+        for f in $(ls -r | grep '\\.wal$'); do
+          at=$(tr '\\n\\000' '\\001\\n' < "$f" | grep -aboE -e "$request" | tail -n 1)
+          if [ -n "$at" ]; then
+            tail -c "+$((${at%%:*} - 39))" "$f" | head -c 40 | od -An -v -tx1
+            exit 0
+          fi
+          first=${f##*-}
+          [ "${first%.wal}" \\> "$3" ] || exit 0
+        done
+        """;
 
     /** Matches the protobuf fields before the method: entry index, data length and request ID. */
     private static final Pattern REQUEST = Pattern.compile(
