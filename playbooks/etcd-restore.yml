@@ -13,7 +13,7 @@
 #
 # The revision is bumped, so that watchers notice the restore. -e etcd_restore_bump_revision=N overrides how far.
 #
-# Where etcd is a static pod, the host's kubelet and Kubernetes control plane are restarted afterwards, to drop their caches.
+# With static pods, each kubelet and the Kubernetes control plane are restarted afterwards, to drop their caches.
 #
 # Connection settings are read from each member's configuration. The example inventory documents variables such as
 # etcd_unit or etcd_start_deadline: rappel playbooks --copy etcd-tls.yml

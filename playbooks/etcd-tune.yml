@@ -8,7 +8,7 @@
 #                 -e '{etcd_priorities: {Nice: -5}}' sets the priorities explicitly; {} removes them. Skips static pods
 # tune=options    sets your own options: -e '{etcd_options: {snapshot-count: 5000, quota-backend-bytes: 8589934592}}'
 # tune=traffic    prioritizes outgoing peer traffic over client traffic. This helps when clients saturate the link, but
-#                 gives up the network card's multiple queues, so it is opt-in. -e etcd_traffic=absent removes it
+#                 disables multiqueue scheduling on the NIC, so it is opt-in. -e etcd_traffic=absent removes it
 #
 # All parts except traffic run by default; -e tune=heartbeat,disk selects a subset. Members whose options change are
 # restarted, leader last. A large change of the timers takes two passes, so that old and new values stay compatible
