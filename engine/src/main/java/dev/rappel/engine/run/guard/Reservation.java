@@ -60,7 +60,8 @@ final class Reservation {
 
     Reservation(RunControl control, Hosts hosts, HostClaim.Cluster id, HostClaim.Owner owner, ServiceCluster cluster) {
         this.hosts = hosts;
-        this.parallel = control.parallel();
+        // Not the run's limiter: a caller may hold its last permit, as the rollback of a batch does.
+        this.parallel = new Parallel(control.settings().forks());
         this.id = id;
         this.owner = owner;
         this.cluster = cluster;
