@@ -141,7 +141,7 @@ public final class ReversalPlanner {
             case CREATE -> "restore";
             case REMOVE -> "remove, unless it holds data that exists nowhere else";
             case INTERRUPT -> act.startsService() ? "return to its previous state" : "restart";
-            default -> Entry.stopsService(act) ? "start" : "revert: " + act.description();
+            default -> Entry.stopsService(act) ? "start" : "revert the change (" + act.description() + ")";
         };
         return new Act(
                 kind,
