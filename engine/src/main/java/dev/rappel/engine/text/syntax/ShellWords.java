@@ -117,6 +117,8 @@ public record ShellWords(List<Word> words, Optional<SourceSpan> comment, Optiona
             while (at < text.length() && !atComment()) {
                 if (dialect.isSeparator(text.charAt(at))) {
                     at++;
+                } else if (dialect == Dialect.POSIX && text.startsWith("\\\n", at)) {
+                    at += 2;
                 } else {
                     words.add(word());
                 }

@@ -25,6 +25,7 @@ final class ShellWordsTest {
     @Test
     void only_a_shell_joins_continued_lines() {
         assertThat(split("a\\\nb \"c\\\nd\"", ShellWords.Dialect.POSIX)).containsExactly("ab", "cd");
+        assertThat(split("a \\\n  b", ShellWords.Dialect.POSIX)).containsExactly("a", "b");
         assertThat(split("a\\\nb \"c\\\nd\"", ShellWords.Dialect.SHLEX)).containsExactly("a\nb", "c\\\nd");
     }
 
