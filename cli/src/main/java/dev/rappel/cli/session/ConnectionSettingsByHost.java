@@ -136,22 +136,6 @@ final class ConnectionSettingsByHost {
         return own.hasErrors() ? Optional.empty() : Optional.of(connection);
     }
 
-    /** Resolves the connection settings of inventory hosts without a playbook. */
-    static ConnectionSettingsByHost of(
-            List<Host> hosts,
-            Inventory inventory,
-            VariableLayers.Layer extra,
-            KnownSecrets secrets,
-            DiagnosticCollector problems) {
-        ConnectionSettingsByHost settings = new ConnectionSettingsByHost();
-        for (Host host : hosts) {
-            VariableLayers vars = inventory.vars(host).with(extra);
-            registerSecrets(vars, secrets);
-            settings.used.put(host.name(), of(host, vars, inventory, secrets, problems));
-        }
-        return settings;
-    }
-
     private void use(String name, ConnectionSettings connection) throws Failure {
         ConnectionSettings before = used.putIfAbsent(name, connection);
         if (before != null && !before.equals(connection)) {

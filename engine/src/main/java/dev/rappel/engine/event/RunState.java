@@ -272,11 +272,6 @@ public final class RunState {
                 .toList();
     }
 
-    /** Whether anything was changed for a host, rolled back or not. */
-    public synchronized boolean isChanged(String host) {
-        return of(host).acts > 0;
-    }
-
     /** Whether anything was changed for any host. */
     public synchronized boolean isChanged() {
         return hosts.values().stream().anyMatch(host -> host.acts > 0);

@@ -28,14 +28,11 @@ import java.util.Optional;
  * Applies the {@link RetentionPolicy} at the end of a run. It runs the {@code tidy} steps of the closed changes, which
  * delete their backups or add them to the {@link BackupIndex}, and then prunes the index, in one round trip for each
  * machine and user. A failure is reported but does not fail the run.
+ *
+ * @param plays the plays whose variables set the policy
  */
-final class BackupRetention {
-    private final RunLog log;
-    private final RunControl control;
-    private final TaskInputs inputs;
-    private final Hosts connections;
-    private final HostAliases machines;
-    private final List<Play> plays;
+record BackupRetention(
+        RunLog log, RunControl control, TaskInputs inputs, Hosts connections, HostAliases machines, List<Play> plays) {
 
     /**
      * A change that no rollback of this run, or of a resumed one, will revert.
@@ -43,22 +40,6 @@ final class BackupRetention {
      * @param on the host that it changed
      */
     record ClosedChange(Event.TaskPlace place, String on, RunAs user, Undo undo) {}
-
-    /** @param plays the plays whose variables set the policy */
-    BackupRetention(
-            RunLog log,
-            RunControl control,
-            TaskInputs inputs,
-            Hosts connections,
-            HostAliases machines,
-            List<Play> plays) {
-        this.log = log;
-        this.control = control;
-        this.inputs = inputs;
-        this.connections = connections;
-        this.machines = machines;
-        this.plays = plays;
-    }
 
     /** Rejects invalid settings before anything is changed. */
     void validate(Plan plan) throws Failure {

@@ -19,7 +19,7 @@ import java.util.Optional;
  * and the run stops if one becomes unreachable. The first probe also opens a new connection, because an existing
  * connection would survive a change that breaks logins.
  */
-final class SoakTime {
+record SoakTime(RunLog log, RunControl control, Hosts connections, int play) {
     private static final Duration PROBE_INTERVAL = Duration.ofSeconds(10);
     private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(15);
 
@@ -29,18 +29,6 @@ final class SoakTime {
      */
     private static final String LOGIN_HELP =
             "login succeeded before the change; check the sshd and PAM logs on the host from an open session or the console";
-
-    private final RunLog log;
-    private final RunControl control;
-    private final Hosts connections;
-    private final int play;
-
-    SoakTime(RunLog log, RunControl control, Hosts connections, int play) {
-        this.log = log;
-        this.control = control;
-        this.connections = connections;
-        this.play = play;
-    }
 
     /** Returns the hosts that became unreachable; empty if all still respond. */
     List<HostFailure> watch(List<String> batch, Duration time) throws InterruptedException {

@@ -29,15 +29,6 @@ public final class LabHosts {
         this.all = List.copyOf(all);
     }
 
-    /** Boots hosts using the local Docker and the current user's cache. */
-    public static LabHosts up(String lab, List<HostSpec> specs, ProgressListener progress)
-            throws Failure, InterruptedException {
-        HostSpecCheck.checkLab(lab);
-        HostSpecCheck.check(specs);
-        CacheDirectory cache = CacheDirectory.ofThisUser();
-        return up(DockerCli.ready(cache, progress), cache, lab, specs, progress);
-    }
-
     /**
      * Boots hosts in parallel and returns when all accept SSH logins. Everything created is removed
      * again on failure or interruption.
@@ -209,9 +200,5 @@ public final class LabHosts {
 
     public LabDirectory directory() {
         return directory;
-    }
-
-    DockerCli docker() {
-        return docker;
     }
 }

@@ -1,6 +1,5 @@
 package dev.rappel.lab.load;
 
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -74,16 +73,13 @@ final class LoadRunContext {
 
     LoadSnapshot snapshot() {
         return new LoadSnapshot(
-                Duration.ofNanos(clock.now()),
                 recorder.phase(),
                 recorder.ok(CallRecorder.Side.WRITES),
                 recorder.failed(CallRecorder.Side.WRITES),
                 recorder.ok(CallRecorder.Side.READS),
                 recorder.failed(CallRecorder.Side.READS),
                 wrongReadCount(),
-                recorder.waiting(CallRecorder.Side.WRITES),
                 recorder.longestGap(CallRecorder.Side.WRITES),
-                recorder.longestGap(CallRecorder.Side.READS),
                 leaders.changes());
     }
 }

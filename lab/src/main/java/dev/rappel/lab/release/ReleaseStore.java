@@ -61,10 +61,6 @@ public final class ReleaseStore {
         return new ReleaseStore(CacheDirectory.ofThisUser().releases(), System.getenv(), ReleaseTimeouts.defaults());
     }
 
-    public Path directory() {
-        return directory;
-    }
-
     /**
      * Returns the release from the store, or from the first source that has it.
      *

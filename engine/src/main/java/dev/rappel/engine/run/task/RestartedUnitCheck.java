@@ -33,20 +33,9 @@ import java.util.stream.Stream;
  * <p>What a unit had is journalled with the act that interrupts it, so the check also covers a start by a later task or
  * by a resumed run. Members of a cluster are left to their guards.
  */
-final class RestartedUnitCheck<A extends Record, S> {
+record RestartedUnitCheck<A extends Record, S>(
+        RunLog log, RunControl control, TaskGuards services, CallResolution.Ready<A, S> ready) {
     private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
-
-    private final TaskGuards services;
-    private final RunLog log;
-    private final RunControl control;
-    private final CallResolution.Ready<A, S> ready;
-
-    RestartedUnitCheck(RunLog log, RunControl control, TaskGuards services, CallResolution.Ready<A, S> ready) {
-        this.services = services;
-        this.log = log;
-        this.control = control;
-        this.ready = ready;
-    }
 
     /** Returns the acts to journal, with {@link HadProcesses} for the running units that no guard waits for. */
     List<Act> withProcesses(List<Act> acts, S before, Predicate<Act> isGuarded) throws Failure, InterruptedException {
