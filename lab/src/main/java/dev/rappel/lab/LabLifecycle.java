@@ -34,8 +34,7 @@ public final class LabLifecycle {
      * @throws Failure if startup fails or a lab with this name already exists
      */
     public RunningLab up(LabSpec spec, ProgressListener progress) throws Failure, InterruptedException {
-        DockerCli docker = DockerCli.ready(cache, progress);
-        return new LabStartup(docker, cache, releases, spec, progress).run();
+        return new LabStartup(cache, releases, spec, progress).run();
     }
 
     /**

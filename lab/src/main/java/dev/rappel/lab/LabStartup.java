@@ -22,16 +22,15 @@ import java.util.Optional;
 
 /** Starts one lab. On failure, removes only the resources that this attempt created. */
 final class LabStartup {
-    private final DockerCli docker;
     private final CacheDirectory cache;
     private final ReleaseStore releases;
     private final LabSpec spec;
     private final ProgressListener progress;
+    private volatile Optional<DockerCli> docker = Optional.empty();
     private volatile boolean booted;
     private volatile Map<String, String> targetVariables = Map.of();
 
-    LabStartup(DockerCli docker, CacheDirectory cache, ReleaseStore releases, LabSpec spec, ProgressListener progress) {
-        this.docker = docker;
+    LabStartup(CacheDirectory cache, ReleaseStore releases, LabSpec spec, ProgressListener progress) {
         this.cache = cache;
         this.releases = releases;
         this.spec = spec;
@@ -58,14 +57,15 @@ final class LabStartup {
     }
 
     private LabHosts boot() throws Failure, InterruptedException {
-        LabHosts hosts = LabHosts.up(docker, cache, spec.name(), spec.hostSpecs(), progress);
+        DockerCli ready = DockerCli.ready(cache, progress);
+        docker = Optional.of(ready);
+        LabHosts hosts = LabHosts.up(ready, cache, spec.name(), spec.hostSpecs(), progress);
         booted = true;
         return hosts;
     }
 
     private RunningLab withCluster(ClusterSpec cluster) throws Failure, InterruptedException {
-        // Run in parallel: on a new machine, building etcd and building the image take half a
-        // minute each.
+        // On a new machine, etcd is compiled while Docker is installed and the host image is built.
         Parallel.Piece<Object> release = () -> releases.get(cluster.version(), ReleaseArch.current(), progress);
         Parallel.Piece<Object> hosts = this::boot;
         Parallel.Piece<Object> nextRelease = () -> {
@@ -100,11 +100,15 @@ final class LabStartup {
     }
 
     private void cleanUp() throws Failure, InterruptedException {
+        Optional<DockerCli> started = docker;
+        if (started.isEmpty()) {
+            return;
+        }
         Cleanup.runDespiteInterrupt(() -> {
             if (booted) {
-                LabHosts.down(docker, cache, spec.name(), progress);
+                LabHosts.down(started.get(), cache, spec.name(), progress);
             }
-            docker.stopIfOurs(progress);
+            started.get().stopIfOurs(progress);
         });
     }
 }

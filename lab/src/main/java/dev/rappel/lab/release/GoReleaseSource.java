@@ -22,7 +22,7 @@ import java.util.Map;
  *
  * @param deadline the timeout for each {@code go} call
  */
-record GoReleaseSource(Duration deadline) implements ReleaseSource {
+record GoReleaseSource(Duration deadline, GoBuildCache sharedCache) implements ReleaseSource {
     /** The versions for which a {@code go.mod} is bundled as a resource, oldest first. */
     static final List<EtcdVersion> PINNED = List.of(
             new EtcdVersion(3, 5, 33),
@@ -52,7 +52,6 @@ record GoReleaseSource(Duration deadline) implements ReleaseSource {
         Path project = work.resolve("project");
         Path out = work.resolve("out");
         try {
-            Files.createDirectories(caches);
             Files.createDirectories(project);
             Files.createDirectories(out);
             copyResource(id, "go.mod", project);
@@ -63,13 +62,16 @@ record GoReleaseSource(Duration deadline) implements ReleaseSource {
                     .within(deadline)
                     .with("GOPROXY", toolchain.proxyWithCache())
                     .with("GOFLAGS", "-mod=readonly -modcacherw -buildvcs=false")
+                    // The compiler spends a fifth of its time collecting garbage, unless it may use more memory.
+                    .with("GOGC", "400")
+                    .with("GOMEMLIMIT", "1GiB")
                     .with("GOWORK", "off")
                     .with("GO111MODULE", "on")
                     .with("CGO_ENABLED", "0")
                     .with("GOOS", "linux")
                     .with("GOARCH", id.arch().word())
                     .onLine(line -> step.now(shown(line)));
-            LocalCommand.Result result = build.run();
+            LocalCommand.Result result = sharedCache.run(build, caches, step);
             if (!result.ok()) {
                 return failed(result.lastLines(12), work);
             }
@@ -98,7 +100,8 @@ record GoReleaseSource(Duration deadline) implements ReleaseSource {
     }
 
     private static List<String> build(Path out) {
-        List<String> args = new ArrayList<>(List.of("build", "-v", "-trimpath", "-ldflags=-s -w", "-o", out + "/"));
+        List<String> args = new ArrayList<>(
+                List.of("build", "-v", "-trimpath", "-gcflags=all=-dwarf=false", "-ldflags=-s -w", "-o", out + "/"));
         BINARIES.values().stream()
                 .sorted()
                 .map(directory -> "go.etcd.io/etcd/" + directory + "/v3")

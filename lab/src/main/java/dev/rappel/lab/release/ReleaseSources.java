@@ -25,14 +25,15 @@ record ReleaseSources(List<ReleaseSource> inOrder) {
      * @param etcd the base URL of the official downloads
      * @throws Failure USAGE if the user's source is neither a directory nor a mirror URL
      */
-    static ReleaseSources of(Map<String, String> environment, URI etcd, ReleaseTimeouts timeouts) throws Failure {
+    static ReleaseSources of(Map<String, String> environment, URI etcd, ReleaseTimeouts timeouts, GoBuildCache goCache)
+            throws Failure {
         List<ReleaseSource> all = new ArrayList<>();
         String named = environment.getOrDefault(VARIABLE, "").strip();
         if (!named.isEmpty()) {
             all.add(named(named, timeouts));
         }
         all.add(MirrorReleaseSource.ofEtcd(etcd, timeouts));
-        all.add(new GoReleaseSource(timeouts.build()));
+        all.add(new GoReleaseSource(timeouts.build(), goCache));
         all.add(new DebianReleaseSource(timeouts.build()));
         return new ReleaseSources(all);
     }

@@ -33,6 +33,7 @@ public final class ReleaseStore {
     private final URI etcd;
     private final ReleaseTimeouts timeouts;
     private final UnpackedReleases unpacked;
+    private final GoBuildCache goCache = new GoBuildCache();
 
     /**
      * Creates a store whose directory is created on demand.
@@ -145,7 +146,7 @@ public final class ReleaseStore {
             ReleaseId id, WorkDirectory work, ProgressListener.Step step, List<String> reasons)
             throws Failure, InterruptedException {
         for (ReleaseSource source :
-                ReleaseSources.of(environment, etcd, timeouts).inOrder()) {
+                ReleaseSources.of(environment, etcd, timeouts, goCache).inOrder()) {
             step.now(source.name());
             switch (source.fetch(id, work.fresh(), step)) {
                 case Outcome.Found found -> {
