@@ -26,6 +26,12 @@
       <artifactId>packager-rpm</artifactId>
       <scope>provided</scope>
     </dependency>
+    <!-- For gRPC. Through packager-rpm, Guava would come without its own dependencies. -->
+    <dependency>
+      <groupId>com.google.guava</groupId>
+      <artifactId>guava</artifactId>
+      <scope>provided</scope>
+    </dependency>
     <dependency>
       <groupId>org.apache.sshd</groupId>
       <artifactId>sshd-core</artifactId>
@@ -83,7 +89,7 @@
             <configuration>
               <!-- Maven's own JVM, which ./mvnw ensures is a JDK 25. -->
               <executable>${java.home}/bin/java</executable>
-              <classpathScope>compile</classpathScope>
+              <classpathScope>provided</classpathScope>
               <arguments>
                 <argument>-XX:TieredStopAtLevel=1</argument>
                 <argument>-XX:+UseSerialGC</argument>

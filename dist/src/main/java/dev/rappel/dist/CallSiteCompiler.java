@@ -15,7 +15,8 @@ import java.util.function.Consumer;
 
 /**
  * Compiles pattern switches and the {@code equals} and {@code hashCode} of records to ordinary methods. Otherwise the
- * JVM generates their code in every command, because its AOT cache cannot store it.
+ * JVM generates their code in every command, because its AOT cache cannot store it, which costs a short run
+ * 7 to 10 % more CPU time.
  */
 final class CallSiteCompiler {
     private static final int FLAGS = ClassFile.ACC_PRIVATE | ClassFile.ACC_STATIC | ClassFile.ACC_SYNTHETIC;

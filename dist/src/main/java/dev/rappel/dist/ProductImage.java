@@ -42,12 +42,23 @@ final class ProductImage {
         this.home = root.resolve("lib/rappel");
     }
 
-    void build(String version, Instant time) throws IOException, InterruptedException {
+    void build(String version, Instant time) throws IOException, Failure, InterruptedException {
         Files.setPosixFilePermissions(root, PosixFilePermissions.fromString("rwxr-xr-x"));
         FileTree.copy(project.resolve("dist/src/main/launcher/rappel"), root.resolve("bin/rappel"));
         FileTree.copy(project.resolve("playbooks"), home.resolve("playbooks"));
         FileTree.copy(project.resolve("inventories"), home.resolve("inventories"));
-        ProductJar.write(home, jars(version), version + commit(), time);
+        List<Path> dependencies = Stream.of(Files.readString(cli.resolve("libraries.classpath"))
+                        .strip()
+                        .split(":", -1))
+                .map(Path::of)
+                .toList();
+        List<Path> libraries = dependencies.stream()
+                .filter(jar -> !jar.getFileName().toString().startsWith("rappel-"))
+                .toList();
+        ThirdPartyNotices.write(libraries, project.resolve("dist/src/main/legal"), home.resolve("legal"));
+        List<Path> jars = new ArrayList<>(List.of(recompilePicocli(), cli.resolve("rappel-cli-" + version + ".jar")));
+        jars.addAll(dependencies);
+        ProductJar.write(home, jars, version + commit(), time);
         run(
                 "jlink",
                 "--add-modules",
@@ -58,17 +69,14 @@ final class ProductImage {
                 "--output",
                 home.resolve("runtime").toString());
         Documentation.write(project, root.resolve("share"));
-        // The AOT cache records the jar's timestamp, so it is created last.
+        // The AOT caches record the jar's timestamp, so they are created last.
         setTimes(time);
         StartupTraining.run(project.resolve("dist/src/main/training"), root);
-        Files.setLastModifiedTime(home.resolve("rappel.aot"), FileTime.from(time));
+        setTimes(time);
     }
 
-    /**
-     * Our jars and the libraries. picocli is recompiled, because the AOT cache skips its old class
-     * files.
-     */
-    private List<Path> jars(String version) throws IOException {
+    /** Returns a directory with the classes of picocli, because the AOT cache skips its old class files. */
+    private Path recompilePicocli() throws IOException {
         Path classes = target.resolve("picocli-classes");
         FileTree.delete(classes);
         List<String> arguments = new ArrayList<>(List.of("-nowarn", "-proc:none", "-d", classes.toString()));
@@ -76,12 +84,7 @@ final class ProductImage {
             sources.map(Path::toString).sorted().forEach(arguments::add);
         }
         run("javac", arguments.toArray(String[]::new));
-        List<Path> jars = new ArrayList<>(List.of(classes, cli.resolve("rappel-cli-" + version + ".jar")));
-        for (String jar :
-                Files.readString(cli.resolve("libraries.classpath")).strip().split(":", -1)) {
-            jars.add(Path.of(jar));
-        }
-        return jars;
+        return classes;
     }
 
     /** The suffix of the version that names the commit; empty outside a Git checkout. */

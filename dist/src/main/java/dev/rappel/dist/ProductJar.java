@@ -23,6 +23,7 @@ import java.util.jar.JarOutputStream;
 import java.util.jar.Manifest;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.zip.Deflater;
 
 /**
  * Merges all classes into one jar. Several libraries look up services or missing classes at
@@ -32,8 +33,7 @@ import java.util.regex.Pattern;
  * <p>From a multi-release jar the classes for this Java version are taken; of duplicate names the
  * first wins, as on a class path. Jar signatures are dropped. So is the security provider list,
  * which would make Java instantiate all of Bouncy Castle's algorithms on any lookup. Native
- * libraries are stored beside the jar, so that they are not unpacked for each command, and so are
- * the licences and notices of each library.
+ * libraries are stored beside the jar, so that they are not unpacked for each command.
  */
 final class ProductJar {
     private static final String SERVICES = "META-INF/services/";
@@ -44,7 +44,6 @@ final class ProductJar {
             "META-INF/(MANIFEST\\.MF|native/.*|maven/.*|[^/]*\\.(SF|RSA|DSA|EC)|services/java\\.security\\.Provider)"
                     + "|(.*/)?module-info\\.class");
 
-    private static final Pattern LEGAL = Pattern.compile("(?:META-INF/)?([^/]*(?:NOTICE|LICENSE)[^/]*)");
     private final Path home;
     private final JarOutputStream out;
     private final LocalDateTime time;
@@ -59,7 +58,7 @@ final class ProductJar {
     }
 
     /**
-     * Writes {@code rappel.jar} and the directories {@code native} and {@code legal}.
+     * Writes {@code rappel.jar} and the directory {@code native}.
      *
      * @param sources jars and class directories
      */
@@ -67,6 +66,8 @@ final class ProductJar {
         Files.createDirectories(home.resolve("native"));
         try (OutputStream file = new BufferedOutputStream(Files.newOutputStream(home.resolve("rappel.jar")));
                 JarOutputStream out = new JarOutputStream(file)) {
+            // Classes load faster uncompressed, and the packages compress them better together than one by one.
+            out.setLevel(Deflater.NO_COMPRESSION);
             ProductJar jar = new ProductJar(home, out, time);
             jar.put(JarFile.MANIFEST_NAME, manifest(version));
             for (Path source : sources) {
@@ -105,13 +106,7 @@ final class ProductJar {
         try (JarFile jar = new JarFile(file.toFile(), false, JarFile.OPEN_READ, Runtime.version())) {
             for (JarEntry entry :
                     jar.versionedStream().filter(e -> !e.isDirectory()).toList()) {
-                Matcher legal = LEGAL.matcher(entry.getName());
-                if (legal.matches()) {
-                    String library = file.getFileName().toString().replaceFirst("\\.jar$", "");
-                    Path directory =
-                            Files.createDirectories(home.resolve("legal").resolve(library));
-                    Files.write(directory.resolve(legal.group(1)), content(jar, entry));
-                } else {
+                if (!ThirdPartyNotices.FILE.matcher(entry.getName()).matches()) {
                     add(entry.getName(), content(jar, entry));
                 }
             }

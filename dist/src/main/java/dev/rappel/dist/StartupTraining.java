@@ -1,6 +1,7 @@
 package dev.rappel.dist;
 
 import dev.rappel.cli.terminal.ExitCode;
+import dev.rappel.engine.text.Failure;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
@@ -14,28 +15,32 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.apache.sshd.common.config.keys.KeyUtils;
 import org.apache.sshd.common.config.keys.PublicKeyEntry;
 import org.apache.sshd.common.config.keys.writer.openssh.OpenSSHKeyPairResourceWriter;
 import org.apache.sshd.common.keyprovider.KeyPairProvider;
 import org.apache.sshd.common.util.security.SecurityUtils;
 import org.apache.sshd.server.SshServer;
+import org.apache.sshd.server.forward.AcceptAllForwardingFilter;
 import org.apache.sshd.server.shell.ProcessShellFactory;
 
 /**
- * Runs the finished image once over SSH against this machine, so that the JVM writes its AOT cache.
- * With that cache, a run without changes takes a third less CPU time than with one trained on
- * commands that need no host.
+ * Runs the finished image so that the JVM writes its AOT caches. {@code rappel.aot} comes from a run over SSH against
+ * this machine and a fake etcd member. The JVM loads all classes of a cache at startup, so commands that only print
+ * help have the smaller {@code help.aot}.
  */
 final class StartupTraining {
     private static final Duration TIMEOUT = Duration.ofMinutes(5);
 
     private StartupTraining() {}
 
-    /** Creates {@code rappel.aot}. If the run fails, the image is broken. */
-    static void run(Path playbook, Path image) throws IOException, InterruptedException {
+    /** Creates the caches. If a run fails, the image is broken. */
+    static void run(Path playbook, Path image) throws IOException, Failure, InterruptedException {
         Path stage = Files.createTempDirectory("rappel-training");
-        try {
+        // Not in the temporary directory, which may be mounted noexec.
+        Path memberFiles = Files.createTempDirectory(image, "member");
+        try (FakeEtcdMember member = FakeEtcdMember.start(memberFiles)) {
             FileTree.copy(playbook, stage);
             Path wanted = Files.createDirectory(stage.resolve("wanted"));
             Files.writeString(wanted.resolve("copy"), "of " + wanted + "\n");
@@ -47,26 +52,35 @@ final class StartupTraining {
                 OpenSSHKeyPairResourceWriter.INSTANCE.writePrivateKey(user, "training", null, file);
             }
             Files.setPosixFilePermissions(key, PosixFilePermissions.fromString("rw-------"));
-            try (SshServer server = server(user, host)) {
+            try (SshServer server = server(user, host, member)) {
                 server.start();
                 Path hosts = inventory(stage, server.getPort(), host.getPublic());
-                train(image, stage.resolve("playbook.yml"), hosts, stage);
+                train(image, stage, "help.aot", "--help");
+                train(image, stage, "rappel.aot", "run", "--yes", stage + "/playbook.yml", "-i", hosts.toString());
             }
         } catch (GeneralSecurityException e) {
             throw new IOException(e);
         } finally {
             FileTree.delete(stage);
+            FileTree.delete(memberFiles);
         }
     }
 
-    private static SshServer server(KeyPair user, KeyPair host) {
+    private static SshServer server(KeyPair user, KeyPair host, FakeEtcdMember member) {
         SecurityUtils.setAPrioriDisabledProvider(SecurityUtils.BOUNCY_CASTLE, true);
         SshServer server = SshServer.setUpDefaultServer();
         server.setHost("127.0.0.1");
         server.setKeyPairProvider(KeyPairProvider.wrap(host));
         server.setPublickeyAuthenticator((name, key, session) -> KeyUtils.compareKeys(key, user.getPublic()));
-        server.setCommandFactory(
-                (channel, command) -> new ProcessShellFactory(command, "/bin/sh", "-c", command).createShell(channel));
+        server.setForwardingFilter(AcceptAllForwardingFilter.INSTANCE);
+        server.setCommandFactory((channel, command) -> {
+            // Only this user's shells see the fake member, because the guards would protect it from the other plays.
+            String script = channel.getSession().getUsername().equals("member") && command.contains("/bin/sh -s")
+                    ? "{ printf '%s\\n' \"$1\"; exec cat; } | { " + command + "; }"
+                    : command;
+            return new ProcessShellFactory(command, "/bin/sh", "-c", script, "sh", member.systemctlAlias())
+                    .createShell(channel);
+        });
         return server;
     }
 
@@ -79,6 +93,7 @@ final class StartupTraining {
                       hosts:
                         here: {ansible_host: 127.0.0.1, ansible_port: %1$d}
                         again: {ansible_host: 127.0.0.1, ansible_port: %1$d}
+                        member: {ansible_host: 127.0.0.1, ansible_port: %1$d, ansible_user: member}
                       vars:
                         folder: %2$s
                         ansible_ssh_private_key_file: %3$s
@@ -86,7 +101,7 @@ final class StartupTraining {
                     """.formatted(port, stage.resolve("wanted"), stage.resolve("key"), known));
     }
 
-    private static void train(Path image, Path playbook, Path hosts, Path stage)
+    private static void train(Path image, Path stage, String cache, String... arguments)
             throws IOException, InterruptedException {
         Path log = image.resolveSibling("training.log");
         Path launcher = image.resolve("bin/rappel");
@@ -94,8 +109,8 @@ final class StartupTraining {
         String text = Files.readString(launcher);
         // Method profiles from this one run would slow other commands down.
         Files.writeString(launcher, text.replace("-XX:AOTCache=", "-XX:-AOTRecordTraining -XX:AOTCacheOutput="));
-        ProcessBuilder builder = new ProcessBuilder(
-                        launcher.toString(), "run", "--yes", playbook.toString(), "-i", hosts.toString())
+        ProcessBuilder builder = new ProcessBuilder(Stream.concat(Stream.of(launcher.toString()), Stream.of(arguments))
+                        .toList())
                 .redirectErrorStream(true)
                 .redirectOutput(log.toFile());
         builder.environment().remove("RAPPEL_JAVA_OPTS");
@@ -113,7 +128,7 @@ final class StartupTraining {
         }
         Files.writeString(launcher, text);
         List<String> output = Files.readAllLines(log);
-        if (code != 0 || !Files.exists(image.resolve("lib/rappel/rappel.aot"))) {
+        if (code != 0 || !Files.exists(image.resolve("lib/rappel").resolve(cache))) {
             throw new IllegalStateException("the built image does not work:\n" + String.join("\n", output));
         }
     }

@@ -11,12 +11,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
-import java.util.zip.ZipFile;
 import org.apache.commons.compress.archivers.cpio.CpioArchiveEntry;
 import org.apache.commons.compress.archivers.cpio.CpioArchiveInputStream;
 import org.eclipse.packager.rpm.parse.RpmInputStream;
@@ -118,22 +116,25 @@ final class PackageIT {
 
     @Test
     void the_notice_of_every_library_is_shipped() throws Exception {
-        List<String> expected = new ArrayList<>();
-        for (String library : Files.readString(Path.of("../cli/target/libraries.classpath"))
-                .strip()
-                .split(":", -1)) {
-            try (ZipFile jar = new ZipFile(library)) {
-                String name = Path.of(library).getFileName().toString().replace(".jar", "");
-                jar.stream()
-                        .map(entry -> Path.of(entry.getName()).getFileName().toString())
-                        .filter(file -> file.startsWith("NOTICE"))
-                        .forEach(file -> expected.add(name + "/" + file));
-            }
-        }
         Path legal = rappel.resolve("../../lib/rappel/legal").normalize();
-        assertThat(expected)
-                .hasSizeGreaterThan(1)
-                .allSatisfy(file -> assertThat(legal.resolve(file)).isNotEmptyFile());
+        List<String> libraries = Stream.of(Files.readString(Path.of("../cli/target/libraries.classpath"))
+                        .strip()
+                        .split(":", -1))
+                .filter(jar -> !Path.of(jar).getFileName().toString().startsWith("rappel-"))
+                .toList();
+        assertThat(libraries).hasSizeGreaterThan(50).allSatisfy(jar -> {
+            LibraryPom pom = LibraryPom.beside(Path.of(jar));
+            assertThat(legal.resolve(pom.group() + "." + pom.artifact())).isDirectoryContaining("glob:**/LICENSE*");
+            assertThat(legal.resolve("THIRD-PARTY-NOTICES.txt"))
+                    .content()
+                    .contains(pom.artifact() + ":" + pom.version());
+        });
+        assertThat(legal.resolve("commons-io.commons-io/NOTICE.txt")).isNotEmptyFile();
+    }
+
+    @Test
+    void the_class_cache_was_trained_on_a_healthy_etcd_member() {
+        assertThat(Path.of("target/training.log")).content().contains("is healthy: 1 member");
     }
 
     @Test

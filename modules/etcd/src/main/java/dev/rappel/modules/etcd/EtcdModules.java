@@ -28,6 +28,7 @@ import dev.rappel.modules.etcd.preflight.PreflightModule;
 import dev.rappel.modules.etcd.restore.HostTestRestore;
 import dev.rappel.modules.etcd.restore.RestoreModule;
 import dev.rappel.modules.etcd.restore.RestorePreflightModule;
+import dev.rappel.modules.etcd.rpc.ClientWarmUp;
 import dev.rappel.modules.etcd.snapshot.SnapshotModule;
 import dev.rappel.modules.etcd.snapshot.SnapshotReader;
 import dev.rappel.modules.etcd.space.CompactionModule;
@@ -45,6 +46,7 @@ import java.util.List;
 /** Registers the etcd modules. */
 public final class EtcdModules implements ModuleSource {
     private final MemberModules host = new MemberModules();
+    private final ClientWarmUp warmUp = new ClientWarmUp();
     private final SnapshotReader snapshots =
             new SnapshotReader(UserCacheDirectory.ofThisUser().resolve("snapshots"));
 
@@ -92,6 +94,14 @@ public final class EtcdModules implements ModuleSource {
                 new ModuleRegistration(PriorityModule.SPEC, PriorityModule::new),
                 new ModuleRegistration(PeerTrafficPriorityModule.SPEC, PeerTrafficPriorityModule::new),
                 new ModuleRegistration(AvailabilityModule.SPEC, AvailabilityModule::new));
-        return all;
+        return all.stream().map(this::warmingUp).toList();
+    }
+
+    /** A playbook that uses any of these modules will need the client. */
+    private ModuleRegistration warmingUp(ModuleRegistration module) {
+        return new ModuleRegistration(module.spec(), () -> {
+            warmUp.start();
+            return module.maker().get();
+        });
     }
 }

@@ -94,13 +94,7 @@ final class GrpcConnection implements AutoCloseable {
         }
         boolean opened = false;
         try {
-            NettyChannelBuilder builder = NettyChannelBuilder.forAddress(bridge.address())
-                    .channelType(LocalChannel.class, LocalAddress.class)
-                    .eventLoopGroup(bridge.group())
-                    .directExecutor()
-                    .disableRetry()
-                    .overrideAuthority(endpoint.authority())
-                    .maxInboundMessageSize(MAX_RESPONSE_SIZE);
+            NettyChannelBuilder builder = channelBuilder(bridge, endpoint.authority());
             if (tls.isPresent()) {
                 builder.negotiationType(NegotiationType.TLS).sslContext(tls.get());
             } else {
@@ -119,6 +113,16 @@ final class GrpcConnection implements AutoCloseable {
                 bridge.close();
             }
         }
+    }
+
+    static NettyChannelBuilder channelBuilder(NettyBridge bridge, String authority) {
+        return NettyChannelBuilder.forAddress(bridge.address())
+                .channelType(LocalChannel.class, LocalAddress.class)
+                .eventLoopGroup(bridge.group())
+                .directExecutor()
+                .disableRetry()
+                .overrideAuthority(authority)
+                .maxInboundMessageSize(MAX_RESPONSE_SIZE);
     }
 
     /**
