@@ -55,7 +55,7 @@ compare() {
 }
 
 # NAME_other, for a second checkout: what NAME_rappel does, with that one's command.
-for name in start idle forty first push roll many facts; do
+for name in start idle forty first push roll health many facts; do
     eval "${name}_other() { rappel=\$OTHER/rappel ${name}_rappel; }"
 done
 
@@ -144,6 +144,15 @@ scenario_roll() {
     { echo 'mkdir -p /opt/svc; cat >/opt/svc/server.py <<"END"'; cat "$work/server.py"; echo END; } | each_host
     # shellcheck disable=SC2046
     compare "A rolling change of a service, 3 hosts one by one, 25 MB each" $(with_peers roll)
+}
+
+# --- The health report of an etcd cluster with TLS --------------------------------------------------------------------
+health_rappel() { "$rappel" run --yes etcd-health -i "${lab%/*}/bench-etcd/inventory.yml"; }
+scenario_health() {
+    "$rappel" lab up --name bench-etcd --tls >"$here/lab.log" 2>&1 || { cat "$here/lab.log"; exit 1; }
+    ending="${ending:-:}"'; "$rappel" lab down --name bench-etcd >/dev/null 2>&1'
+    # shellcheck disable=SC2046
+    compare "etcd-health, 3 members with TLS" $(with_peers health)
 }
 
 # --- Four tasks that change nothing, on many hosts --------------------------------------------------------------------

@@ -2,7 +2,7 @@
 # Whole commands, measured side by side and in turn: rappel, the same work as one script over plain ssh, and the peers
 # that are on the PATH (ansible-playbook, pyinfra). Prints medians and what each takes in proportion to rappel.
 #
-#   bench/run.sh [idle] [more] [push] [roll] [many] [fleet]   the first four without words   RUNS=5 by default
+#   bench/run.sh [idle] [more] [push] [roll] [health] [many] [fleet]   the first four without words   RUNS=5 by default
 #   ANSIBLE_RS=FILE bench/run.sh many                    also measures this `ansible` of ansible-core-rs
 #   OTHER=DIR bench/run.sh …                             the rappel of a second checkout is measured in turn with this one
 #

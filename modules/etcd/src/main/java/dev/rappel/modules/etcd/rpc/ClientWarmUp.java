@@ -13,7 +13,7 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLException;
 
 /**
- * Initializes TLS, Netty and gRPC in the background while the playbook is loaded and SSH connects. Otherwise the first
+ * Initializes Jackson, Netty, gRPC and TLS in the background while the playbook is loaded and SSH connects. Otherwise the first
  * call to each member waits for that. No connection is opened.
  */
 public final class ClientWarmUp {
@@ -28,6 +28,7 @@ public final class ClientWarmUp {
 
     private static void run() {
         GrpcLogSilencer.silence();
+        var _ = VersionResponseParser.cluster("{}");
         try (NettyBridge bridge = new NettyBridge(Optional.empty(), ClientWarmUp::refuse)) {
             GrpcConnection.channelBuilder(bridge, "localhost").build().shutdownNow();
             SSLEngine tls =
