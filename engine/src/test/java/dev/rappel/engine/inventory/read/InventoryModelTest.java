@@ -2,8 +2,8 @@ package dev.rappel.engine.inventory.read;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rappel.engine.inventory.Inventory;
 import dev.rappel.engine.inventory.Host;
+import dev.rappel.engine.inventory.Inventory;
 import dev.rappel.engine.inventory.pattern.HostPattern;
 import dev.rappel.engine.text.DiagnosticCollector;
 import dev.rappel.engine.text.SourceText;
