@@ -12,8 +12,6 @@
   <name>Rappel :: dist</name>
 
   <properties>
-    <!-- With false, only the image that ./rappel runs is built. -->
-    <rappel.packages>true</rappel.packages>
     <maven.build.timestamp.format>yyyy-MM-dd'T'HH:mm:ss.SSS'Z'</maven.build.timestamp.format>
   </properties>
 
@@ -26,6 +24,12 @@
     <dependency>
       <groupId>org.eclipse.packager</groupId>
       <artifactId>packager-rpm</artifactId>
+      <scope>provided</scope>
+    </dependency>
+    <!-- For gRPC. Through packager-rpm, Guava would come without its own dependencies. -->
+    <dependency>
+      <groupId>com.google.guava</groupId>
+      <artifactId>guava</artifactId>
       <scope>provided</scope>
     </dependency>
     <dependency>
@@ -85,12 +89,15 @@
             <configuration>
               <!-- Maven's own JVM, which ./mvnw ensures is a JDK 25. -->
               <executable>${java.home}/bin/java</executable>
-              <classpathScope>compile</classpathScope>
+              <classpathScope>provided</classpathScope>
               <arguments>
+                <argument>-XX:TieredStopAtLevel=1</argument>
+                <argument>-XX:+UseSerialGC</argument>
                 <argument>-classpath</argument>
                 <classpath/>
                 <argument>dev.rappel.dist.PackageBuild</argument>
                 <argument>${project.basedir}/..</argument>
+                <argument>${build.output}</argument>
                 <argument>${project.version}</argument>
                 <argument>${project.build.outputTimestamp}</argument>
                 <argument>${maven.build.timestamp}</argument>

@@ -1,13 +1,14 @@
 package dev.rappel.cli;
 
+import dev.rappel.cli.help.HelpPage;
+import dev.rappel.cli.session.InstalledModules;
 import dev.rappel.cli.session.RunHistory;
 import dev.rappel.cli.session.ShippedFiles;
 import dev.rappel.cli.terminal.ExitCode;
 import dev.rappel.engine.inventory.Host;
 import dev.rappel.engine.inventory.HostGroup;
 import dev.rappel.engine.inventory.Inventory;
-import dev.rappel.engine.inventory.InventoryReader;
-import dev.rappel.engine.module.Modules;
+import dev.rappel.engine.inventory.read.InventoryReader;
 import dev.rappel.engine.text.DiagnosticCollector;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.lab.LabFault;
@@ -19,7 +20,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.function.Function;
@@ -118,9 +118,7 @@ final class CompletionCandidatesCommand implements Callable<Integer> {
     }
 
     private static Stream<String> commands(CommandLine command) {
-        return command.getSubcommands().entrySet().stream()
-                .filter(c -> !c.getValue().getCommandSpec().usageMessage().hidden())
-                .map(Map.Entry::getKey);
+        return HelpPage.subcommands(command.getCommandSpec()).map(CommandSpec::name);
     }
 
     /**
@@ -139,9 +137,9 @@ final class CompletionCandidatesCommand implements Callable<Integer> {
                         names(ShippedFiles.installed().examples()));
             case "modules NAME" ->
                 words.contains("--ansible")
-                        ? Modules.installed().ansibleModules().keySet().stream()
-                        : Modules.installed().names().stream();
-            case "exec MODULE" -> Modules.installed().ansibleModules().keySet().stream();
+                        ? InstalledModules.get().ansibleModules().keySet().stream()
+                        : InstalledModules.get().names().stream();
+            case "exec MODULE" -> InstalledModules.get().ansibleModules().keySet().stream();
             case "inventory NAME" -> names(inventory().hosts(), Host::name);
             case "inventory GROUP" -> names(inventory().groups(), HostGroup::name);
             case "help COMMAND" -> commands(Main.commandLine());

@@ -15,6 +15,8 @@ import dev.rappel.cli.command.RunCommand;
 import dev.rappel.cli.command.RunStatusCommand;
 import dev.rappel.cli.command.SchemaCommand;
 import dev.rappel.cli.command.UndoCommand;
+import dev.rappel.cli.help.Examples;
+import dev.rappel.cli.help.HelpText;
 import dev.rappel.cli.lab.LabCommand;
 import dev.rappel.cli.lab.PassThroughCommand;
 import dev.rappel.cli.rehearse.RehearseCommand;
@@ -23,7 +25,8 @@ import dev.rappel.cli.terminal.OutputCapabilities;
 import dev.rappel.cli.terminal.SignalHandling;
 import dev.rappel.cli.terminal.StandardOutput;
 import dev.rappel.cli.terminal.TimedWrite;
-import dev.rappel.engine.module.HomeDirectory;
+import dev.rappel.engine.platform.HomeDirectory;
+import dev.rappel.engine.registry.Plugin;
 import dev.rappel.engine.report.FailureText;
 import dev.rappel.engine.ssh.HostConnections;
 import dev.rappel.engine.text.Failure;
@@ -32,6 +35,7 @@ import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
@@ -47,18 +51,28 @@ import picocli.CommandLine.UnmatchedArgumentException;
         name = "rappel",
         mixinStandardHelpOptions = true,
         addMethodSubcommands = false,
-        versionProvider = Main.Version.class,
         description = {
             "Plans and applies playbooks over SSH.",
             "Guards check recognized interruptions of etcd, Kubernetes API servers and Patroni, and interrupt one member at a time. Other services have no guard: use `serial`."
         },
-        synopsisSubcommandLabel = "COMMAND",
         footer = {
+            "Environment:",
+            "  RAPPEL_STATE    Directory for run journals (default: ~/.local/state/rappel).",
+            "  RAPPEL_CACHE    Cache directory (default: ~/.cache/rappel).",
+            "  RAPPEL_PLUGINS  Plug-in directories (default: ~/.config/rappel/plugins).",
             "",
-            "Manual:      share/doc/rappel in an installation, docs in a checkout",
-            "Environment: RAPPEL_STATE  directory for run journals (default: ~/.local/state/rappel)",
-            "             RAPPEL_CACHE  cache directory (default: ~/.cache/rappel)"
+            "The manual is in share/doc/rappel of an installation, or docs of a checkout."
         })
+@Examples("""
+    # Try it on a local cluster
+    rappel lab up --to 3.6.14
+    rappel run etcd-health -i ~/.cache/rappel/lab/default/inventory.yml
+    # Review a change, then apply exactly that
+    rappel plan site.yml -i hosts.yml --out change.json
+    rappel run change.json
+    # Show the options of a command
+    rappel help run
+    """)
 public final class Main implements Callable<Integer>, SignalHandling.Source {
     /** The subcommands, in the order of the help output. */
     private static final List<Class<?>> COMMANDS = List.of(
@@ -80,6 +94,8 @@ public final class Main implements Callable<Integer>, SignalHandling.Source {
             SchemaCommand.class,
             RunStatusCommand.class,
             UndoCommand.class);
+
+    private static final String HELP_SECTION = "page";
 
     private static final String[] VERSION = {"--version"};
 
@@ -118,11 +134,20 @@ public final class Main implements Callable<Integer>, SignalHandling.Source {
         SignalHandling signals = SignalHandling.of(Thread.currentThread());
         StandardOutput out = new StandardOutput();
         PrintWriter writer = out.writer();
-        int code = signals.code(commandLine(signals, args).setOut(writer).execute(args));
+        int code = signals.code(execute(commandLine(signals, args).setOut(writer), args));
         writer.flush();
         int shown = finalExitCode(code, out);
         TimedWrite.attempt(() -> System.exit(shown));
         Runtime.getRuntime().halt(shown);
+    }
+
+    private static int execute(CommandLine command, String[] args) {
+        try {
+            return command.execute(args);
+        } catch (LinkageError e) {
+            // Classes are linked lazily, so an incompatible plug-in can fail long after it was loaded.
+            return reportFailure(e, command.getErr());
+        }
     }
 
     /**
@@ -165,8 +190,9 @@ public final class Main implements Callable<Integer>, SignalHandling.Source {
                 .setExpandAtFiles(false)
                 .registerConverter(Path.class, new PathConverter())
                 .setCaseInsensitiveEnumValuesAllowed(true)
-                .setUsageHelpAutoWidth(true);
-        enablePassThrough(commandLine);
+                .setHelpSectionKeys(List.of(HELP_SECTION))
+                .setHelpSectionMap(Map.of(HELP_SECTION, HelpText::render));
+        configureRecursively(commandLine);
         return commandLine;
     }
 
@@ -174,9 +200,10 @@ public final class Main implements Callable<Integer>, SignalHandling.Source {
         return command.getAnnotation(Command.class).name();
     }
 
-    private static void enablePassThrough(CommandLine command) {
+    private static void configureRecursively(CommandLine command) {
+        command.getCommandSpec().versionProvider(new Version());
         command.setStopAtPositional(command.getCommand() instanceof PassThroughCommand);
-        command.getSubcommands().values().forEach(Main::enablePassThrough);
+        command.getSubcommands().values().forEach(Main::configureRecursively);
     }
 
     private static int reportUsageError(ParameterException e) {
@@ -195,7 +222,7 @@ public final class Main implements Callable<Integer>, SignalHandling.Source {
         return ExitCode.USAGE.number();
     }
 
-    private static int reportFailure(Exception e, PrintWriter err) {
+    private static int reportFailure(Throwable e, PrintWriter err) {
         return switch (e) {
             case Failure failure -> {
                 // Secrets in the failure are already masked.
@@ -211,7 +238,10 @@ public final class Main implements Callable<Integer>, SignalHandling.Source {
                 yield ExitCode.INTERRUPTED.number();
             }
             default -> {
-                err.println("rappel: internal error, please report it with the lines below");
+                err.println(Plugin.blame(e)
+                        .map(plugin -> "rappel: error in the " + plugin
+                                + "; rebuild it for this version of Rappel, or report the lines below to its author")
+                        .orElse("rappel: internal error, please report it with the lines below"));
                 e.printStackTrace(err);
                 err.flush();
                 yield ExitCode.INTERNAL_ERROR.number();

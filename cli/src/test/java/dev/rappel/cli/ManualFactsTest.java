@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rappel.cli.terminal.ExitCode;
 import dev.rappel.engine.module.DeclaredArgument;
-import dev.rappel.engine.module.Modules;
+import dev.rappel.engine.registry.Modules;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -66,7 +66,7 @@ final class ManualFactsTest {
     void every_playbook_and_variable_is_on_the_page_of_a_service() throws IOException {
         StringBuilder pages = new StringBuilder();
         for (Path file : ManualTest.files("docs", ".md").toList()) {
-            if (file.getFileName().toString().matches("(etcd|kubernetes|patroni)\\.md")) {
+            if (file.getFileName().toString().matches("(etcd|etcd-variables|kubernetes|patroni)\\.md")) {
                 pages.append(Files.readString(file));
             }
         }
@@ -94,15 +94,15 @@ final class ManualFactsTest {
     @Test
     void every_command_and_exit_code_is_described() throws IOException {
         StringBuilder manual = new StringBuilder();
-        for (Path page : ManualTest.pages().toList()) {
-            manual.append(Files.readString(page));
+        for (Path file : ManualTest.pages().toList()) {
+            manual.append(Files.readString(file));
         }
         assertThat(commands(Main.commandLine(), "rappel"))
                 .hasSizeGreaterThan(15)
                 .allMatch(command -> manual.toString().contains("| `" + command));
-        String running = Files.readString(ManualTest.TOP.resolve("docs/running.md"));
+        String page = Files.readString(ManualTest.TOP.resolve("docs/commands.md"));
         for (ExitCode code : ExitCode.values()) {
-            assertThat(running).containsPattern("(?m)^\\|[0-9, ]*\\b" + code.number() + "\\b");
+            assertThat(page).containsPattern("(?m)^\\|[0-9, ]*\\b" + code.number() + "\\b");
         }
     }
 
@@ -121,13 +121,14 @@ final class ManualFactsTest {
 
     @Test
     void every_class_that_developers_are_sent_to_exists() throws IOException {
-        Set<String> classes = new TreeSet<>(Set.of("ServiceLoader"));
+        Set<String> classes = new TreeSet<>(Set.of("ServiceLoader", "Long"));
         for (String module : SOURCES) {
             ManualTest.files(module + "/src", ".java")
                     .map(file -> file.getFileName().toString().replace(".java", ""))
                     .forEach(classes::add);
         }
-        String page = Files.readString(ManualTest.TOP.resolve("docs/developing.md"));
+        String page = Files.readString(ManualTest.TOP.resolve("docs/developing.md"))
+                + Files.readString(ManualTest.TOP.resolve("docs/extending.md"));
         assertThat(CLASS.matcher(page).results().map(found -> found.group(1)))
                 .hasSizeGreaterThan(10)
                 .isSubsetOf(classes);

@@ -1,5 +1,18 @@
 package dev.rappel.ansible.jinja;
 
+import dev.rappel.ansible.jinja.lookup.Lookups;
+import dev.rappel.ansible.jinja.runtime.Binding;
+import dev.rappel.ansible.jinja.runtime.Evaluation;
+import dev.rappel.ansible.jinja.runtime.Functions;
+import dev.rappel.ansible.jinja.runtime.JinjaContext;
+import dev.rappel.ansible.jinja.runtime.JinjaException;
+import dev.rappel.ansible.jinja.runtime.Output;
+import dev.rappel.ansible.jinja.runtime.Py;
+import dev.rappel.ansible.jinja.runtime.Scope;
+import dev.rappel.ansible.jinja.runtime.Statement;
+import dev.rappel.ansible.jinja.runtime.Strings;
+import dev.rappel.ansible.jinja.runtime.Syntax;
+import dev.rappel.ansible.jinja.runtime.TemplateLoader;
 import dev.rappel.engine.text.Diagnostic;
 import dev.rappel.engine.text.DiagnosticCollector;
 import dev.rappel.engine.text.SourceSpan;
@@ -10,7 +23,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /** A compiled template, expression or condition with the semantics of ansible-core 2.19. It is thread-safe. */
-public final class JinjaTemplate {
+public final class JinjaTemplate implements TemplateLoader.Template {
     /** Where the text comes from, which decides how it is parsed and what it returns. */
     public enum Kind {
         /** An expression without braces. */
@@ -25,9 +38,9 @@ public final class JinjaTemplate {
 
     private final Kind kind;
     private final SourceSpan span;
-    private final Tokens tokens;
+
     private final References references = new References();
-    private final StatementParser.Statement body;
+    private final Statement body;
     private final String newline;
     private final int trailingNewlines;
 
@@ -44,14 +57,14 @@ public final class JinjaTemplate {
         boolean textual = kind == Kind.STRING || kind == Kind.FILE;
         trailingNewlines = textual ? trailingNewlines(text) : 0;
         if (textual && !included && !syntax.isTemplate(text)) {
-            tokens = new Tokens(List.of());
+
             body = (_, output) -> output.add(text, span);
         } else if (textual || (kind == Kind.CONDITION && syntax.isEnclosed(text.strip()))) {
             lexer = textual ? lexer : new Lexer(text.stripTrailing(), position, syntax);
-            tokens = new Tokens(lexer.template(kind != Kind.FILE));
+            Tokens tokens = new Tokens(lexer.template(kind != Kind.FILE));
             body = new StatementParser(tokens, references, lexer.syntax()).template();
         } else {
-            tokens = new Tokens(lexer.expression());
+            Tokens tokens = new Tokens(lexer.expression());
             Expr expression = new ExpressionParser(tokens, references, kind == Kind.CONDITION).expression();
             tokens.expect(Token.Kind.END);
             body = (scope, output) -> output.add(expression.select(scope), expression.span());
@@ -88,12 +101,6 @@ public final class JinjaTemplate {
         return references.unsupported();
     }
 
-    /** Returns the error for a {@link Binding.Undefined} result. */
-    public Diagnostic undefined(String name) {
-        return JinjaException.of(new Py.Undefined(name))
-                .toDiagnostic(tokens.locate(name).orElse(span), false);
-    }
-
     /** Evaluates the template. A file that uses an undefined value fails; any other kind is itself undefined. */
     public Binding evaluate(JinjaContext context) {
         return evaluate(new Evaluation(context, false));
@@ -110,9 +117,10 @@ public final class JinjaTemplate {
                 kind != Kind.FILE);
     }
 
-    /** Returns the output with its own type, and with the trailing newlines of the source if it is a string. */
-    Object value(Evaluation evaluation) {
-        Object result = evaluation.reveal(Output.capture(this::execute, Scope.of(evaluation)));
+    @Override
+    public Object value(Evaluation evaluation) {
+        Object result = evaluation.reveal(Output.capture(
+                this, Scope.of(evaluation, name -> Functions.find(name).or(() -> Lookups.function(name)))));
         return switch (result) {
             case String text -> restoreNewlines(text);
             case Value.Text text -> restoreNewlines(text.text());
@@ -120,7 +128,8 @@ public final class JinjaTemplate {
         };
     }
 
-    String text(Evaluation evaluation) {
+    @Override
+    public String text(Evaluation evaluation) {
         Object result = value(evaluation);
         if (result == Py.Constant.NO_ELSE) {
             throw JinjaException.missingElse().at(span);
@@ -128,7 +137,8 @@ public final class JinjaTemplate {
         return result == Py.Constant.NONE ? "" : Output.print(result, evaluation);
     }
 
-    void execute(Scope scope, Output output) {
+    @Override
+    public void execute(Scope scope, Output output) {
         if (span.source().isDecrypted() && kind == Kind.FILE) {
             scope.evaluation().markSecret();
         }

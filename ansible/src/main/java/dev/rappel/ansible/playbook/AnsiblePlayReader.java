@@ -9,11 +9,11 @@ import dev.rappel.ansible.vars.PlayVariables;
 import dev.rappel.ansible.vars.Templates;
 import dev.rappel.ansible.vars.VariableStack;
 import dev.rappel.engine.inventory.Host;
-import dev.rappel.engine.inventory.HostPattern;
 import dev.rappel.engine.inventory.Inventory;
 import dev.rappel.engine.inventory.InventoryVariable;
 import dev.rappel.engine.inventory.VariableLayers;
 import dev.rappel.engine.inventory.VariableOrigin;
+import dev.rappel.engine.inventory.pattern.HostPattern;
 import dev.rappel.engine.playbook.model.BecomeSettings;
 import dev.rappel.engine.playbook.model.Play;
 import dev.rappel.engine.playbook.model.PlayNames;
@@ -198,6 +198,7 @@ final class AnsiblePlayReader {
             place.variables().play().add(playbook.files().variables(found));
             definitions.addAll(playbook.files().definitions(found));
         }
+        playbook.checkSpelling(definitions);
     }
 
     private static Optional<List<String>> evaluate(YamlNode name, StaticValues statics, Place place) {

@@ -1,8 +1,8 @@
 package dev.rappel.ansible.task;
 
-import dev.rappel.ansible.jinja.Binding;
-import dev.rappel.ansible.jinja.JinjaErrorCode;
 import dev.rappel.ansible.jinja.JinjaTemplate;
+import dev.rappel.ansible.jinja.runtime.Binding;
+import dev.rappel.ansible.jinja.runtime.JinjaErrorCode;
 import dev.rappel.ansible.vars.AnsibleErrorCode;
 import dev.rappel.ansible.vars.Evaluable;
 import dev.rappel.ansible.vars.HostScope;
@@ -12,8 +12,8 @@ import dev.rappel.engine.module.AnsibleModule;
 import dev.rappel.engine.module.ArgumentTextKind;
 import dev.rappel.engine.module.DeclaredArgument;
 import dev.rappel.engine.module.ModuleSpec;
-import dev.rappel.engine.module.ModuleUseErrorCode;
 import dev.rappel.engine.playbook.model.TemplatedValue;
+import dev.rappel.engine.registry.ModuleUseErrorCode;
 import dev.rappel.engine.text.Diagnostic;
 import dev.rappel.engine.text.DiagnosticCollector;
 import dev.rappel.engine.text.DidYouMean;

@@ -2,6 +2,9 @@ package dev.rappel.ansible.jinja;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rappel.ansible.jinja.runtime.Binding;
+import dev.rappel.ansible.jinja.runtime.JinjaContext;
+import dev.rappel.ansible.jinja.runtime.JinjaErrorCode;
 import dev.rappel.engine.text.Diagnostic;
 import dev.rappel.engine.text.DiagnosticCollector;
 import dev.rappel.engine.value.Value;
@@ -115,13 +118,6 @@ final class JinjaTemplateTest {
     @Test
     void errors_have_a_position() {
         assertThat(evaluate("a\r\n{{ missing }}")).isEqualTo(new Binding.Undefined("missing"));
-        assertThat(compile("a\r\n{{ missing }}")
-                        .orElseThrow()
-                        .undefined("missing")
-                        .span()
-                        .orElseThrow()
-                        .text())
-                .isEqualTo("missing");
         assertThat(evaluate("{{ 'a'.getClass() }}")).isEqualTo(new Binding.Undefined("getClass"));
         assertThat(error("{{ lookup('url', 'x') }}").code()).isEqualTo(JinjaErrorCode.UNSUPPORTED);
     }

@@ -1,9 +1,11 @@
 package dev.rappel.cli.command;
 
+import dev.rappel.cli.help.Examples;
+import dev.rappel.cli.session.InstalledModules;
 import dev.rappel.cli.terminal.ExitCode;
 import dev.rappel.engine.module.AnsibleModule;
 import dev.rappel.engine.module.ModuleSpec;
-import dev.rappel.engine.module.Modules;
+import dev.rappel.engine.registry.Modules;
 import dev.rappel.engine.text.DidYouMean;
 import dev.rappel.engine.text.Failure;
 import java.io.PrintWriter;
@@ -26,8 +28,12 @@ import picocli.CommandLine.Spec;
             "Lists the available modules, or describes the named ones.",
             "Playbooks are validated against these same declarations."
         },
-        exitCodeListHeading = "%nExit codes:%n",
-        exitCodeList = {" 0:success", "64:unknown module"})
+        exitCodeList = {"0:success", "64:unknown module"})
+@Examples("""
+    rappel modules
+    rappel modules etcd.snapshot
+    rappel modules --ansible copy
+    """)
 public final class ModulesCommand implements Callable<Integer> {
     private static final int WIDTH = 100;
 
@@ -42,13 +48,14 @@ public final class ModulesCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws Failure {
-        Modules modules = Modules.installed();
+        Modules modules = InstalledModules.get();
         PrintWriter out = spec.commandLine().getOut();
         ModulePage page = new ModulePage(out, WIDTH);
         if (ansible) {
             printAnsibleModules(modules.ansibleModules(), page);
         } else if (names.isEmpty()) {
             page.list(modules.all());
+            modules.plugins().forEach(page::describe);
         } else {
             for (String name : names) {
                 page.describe(find(modules, name));

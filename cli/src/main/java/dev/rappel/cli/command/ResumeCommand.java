@@ -1,6 +1,9 @@
 package dev.rappel.cli.command;
 
 import dev.rappel.cli.fleet.RolloutOptions;
+import dev.rappel.cli.help.Examples;
+import dev.rappel.cli.help.OptionGroup;
+import dev.rappel.cli.help.OptionGroup.Heading;
 import dev.rappel.cli.session.AccessOptions;
 import dev.rappel.cli.session.ConnectingCommandOptions;
 import dev.rappel.cli.session.History;
@@ -36,6 +39,10 @@ import picocli.CommandLine.Spec;
                     + " work is not repeated.",
             "The exit codes are the same as for `rappel run`."
         })
+@Examples("""
+    rappel resume
+    rappel resume 4GD --yes
+    """)
 public final class ResumeCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec = CommandSpec.create();
@@ -46,6 +53,7 @@ public final class ResumeCommand implements Callable<Integer> {
             description = "A run name, or its last three characters; see rappel status.")
     private @Nullable String name;
 
+    @OptionGroup(Heading.INVENTORY)
     @Option(
             names = {"-e", "--extra-vars"},
             paramLabel = "NAME=VALUE|@FILE",
@@ -90,6 +98,9 @@ public final class ResumeCommand implements Callable<Integer> {
         // A run that has been resumed before is continued from where its latest successor stopped.
         RunHistory.Entry previous = history.chainOf(named).getLast();
         previous.requireEnded();
+        SavedPlan plan = new SavedPlan(previous.journal(), previous.run().plan());
+        // Checked first, because the suggestion to run the playbook again would bypass a missing guard.
+        plan.requireGuards();
         run.suggest(previous.run().next());
         if (previous.run().isUndo() && !previous.run().isDone()) {
             return new RunReversal(run, history, previous).resume(extraOptions);
@@ -97,8 +108,7 @@ public final class ResumeCommand implements Callable<Integer> {
         if (named.run().isUndo()) {
             throw Failure.of(Failure.Kind.REFUSED, "no run to resume").why("the undo has finished");
         }
-        run.announce("resuming", previous.run());
-        SavedPlan plan = new SavedPlan(previous.journal(), previous.run().plan());
+        run.announce(text -> "resuming " + text.line(previous.run()));
         return run.execute(
                 plan.playbooks(),
                 plan.options(extraOptions, run.secrets()),

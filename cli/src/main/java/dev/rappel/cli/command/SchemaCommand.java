@@ -1,8 +1,10 @@
 package dev.rappel.cli.command;
 
+import dev.rappel.cli.help.Examples;
+import dev.rappel.cli.session.InstalledModules;
 import dev.rappel.cli.terminal.ExitCode;
-import dev.rappel.engine.module.Modules;
 import dev.rappel.engine.playbook.read.PlaybookSchema;
+import dev.rappel.engine.text.Failure;
 import java.io.PrintWriter;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -18,14 +20,15 @@ import picocli.CommandLine.Spec;
             "For the YAML language server, save it to a file and reference it in the playbook's first line: #"
                     + " yaml-language-server: $schema=FILE"
         })
+@Examples("rappel schema > playbook.schema.json")
 public final class SchemaCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec = CommandSpec.create();
 
     @Override
-    public Integer call() {
+    public Integer call() throws Failure {
         PrintWriter out = spec.commandLine().getOut();
-        out.println(PlaybookSchema.of(Modules.installed()).toPrettyString());
+        out.println(PlaybookSchema.of(InstalledModules.get()).toPrettyString());
         out.flush();
         return ExitCode.DONE.number();
     }

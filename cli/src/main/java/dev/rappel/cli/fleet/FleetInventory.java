@@ -6,21 +6,21 @@ import dev.rappel.cli.terminal.CommandOutput;
 import dev.rappel.engine.fleet.FleetRequest;
 import dev.rappel.engine.fleet.Revision;
 import dev.rappel.engine.fleet.Shard;
-import dev.rappel.engine.inventory.ConnectionSettings;
-import dev.rappel.engine.inventory.Fleet;
+import dev.rappel.engine.inventory.ConnectionVariables;
 import dev.rappel.engine.inventory.Host;
-import dev.rappel.engine.inventory.HostLimit;
-import dev.rappel.engine.inventory.HostPattern;
 import dev.rappel.engine.inventory.Inventory;
 import dev.rappel.engine.inventory.InventoryVariable;
+import dev.rappel.engine.inventory.cluster.Fleet;
+import dev.rappel.engine.inventory.pattern.HostLimit;
+import dev.rappel.engine.inventory.pattern.HostPattern;
 import dev.rappel.engine.module.Sha256;
 import dev.rappel.engine.plan.ClusterSelection;
-import dev.rappel.engine.plan.LocalInputs;
 import dev.rappel.engine.plan.Plan;
-import dev.rappel.engine.plan.PlanRequest;
+import dev.rappel.engine.plan.check.LocalInputs;
 import dev.rappel.engine.playbook.model.Play;
 import dev.rappel.engine.text.DiagnosticCollector;
 import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.text.syntax.ShellWords;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
@@ -115,7 +115,7 @@ final class FleetInventory {
         String pattern = Stream.concat(
                         input.request().limit().stream(), hosts.stream().map("!"::concat))
                 .collect(Collectors.joining(","));
-        return PlanRequest.quote(List.of("-l", pattern));
+        return ShellWords.join(List.of("-l", pattern));
     }
 
     /** Returns the {@code -l} option that selects what is selected now, except a cluster. */
@@ -128,7 +128,7 @@ final class FleetInventory {
         List<Plan.FileHash> files = session.inputFiles(whole);
         // Passwords for the connection may be given again or differently, and change nothing on the hosts.
         List<InventoryVariable> variables = session.loaded().request().extra().stream()
-                .filter(variable -> !ConnectionSettings.VARIABLES.contains(variable.name()))
+                .filter(variable -> !ConnectionVariables.NAMES.contains(variable.name()))
                 .toList();
         List<Object> identity = List.of(
                 files.stream()

@@ -9,17 +9,17 @@ import dev.rappel.engine.fleet.ClusterRecord;
 import dev.rappel.engine.fleet.FleetPlan;
 import dev.rappel.engine.fleet.RecordedFleet;
 import dev.rappel.engine.fleet.RolloutPolicy;
-import dev.rappel.engine.module.Threads;
-import dev.rappel.engine.plan.ObservedResult;
 import dev.rappel.engine.plan.Plan;
-import dev.rappel.engine.plan.PlanRequest;
+import dev.rappel.engine.plan.planner.ObservedResult;
+import dev.rappel.engine.platform.Threads;
 import dev.rappel.engine.report.EventText;
 import dev.rappel.engine.report.FleetPlanText;
 import dev.rappel.engine.report.FleetText;
 import dev.rappel.engine.report.OutputSanitizer;
-import dev.rappel.engine.run.TimeSource;
+import dev.rappel.engine.run.control.TimeSource;
 import dev.rappel.engine.text.DiagnosticCollector;
 import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.text.syntax.ShellWords;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.ZoneId;
@@ -59,18 +59,9 @@ final class FleetTextView implements FleetView {
         this.style = OutputCapabilities.out(output.secrets());
         this.text = new FleetText(style);
         this.live = TerminalQuestions.terminal().isPresent() && !OutputCapabilities.isDumb();
-        this.ticker = live ? Optional.of(Threads.start("progress", this::tick)) : Optional.empty();
-    }
-
-    private void tick() {
-        try {
-            while (true) {
-                Thread.sleep(TICK);
-                drawBar();
-            }
-        } catch (InterruptedException closed) {
-            // The command has ended.
-        }
+        this.ticker = live
+                ? Optional.of(Threads.start("progress", () -> Threads.repeatUntilInterrupted(TICK, this::drawBar)))
+                : Optional.empty();
     }
 
     private synchronized void drawBar() {
@@ -133,7 +124,7 @@ final class FleetTextView implements FleetView {
 
     @Override
     public void saved(Path file) {
-        print(List.of("Saved. Run it: rappel run " + style.text(PlanRequest.quote(List.of(file.toString())))));
+        print(List.of("Saved. Run it: rappel run " + style.text(ShellWords.quote(file.toString()))));
     }
 
     @Override

@@ -1,8 +1,10 @@
 package dev.rappel.cli.session;
 
-import dev.rappel.engine.inventory.AnsibleConfig;
-import dev.rappel.engine.inventory.AnsibleSetting;
+import dev.rappel.cli.help.OptionGroup;
+import dev.rappel.cli.help.OptionGroup.Heading;
 import dev.rappel.engine.inventory.InventoryVariable;
+import dev.rappel.engine.inventory.config.AnsibleConfig;
+import dev.rappel.engine.inventory.config.AnsibleSetting;
 import dev.rappel.engine.plan.AccessSettings;
 import dev.rappel.engine.text.SourceText;
 import dev.rappel.engine.value.Value;
@@ -15,6 +17,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** The login and vault options. A plan saves them, and {@code run} and {@code resume} may override them. */
+@OptionGroup(Heading.CONNECTION)
 public final class AccessOptions {
     @Option(
             names = {"-u", "--user"},

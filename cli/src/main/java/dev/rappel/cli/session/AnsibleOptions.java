@@ -1,8 +1,10 @@
 package dev.rappel.cli.session;
 
-import dev.rappel.engine.inventory.AnsibleConfig;
-import dev.rappel.engine.inventory.AnsibleConfigReader;
-import dev.rappel.engine.inventory.AnsibleSetting;
+import dev.rappel.cli.help.OptionGroup;
+import dev.rappel.cli.help.OptionGroup.Heading;
+import dev.rappel.engine.inventory.config.AnsibleConfig;
+import dev.rappel.engine.inventory.config.AnsibleConfigReader;
+import dev.rappel.engine.inventory.config.AnsibleSetting;
 import dev.rappel.engine.plan.PlanRequest;
 import dev.rappel.engine.text.DiagnosticCollector;
 import java.nio.file.Files;
@@ -13,6 +15,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** The options that select Ansible's language and configuration. */
+@OptionGroup(Heading.PLAYBOOK)
 public final class AnsibleOptions {
     private static final Path DEFAULT_INVENTORY = Path.of("/etc/ansible/hosts");
 

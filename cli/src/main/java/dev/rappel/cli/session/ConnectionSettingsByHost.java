@@ -1,14 +1,14 @@
 package dev.rappel.cli.session;
 
-import dev.rappel.engine.inventory.ConnectionSettings;
 import dev.rappel.engine.inventory.Host;
 import dev.rappel.engine.inventory.Inventory;
 import dev.rappel.engine.inventory.InventoryVariable;
 import dev.rappel.engine.inventory.JinjaRenderer;
 import dev.rappel.engine.inventory.VariableLayers;
 import dev.rappel.engine.inventory.VariableOrigin;
+import dev.rappel.engine.inventory.connection.ConnectionSettings;
 import dev.rappel.engine.module.QueriesExcludedHosts;
-import dev.rappel.engine.plan.DelegatedHosts;
+import dev.rappel.engine.plan.check.DelegatedHosts;
 import dev.rappel.engine.playbook.model.Play;
 import dev.rappel.engine.playbook.model.PlayNames;
 import dev.rappel.engine.playbook.model.Playbook;
@@ -134,22 +134,6 @@ final class ConnectionSettingsByHost {
         ConnectionSettings connection = inPlay(host, play, inventory, loaded, secrets, own);
         // Partially resolved settings could point at the wrong machine.
         return own.hasErrors() ? Optional.empty() : Optional.of(connection);
-    }
-
-    /** Resolves the connection settings of inventory hosts without a playbook. */
-    static ConnectionSettingsByHost of(
-            List<Host> hosts,
-            Inventory inventory,
-            VariableLayers.Layer extra,
-            KnownSecrets secrets,
-            DiagnosticCollector problems) {
-        ConnectionSettingsByHost settings = new ConnectionSettingsByHost();
-        for (Host host : hosts) {
-            VariableLayers vars = inventory.vars(host).with(extra);
-            registerSecrets(vars, secrets);
-            settings.used.put(host.name(), of(host, vars, inventory, secrets, problems));
-        }
-        return settings;
     }
 
     private void use(String name, ConnectionSettings connection) throws Failure {

@@ -2,17 +2,16 @@ package dev.rappel.cli.session;
 
 import com.fasterxml.jackson.databind.node.TextNode;
 import dev.rappel.engine.expr.ExpressionErrorCode;
-import dev.rappel.engine.inventory.AnsibleConfig;
-import dev.rappel.engine.inventory.AnsibleSetting;
-import dev.rappel.engine.inventory.ConnectionSettingsCheck;
-import dev.rappel.engine.inventory.Fleet;
-import dev.rappel.engine.inventory.HostLimit;
 import dev.rappel.engine.inventory.Inventory;
-import dev.rappel.engine.inventory.InventoryReader;
 import dev.rappel.engine.inventory.InventoryVariable;
 import dev.rappel.engine.inventory.VariableFile;
 import dev.rappel.engine.inventory.VariableLayers;
-import dev.rappel.engine.module.Modules;
+import dev.rappel.engine.inventory.cluster.Fleet;
+import dev.rappel.engine.inventory.config.AnsibleConfig;
+import dev.rappel.engine.inventory.config.AnsibleSetting;
+import dev.rappel.engine.inventory.connection.ConnectionSettingsCheck;
+import dev.rappel.engine.inventory.pattern.HostLimit;
+import dev.rappel.engine.inventory.read.InventoryReader;
 import dev.rappel.engine.plan.ClusterSelection;
 import dev.rappel.engine.playbook.model.Play;
 import dev.rappel.engine.playbook.model.Playbook;
@@ -113,7 +112,7 @@ final class PlaybookLoader {
                 ? options.inventory()
                 : selected(inventory(sources, options.hosts(), scriptTimeout, problems));
         PlaybookContext request = new PlaybookContext(
-                Modules.installed(),
+                InstalledModules.get(),
                 inventory,
                 options.hosts().limit().flatMap(l -> HostLimit.parse(l, problems)),
                 options.hosts().extra().stream()

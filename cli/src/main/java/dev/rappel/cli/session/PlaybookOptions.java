@@ -1,5 +1,7 @@
 package dev.rappel.cli.session;
 
+import dev.rappel.cli.help.OptionGroup;
+import dev.rappel.cli.help.OptionGroup.Heading;
 import dev.rappel.engine.inventory.Inventory;
 import dev.rappel.engine.inventory.InventoryVariable;
 import dev.rappel.engine.plan.AdHocTask;
@@ -9,6 +11,7 @@ import dev.rappel.engine.playbook.model.TagSelection;
 import dev.rappel.engine.text.DiagnosticCollector;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.text.SecretMasker;
+import dev.rappel.engine.text.syntax.ShellWords;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -25,6 +28,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
 /** Options that select hosts, variables and tasks, shared by all commands that read playbooks. */
+@OptionGroup(Heading.PLAYBOOK)
 public final class PlaybookOptions {
     @Mixin
     private InventoryOptions hosts = new InventoryOptions();
@@ -183,7 +187,7 @@ public final class PlaybookOptions {
         }
         arguments.add("--ansible");
         return "read it with `--ansible`" + (values.isEmpty() ? "" : ", filling in the `-e` values") + ": `rappel "
-                + PlanRequest.quote(arguments) + "`";
+                + ShellWords.join(arguments) + "`";
     }
 
     public PlanRequest toRequest(List<Path> playbooks, boolean become) {

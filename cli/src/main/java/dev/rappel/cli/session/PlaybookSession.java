@@ -1,18 +1,18 @@
 package dev.rappel.cli.session;
 
 import dev.rappel.engine.Session;
+import dev.rappel.engine.host.RunAs;
 import dev.rappel.engine.inventory.Inventory;
 import dev.rappel.engine.module.Parallel;
-import dev.rappel.engine.module.RunAs;
-import dev.rappel.engine.plan.CallResolver;
-import dev.rappel.engine.plan.IdentityProbe;
-import dev.rappel.engine.plan.LearnedValues;
-import dev.rappel.engine.plan.LocalInputs;
-import dev.rappel.engine.plan.ObservedResult;
 import dev.rappel.engine.plan.Plan;
 import dev.rappel.engine.plan.PlanRequest;
 import dev.rappel.engine.plan.PlayPlan;
-import dev.rappel.engine.plan.StrategyHostSorter;
+import dev.rappel.engine.plan.check.LocalInputs;
+import dev.rappel.engine.plan.observe.IdentityProbe;
+import dev.rappel.engine.plan.order.StrategyHostSorter;
+import dev.rappel.engine.plan.planner.ObservedResult;
+import dev.rappel.engine.plan.resolve.CallResolver;
+import dev.rappel.engine.plan.resolve.LearnedValues;
 import dev.rappel.engine.playbook.model.Play;
 import dev.rappel.engine.playbook.model.Playbook;
 import dev.rappel.engine.ssh.HostConnections;
@@ -142,7 +142,8 @@ public record PlaybookSession(
                         plays,
                         new IdentityProbe(inventory, calls, connections).of(plays, forks),
                         calls.ledger(),
-                        false),
+                        false,
+                        calls.modules().pluginGuards()),
                 planned.values(),
                 planned.speaks(),
                 planned.observedResults());

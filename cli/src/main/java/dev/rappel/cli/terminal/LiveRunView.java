@@ -3,9 +3,10 @@ package dev.rappel.cli.terminal;
 import dev.rappel.cli.progress.LiveLines;
 import dev.rappel.engine.event.Event;
 import dev.rappel.engine.event.EventListener;
-import dev.rappel.engine.module.Threads;
+import dev.rappel.engine.platform.Threads;
 import dev.rappel.engine.report.OutputSanitizer;
 import dev.rappel.engine.report.RunText;
+import dev.rappel.engine.text.TerminalCapabilities;
 import java.io.IOError;
 import java.io.IOException;
 import java.time.Duration;
@@ -67,7 +68,7 @@ public final class LiveRunView implements EventListener, AutoCloseable {
         this.style = style;
         this.backgroundStatus = backgroundStatus;
         this.fallback = fallback;
-        this.ticker = Threads.start("live view", this::tickUntilInterrupted);
+        this.ticker = Threads.start("live view", () -> Threads.repeatUntilInterrupted(TICK, this::tick));
     }
 
     /**
@@ -162,13 +163,10 @@ public final class LiveRunView implements EventListener, AutoCloseable {
         List<String> lines = new ArrayList<>();
         long now = System.nanoTime();
         int maxLines = Math.max(1, Math.min(MAX_LINES, terminal.getSize().getRows() - 3));
+        boolean twoLines = 2 * running.size() <= maxLines;
         running.forEach((place, task) -> {
             if (lines.size() < maxLines) {
-                lines.add(style.text(" ▸ ")
-                        + style.line(
-                                place.host() + "  " + place.title() + (task.detail.isEmpty() ? "" : ": " + task.detail))
-                        + "  "
-                        + OutputSanitizer.time(Duration.ofNanos(now - task.since)));
+                lines.addAll(lines(place, task, now, twoLines));
             }
         });
         if (running.size() > maxLines) {
@@ -178,6 +176,20 @@ public final class LiveRunView implements EventListener, AutoCloseable {
         show(lines);
     }
 
+    /** @param twoLines whether a detail that does not fit after the task's title may go below it */
+    private List<String> lines(Event.TaskPlace place, RunningTask task, long now, boolean twoLines) {
+        String head = style.text(" ▸ ") + style.line(place.host() + "  " + place.title());
+        String detail = style.line(task.detail);
+        String whole = detail.isEmpty() ? head : head + ": " + detail;
+        String elapsed = "  " + OutputSanitizer.time(Duration.ofNanos(now - task.since));
+        int width = LiveLines.width(terminal);
+        int available = width - elapsed.length();
+        if (twoLines && !detail.isEmpty() && TerminalCapabilities.cells(whole) > available) {
+            return List.of(style.truncate(head, available) + elapsed, style.truncate("     " + detail, width));
+        }
+        return List.of(style.truncate(whole, available) + elapsed);
+    }
+
     private void show(List<String> lines) {
         LiveLines.show(terminal, display, lines);
     }
@@ -185,17 +197,6 @@ public final class LiveRunView implements EventListener, AutoCloseable {
     private synchronized void tick() {
         if (!running.isEmpty()) {
             tryDraw(this::draw);
-        }
-    }
-
-    private void tickUntilInterrupted() {
-        try {
-            while (true) {
-                Thread.sleep(TICK);
-                tick();
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
         }
     }
 

@@ -24,6 +24,9 @@ final class PackageBoundariesTest {
                     + " TemplatedValue TemplatedValueEvaluator UnknownDelegateDiagnostic");
 
     @ArchTest
+    static final ArchRule run = boundary("engine.run", "PlanRunner Prompter RunSettings TimeSource");
+
+    @ArchTest
     static final ArchRule ssh =
             boundary("engine.ssh", "ConnectionSource HostConnections KeyPassphraseSource SshTarget");
 
@@ -49,6 +52,14 @@ final class PackageBoundariesTest {
                     + " OutageRestart PackagedBinary PeerConnections PeerHandshake PeerMemberList RestartBlockers"
                     + " RestartGuard RestartNeed RevocationListCheck RollbackVersion StartupFilesCheck"
                     + " StartupPlacesCheck Supervisor UnreadableWalEntries V2KeysCheck VersionChangeCheck");
+
+    @ArchTest
+    static final ArchRule jinja =
+            boundary("ansible.jinja", "Binding JinjaContext JinjaErrorCode JinjaTemplate LocalFiles Lookups");
+
+    @ArchTest
+    static final ArchRule ansible_is_free_of_cycles =
+            slices().matching("dev.rappel.ansible.(**)").should().beFreeOfCycles();
 
     @ArchTest
     static final ArchRule cli = boundary("cli", "");

@@ -1,15 +1,15 @@
 package dev.rappel.engine.fleet;
 
 import dev.rappel.engine.Session;
+import dev.rappel.engine.host.RunAs;
 import dev.rappel.engine.inventory.Host;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.Parallel;
-import dev.rappel.engine.module.RunAs;
 import dev.rappel.engine.module.ServiceMember;
-import dev.rappel.engine.plan.AffectedMember;
-import dev.rappel.engine.plan.HostAccessWithPeers;
-import dev.rappel.engine.plan.LearnedValues;
-import dev.rappel.engine.plan.MemberFinder;
+import dev.rappel.engine.plan.observe.AffectedMember;
+import dev.rappel.engine.plan.observe.HostAccessWithPeers;
+import dev.rappel.engine.plan.observe.MemberFinder;
+import dev.rappel.engine.plan.resolve.LearnedValues;
 import dev.rappel.engine.playbook.model.Play;
 import dev.rappel.engine.text.Failure;
 import java.util.HashSet;

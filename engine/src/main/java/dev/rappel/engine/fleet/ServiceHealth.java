@@ -1,14 +1,14 @@
 package dev.rappel.engine.fleet;
 
 import dev.rappel.engine.Session;
+import dev.rappel.engine.host.RunAs;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Disruption;
 import dev.rappel.engine.module.Parallel;
-import dev.rappel.engine.module.RunAs;
 import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.ServiceStart;
 import dev.rappel.engine.module.ShellResource;
-import dev.rappel.engine.plan.AffectedMember;
+import dev.rappel.engine.plan.observe.AffectedMember;
 import dev.rappel.engine.playbook.model.Play;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;

@@ -43,8 +43,9 @@ public final class Inventory {
      *
      * @param shared in one cluster's inventory, the hosts that belong to no cluster; they are not in {@code all}
      */
-    record Members(SequencedMap<String, HostGroup> groups, SequencedMap<String, Host> hosts, Map<String, Host> shared) {
-        Members {
+    public record Members(
+            SequencedMap<String, HostGroup> groups, SequencedMap<String, Host> hosts, Map<String, Host> shared) {
+        public Members {
             groups = Collections.unmodifiableSequencedMap(groups);
             hosts = Collections.unmodifiableSequencedMap(hosts);
         }
@@ -83,28 +84,21 @@ public final class Inventory {
         this.playbookVars = List.copyOf(playbookVars);
     }
 
-    static Inventory of(InventoryDraft draft, List<GroupAndHostVarsReader> varsReaders) {
-        Members members = GroupHierarchyBuilder.of(draft);
-        Map<String, VariableLayers.Layer> groupVars = new LinkedHashMap<>();
-        draft.groups
-                .values()
-                .forEach(g -> put(groupVars, new VariableOrigin(VariableOrigin.Kind.GROUP, g.name), g.variables));
-        Map<String, VariableLayers.Layer> hostVars = new LinkedHashMap<>();
-        draft.hosts
-                .values()
-                .forEach(h -> put(hostVars, new VariableOrigin(VariableOrigin.Kind.HOST, h.name), h.variables));
+    /**
+     * Creates an inventory from the variables that its sources define for each group and host.
+     *
+     * @param directories where to read {@code group_vars/} and {@code host_vars/}
+     */
+    public static Inventory of(
+            Members members,
+            Map<String, VariableLayers.Layer> groupVars,
+            Map<String, VariableLayers.Layer> hostVars,
+            List<Path> directories,
+            DiagnosticCollector problems) {
         List<GroupAndHostVarsReader.Found> files = new ArrayList<>();
-        varsReaders.forEach(directory -> files.add(directory.read(members, files, draft.problems)));
+        directories.forEach(
+                directory -> files.add(new GroupAndHostVarsReader(directory).read(members, files, problems)));
         return new Inventory(members, List.of(), groupVars, hostVars, files, List.of());
-    }
-
-    private static void put(
-            Map<String, VariableLayers.Layer> layers,
-            VariableOrigin origin,
-            SequencedMap<String, InventoryVariable> variables) {
-        if (!variables.isEmpty()) {
-            layers.put(origin.of(), new VariableLayers.Layer(origin, variables));
-        }
     }
 
     /**
@@ -146,11 +140,11 @@ public final class Inventory {
     }
 
     /** Returns an inventory of other members, with the same variables. */
-    Inventory withMembers(Members others) {
+    public Inventory withMembers(Members others) {
         return new Inventory(others, defaults, groupVars, hostVars, inventoryVars, playbookVars);
     }
 
-    /** Returns the hosts that one cluster of a {@link Fleet} can use without containing them. */
+    /** Returns the hosts that one cluster of a {@code Fleet} can use without containing them. */
     public Collection<Host> sharedHosts() {
         return members.shared().values();
     }
@@ -184,7 +178,7 @@ public final class Inventory {
         return members.host(name) != null;
     }
 
-    Optional<Host> listedLocalhost() {
+    public Optional<Host> listedLocalhost() {
         return Stream.concat(
                         hosts().stream(),
                         LOCALHOST_NAMES.stream().map(members.shared()::get).filter(Objects::nonNull))
@@ -196,11 +190,11 @@ public final class Inventory {
         return Optional.ofNullable(members.groups().get(name));
     }
 
-    Set<String> hostNames() {
+    public Set<String> hostNames() {
         return members.hosts().keySet();
     }
 
-    Set<String> groupNames() {
+    public Set<String> groupNames() {
         return members.groups().keySet();
     }
 

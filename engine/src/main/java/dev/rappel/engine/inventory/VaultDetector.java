@@ -15,13 +15,12 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
-import java.util.List;
 import java.util.Optional;
 
 /** Detects files and values encrypted with ansible-vault. */
 public final class VaultDetector {
     /** The beginning of encrypted files and values. */
-    static final String HEADER = "$ANSIBLE_VAULT;";
+    public static final String HEADER = "$ANSIBLE_VAULT;";
 
     private VaultDetector() {}
 
@@ -65,7 +64,7 @@ public final class VaultDetector {
     }
 
     /** Makes every scalar in a variable's value a secret if the variable is defined in an encrypted file. */
-    static Value guard(SourceSpan definition, Value value) {
+    public static Value guard(SourceSpan definition, Value value) {
         return definition.source().isDecrypted()
                 ? UntypedDecoder.map(value, leaf -> leaf instanceof Value.Nothing ? leaf : new Value.Secret(leaf))
                 : value;
@@ -100,13 +99,11 @@ public final class VaultDetector {
         }
     }
 
-    static boolean isIn(Value value) {
-        return switch (value) {
-            case Value.Secret secret -> isIn(secret.reveal());
-            case Value.Text(String text) -> text.startsWith(HEADER);
-            case Value.ListValue(List<Value> items) -> items.stream().anyMatch(VaultDetector::isIn);
-            case Value.MapValue fields -> fields.fields().values().stream().anyMatch(VaultDetector::isIn);
-            case Value.Scalar _, Value.Nothing _ -> false;
-        };
+    public static boolean isIn(Value value) {
+        return UntypedDecoder.anyLeaf(
+                value,
+                leaf -> leaf instanceof Value.Secret secret
+                        ? isIn(secret.reveal())
+                        : leaf instanceof Value.Text(String text) && text.startsWith(HEADER));
     }
 }

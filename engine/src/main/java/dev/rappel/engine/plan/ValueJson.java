@@ -13,6 +13,8 @@ import dev.rappel.engine.text.SecretMasker;
 import dev.rappel.engine.value.DataSize;
 import dev.rappel.engine.value.DurationText;
 import dev.rappel.engine.value.FileMode;
+import dev.rappel.engine.value.SecretTexts;
+import dev.rappel.engine.value.UntypedDecoder;
 import dev.rappel.engine.value.Value;
 import dev.rappel.engine.value.VersionNumber;
 import java.util.LinkedHashMap;
@@ -70,23 +72,24 @@ public final class ValueJson {
         };
     }
 
-    /** Serializes a value with its secrets, as input for a keyed digest. */
-    static String revealing(Value value) {
-        return UNMASKED.write(reveal(value)).toString();
+    /** Formats a value for people: indented, and without type tags. */
+    public String display(Value value) {
+        return write(UntypedDecoder.map(value, ValueJson::untagged)).toPrettyString();
     }
 
-    private static Value reveal(Value value) {
-        return switch (value) {
-            case Value.Secret secret -> reveal(secret.reveal());
-            case Value.ListValue(var items) ->
-                new Value.ListValue(items.stream().map(ValueJson::reveal).toList());
-            case Value.MapValue(var fields) -> {
-                SequencedMap<String, Value> revealed = new LinkedHashMap<>(fields);
-                revealed.replaceAll((_, field) -> reveal(field));
-                yield new Value.MapValue(revealed);
-            }
-            case Value.Scalar _, Value.Nothing _ -> value;
+    private static Value untagged(Value leaf) {
+        return switch (leaf) {
+            case Value.Int(long number, String _) -> new Value.Int(number);
+            case Value.Bool(boolean truth, String _) -> new Value.Bool(truth);
+            case Value.Scalar scalar -> new Value.Text(scalar.written());
+            case Value.Secret _ -> new Value.Text(Value.Secret.MASK);
+            default -> leaf;
         };
+    }
+
+    /** Serializes a value with its secrets, as input for a keyed digest. */
+    public static String revealing(Value value) {
+        return UNMASKED.write(SecretTexts.reveal(value)).toString();
     }
 
     public TextNode text(String text) {
@@ -94,7 +97,7 @@ public final class ValueJson {
     }
 
     /** Serializes the content of a file, in which the values of keys with secret names are masked too. */
-    JsonNode content(Value content) {
+    public JsonNode content(Value content) {
         return content instanceof Value.Text(String text)
                 ? TextNode.valueOf(secrets.maskContent(text))
                 : write(content);

@@ -1,16 +1,21 @@
 package dev.rappel.engine.run;
 
 import dev.rappel.engine.event.Event;
-import dev.rappel.engine.module.BackupIndex;
-import dev.rappel.engine.module.RetentionPolicy;
-import dev.rappel.engine.module.RunAs;
+import dev.rappel.engine.host.BackupIndex;
+import dev.rappel.engine.host.Hosts;
+import dev.rappel.engine.host.RunAs;
 import dev.rappel.engine.module.ScriptResult;
 import dev.rappel.engine.module.Step;
 import dev.rappel.engine.module.StepRunner;
 import dev.rappel.engine.module.Undo;
-import dev.rappel.engine.plan.MemberFinder;
 import dev.rappel.engine.plan.Plan;
+import dev.rappel.engine.plan.observe.MemberFinder;
 import dev.rappel.engine.playbook.model.Play;
+import dev.rappel.engine.run.control.RunControl;
+import dev.rappel.engine.run.state.HostAliases;
+import dev.rappel.engine.run.state.RunLog;
+import dev.rappel.engine.run.state.TaskInputs;
+import dev.rappel.engine.settings.RetentionPolicy;
 import dev.rappel.engine.text.Failure;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -23,10 +28,11 @@ import java.util.Optional;
  * Applies the {@link RetentionPolicy} at the end of a run. It runs the {@code tidy} steps of the closed changes, which
  * delete their backups or add them to the {@link BackupIndex}, and then prunes the index, in one round trip for each
  * machine and user. A failure is reported but does not fail the run.
+ *
+ * @param plays the plays whose variables set the policy
  */
-final class BackupRetention {
-    private final RunContext context;
-    private final List<Play> plays;
+record BackupRetention(
+        RunLog log, RunControl control, TaskInputs inputs, Hosts connections, HostAliases machines, List<Play> plays) {
 
     /**
      * A change that no rollback of this run, or of a resumed one, will revert.
@@ -34,12 +40,6 @@ final class BackupRetention {
      * @param on the host that it changed
      */
     record ClosedChange(Event.TaskPlace place, String on, RunAs user, Undo undo) {}
-
-    /** @param plays the plays whose variables set the policy */
-    BackupRetention(RunContext context, List<Play> plays) {
-        this.context = context;
-        this.plays = plays;
-    }
 
     /** Rejects invalid settings before anything is changed. */
     void validate(Plan plan) throws Failure {
@@ -57,7 +57,7 @@ final class BackupRetention {
     }
 
     private RetentionPolicy policy(int play, String host) throws Failure {
-        return new MemberFinder(context.calls(), plays.get(play), context.values())
+        return new MemberFinder(inputs.calls(), plays.get(play), inputs.values())
                 .settings()
                 .fromVariables(RetentionPolicy.class, host);
     }
@@ -67,11 +67,11 @@ final class BackupRetention {
         Map<String, Map<RunAs, List<ClosedChange>>> byMachine = new LinkedHashMap<>();
         for (ClosedChange change : changes) {
             byMachine
-                    .computeIfAbsent(context.machines().of(change.on()), _ -> new LinkedHashMap<>())
+                    .computeIfAbsent(machines.of(change.on()), _ -> new LinkedHashMap<>())
                     .computeIfAbsent(change.user(), _ -> new ArrayList<>())
                     .add(change);
         }
-        var _ = context.parallel().each(List.copyOf(byMachine.keySet()), machine -> {
+        var _ = control.parallel().each(List.copyOf(byMachine.keySet()), machine -> {
             applyOnMachine(byMachine.getOrDefault(machine, Map.of()).values());
             return machine;
         });
@@ -105,7 +105,7 @@ final class BackupRetention {
             report(last, "the backups for `rappel undo` were not pruned: " + invalid.why());
             return;
         }
-        Step prune = new Step.Run(BackupIndex.prune(context.ledger().origin(), policy));
+        Step prune = new Step.Run(BackupIndex.prune(log.ledger().origin(), policy));
         if (run(last, prune).filter(BackupIndex::hasDroppedRun).isPresent()) {
             report(
                     last,
@@ -119,7 +119,7 @@ final class BackupRetention {
     private Optional<ScriptResult> run(ClosedChange change, Step step) throws InterruptedException {
         String why;
         try {
-            ScriptResult reply = StepRunner.run(context.hosts().to(change.on(), change.user()), step);
+            ScriptResult reply = StepRunner.run(connections.to(change.on(), change.user()), step);
             if (reply.ok()) {
                 return Optional.of(reply);
             }
@@ -132,7 +132,6 @@ final class BackupRetention {
     }
 
     private void report(ClosedChange change, String text) {
-        context.emit(new Event.Message(
-                context.now(), change.place(), context.settings().secrets().mask(text), 0));
+        log.emit(new Event.Message(log.now(), change.place(), log.secrets().mask(text), 0));
     }
 }

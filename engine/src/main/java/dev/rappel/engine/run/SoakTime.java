@@ -1,9 +1,13 @@
 package dev.rappel.engine.run;
 
 import dev.rappel.engine.event.Event;
-import dev.rappel.engine.module.RunAs;
+import dev.rappel.engine.host.Hosts;
+import dev.rappel.engine.host.RunAs;
 import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.ScriptResult;
+import dev.rappel.engine.run.control.RunControl;
+import dev.rappel.engine.run.rollback.HostFailure;
+import dev.rappel.engine.run.state.RunLog;
 import dev.rappel.engine.text.Failure;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -15,7 +19,7 @@ import java.util.Optional;
  * and the run stops if one becomes unreachable. The first probe also opens a new connection, because an existing
  * connection would survive a change that breaks logins.
  */
-final class SoakTime {
+record SoakTime(RunLog log, RunControl control, Hosts connections, int play) {
     private static final Duration PROBE_INTERVAL = Duration.ofSeconds(10);
     private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(15);
 
@@ -26,22 +30,14 @@ final class SoakTime {
     private static final String LOGIN_HELP =
             "login succeeded before the change; check the sshd and PAM logs on the host from an open session or the console";
 
-    private final RunContext context;
-    private final int play;
-
-    SoakTime(RunContext context, int play) {
-        this.context = context;
-        this.play = play;
-    }
-
     /** Returns the hosts that became unreachable; empty if all still respond. */
     List<HostFailure> watch(List<String> batch, Duration time) throws InterruptedException {
-        context.emit(new Event.SoakStarted(context.now(), play, time));
+        log.emit(new Event.SoakStarted(log.now(), play, time));
         for (Duration remaining = time; remaining.isPositive(); remaining = remaining.minus(PROBE_INTERVAL)) {
             boolean first = remaining.equals(time);
             Duration next = remaining.compareTo(PROBE_INTERVAL) < 0 ? remaining : PROBE_INTERVAL;
-            List<HostFailure> lost = context.stop().interruptibly(() -> {
-                context.time().pause(next);
+            List<HostFailure> lost = control.stop().interruptibly(() -> {
+                control.time().pause(next);
                 return lost(batch, first);
             });
             if (!lost.isEmpty()) {
@@ -54,7 +50,7 @@ final class SoakTime {
 
     private List<HostFailure> lost(List<String> batch, boolean newLogin) throws InterruptedException {
         List<HostFailure> lost = new ArrayList<>();
-        for (Optional<HostFailure> one : context.parallel().each(batch, host -> lost(host, newLogin))) {
+        for (Optional<HostFailure> one : control.parallel().each(batch, host -> lost(host, newLogin))) {
             one.ifPresent(lost::add);
         }
         return lost;
@@ -64,7 +60,7 @@ final class SoakTime {
         Optional<HostFailure> error = lost(host, "then the connection was lost", Optional.empty(), this::ping);
         return error.isPresent() || !newLogin
                 ? error
-                : lost(host, "it now refuses SSH logins", Optional.of(LOGIN_HELP), context.hosts()::logIn);
+                : lost(host, "it now refuses SSH logins", Optional.of(LOGIN_HELP), connections::logIn);
     }
 
     /** A liveness probe. */
@@ -94,11 +90,11 @@ final class SoakTime {
     }
 
     private void ping(String host) throws Failure, InterruptedException {
-        ScriptResult _ = context.hosts().to(host, RunAs.LOGIN).run(Script.of(":", PROBE_TIMEOUT));
+        ScriptResult _ = connections.to(host, RunAs.LOGIN).run(Script.of(":", PROBE_TIMEOUT));
     }
 
     private void reportFailure(HostFailure lost) {
 
-        context.emit(new Event.HostLost(context.now(), lost.host(), lost.failure()));
+        log.emit(new Event.HostLost(log.now(), lost.host(), lost.failure()));
     }
 }

@@ -1,6 +1,6 @@
 package dev.rappel.engine.ssh;
 
-import dev.rappel.engine.module.HostFileDigest;
+import dev.rappel.engine.host.HostFileDigest;
 import dev.rappel.engine.ssh.shell.ShellProcessId;
 
 /**
@@ -75,7 +75,7 @@ final class FileInstallScript {
           rights "$part"
           trap 'exit 1' HUP INT TERM PIPE
           "$1"
-          [ "$(stat -c %s "$part")" = "$size" ] || fail "not all of it arrived"
+          [ "$(stat -c %s "$part")" = "$size" ] || fail "the upload is incomplete"
           if [ "$owner" ]; then said=$(chown "$owner" "$part" 2>&1) || fail "$said"; fi
           said=$(chmod "$mode" "$part" 2>&1) || fail "$said"
           selinux=

@@ -50,7 +50,7 @@ public final class NodeDecoder {
         }
         return switch (shape) {
             case DecodingTarget.One(ValueType type, Class<?> as) -> byType(node, type, as, path);
-            case DecodingTarget.Maybe(DecodingTarget of) -> isNothing(node) ? nothing() : decode(node, of, path);
+            case DecodingTarget.Maybe(DecodingTarget of) -> YamlNodes.isNull(node) ? nothing() : decode(node, of, path);
             case DecodingTarget.Many(DecodingTarget of) -> items(node, of, path);
             case DecodingTarget.Named(DecodingTarget of) -> table(node, of, path);
             case DecodingTarget.Nested(RecordSchema<?> schema) -> fields(node, schema, path);
@@ -59,12 +59,6 @@ public final class NodeDecoder {
 
     private static Optional<Value> nothing() {
         return Optional.of(new Value.Nothing());
-    }
-
-    private static boolean isNothing(YamlNode node) {
-        return node instanceof YamlNode.Scalar scalar
-                && scalar.style() == YamlNode.Style.PLAIN
-                && YamlScalarRules.isNothing(scalar.text());
     }
 
     private Optional<Value> byType(YamlNode node, ValueType type, Class<?> as, String path) {
@@ -201,7 +195,7 @@ public final class NodeDecoder {
     private Optional<Value> fields(YamlNode node, RecordSchema<?> schema, String path) {
         if (node instanceof YamlNode.Scalar scalar) {
             // A bare `module:` means no arguments.
-            if (!isNothing(node)) {
+            if (!YamlNodes.isNull(node)) {
                 return unexpectedScalar(scalar, schema.type());
             }
             return fields(new YamlNode.Mapping(List.of(), node.span()), schema, path);

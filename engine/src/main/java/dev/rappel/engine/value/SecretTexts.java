@@ -8,12 +8,7 @@ public final class SecretTexts {
 
     /** Whether there is a secret anywhere in a value. */
     public static boolean isIn(Value value) {
-        return switch (value) {
-            case Value.Secret _ -> true;
-            case Value.ListValue(var items) -> items.stream().anyMatch(SecretTexts::isIn);
-            case Value.MapValue(var fields) -> fields.values().stream().anyMatch(SecretTexts::isIn);
-            case Value.Scalar _, Value.Nothing _ -> false;
-        };
+        return UntypedDecoder.anyLeaf(value, Value.Secret.class::isInstance);
     }
 
     /** Passes every secret string in a value to {@code mask}. */
@@ -36,5 +31,10 @@ public final class SecretTexts {
             case Value.ListValue(var items) -> items.forEach(i -> maskAll(i, mask));
             case Value.MapValue(var fields) -> fields.values().forEach(f -> maskAll(f, mask));
         }
+    }
+
+    /** Returns a value with every secret in it replaced by its plain value. */
+    public static Value reveal(Value value) {
+        return UntypedDecoder.map(value, leaf -> leaf instanceof Value.Secret secret ? reveal(secret.reveal()) : leaf);
     }
 }

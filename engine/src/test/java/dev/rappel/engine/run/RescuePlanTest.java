@@ -2,10 +2,10 @@ package dev.rappel.engine.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rappel.engine.module.Modules;
 import dev.rappel.engine.plan.Planned;
 import dev.rappel.engine.plan.PlayPlan;
 import dev.rappel.engine.plan.TaskPlan;
+import dev.rappel.engine.registry.Modules;
 import dev.rappel.engine.text.KnownSecrets;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -25,7 +25,7 @@ final class RescuePlanTest {
     /** Fails during planning: the variable is not a number. */
     private static final String INVALID = "{keep: {key: a, value: b}, when: 'int(inventory_hostname) > 0'}";
 
-    private final MemoryHosts hosts = new MemoryHosts();
+    private final KeyValueHosts hosts = new KeyValueHosts();
     private final Modules modules = KeepModule.ALL.guardedBy(List.of(new MemoryGuard(hosts)));
 
     RescuePlanTest() {

@@ -6,20 +6,23 @@ import dev.rappel.engine.Session;
 import dev.rappel.engine.event.Event;
 import dev.rappel.engine.event.EventListener;
 import dev.rappel.engine.event.Journal;
-import dev.rappel.engine.inventory.ConnectionSettings;
 import dev.rappel.engine.inventory.Host;
 import dev.rappel.engine.inventory.Inventory;
-import dev.rappel.engine.inventory.InventoryReader;
+import dev.rappel.engine.inventory.connection.ConnectionSettings;
+import dev.rappel.engine.inventory.read.InventoryReader;
 import dev.rappel.engine.ledger.Ledger;
-import dev.rappel.engine.module.Modules;
-import dev.rappel.engine.plan.CallResolver;
-import dev.rappel.engine.plan.IdentityProbe;
 import dev.rappel.engine.plan.Plan;
 import dev.rappel.engine.plan.PlanRequest;
 import dev.rappel.engine.plan.PlayPlan;
+import dev.rappel.engine.plan.observe.IdentityProbe;
+import dev.rappel.engine.plan.resolve.CallResolver;
 import dev.rappel.engine.playbook.model.Playbook;
 import dev.rappel.engine.playbook.read.PlaybookContext;
 import dev.rappel.engine.playbook.read.PlaybookReader;
+import dev.rappel.engine.registry.Modules;
+import dev.rappel.engine.run.control.Prompter;
+import dev.rappel.engine.run.control.RunSettings;
+import dev.rappel.engine.run.control.TimeSource;
 import dev.rappel.engine.text.DiagnosticCollector;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.text.KnownSecrets;
@@ -45,7 +48,7 @@ final class Trial {
 
     static final Duration RECONNECT = Duration.ofMinutes(1);
 
-    final MemoryHosts hosts = new MemoryHosts();
+    final KeyValueHosts hosts = new KeyValueHosts();
     final List<Event> events = new ArrayList<>();
     final List<Duration> pauses = new ArrayList<>();
     final List<String> questions = Collections.synchronizedList(new ArrayList<>());

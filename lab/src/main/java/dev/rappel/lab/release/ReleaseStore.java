@@ -3,6 +3,7 @@ package dev.rappel.lab.release;
 import dev.rappel.engine.module.Sha256;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.lab.process.CacheDirectory;
+import dev.rappel.lab.process.InterprocessLock;
 import dev.rappel.lab.process.ProgressListener;
 import dev.rappel.lab.release.ReleaseSource.Outcome;
 import java.io.IOException;
@@ -32,6 +33,7 @@ public final class ReleaseStore {
     private final URI etcd;
     private final ReleaseTimeouts timeouts;
     private final UnpackedReleases unpacked;
+    private final GoBuildCache goCache = new GoBuildCache();
 
     /**
      * Creates a store whose directory is created on demand.
@@ -58,10 +60,6 @@ public final class ReleaseStore {
     /** Returns the current user's store. */
     public static ReleaseStore ofThisUser() {
         return new ReleaseStore(CacheDirectory.ofThisUser().releases(), System.getenv(), ReleaseTimeouts.defaults());
-    }
-
-    public Path directory() {
-        return directory;
     }
 
     /**
@@ -127,7 +125,7 @@ public final class ReleaseStore {
             return Optional.of(ready(id, stored.get(), progress));
         }
         try (ProgressListener.Step step = progress.start(id.toString());
-                ReleaseLock _ = lock(id, step);
+                InterprocessLock _ = lock(id, step);
                 WorkDirectory work = WorkDirectory.make(workDirectories(), id)) {
             // Another process may have fetched it while we waited for the lock.
             if (DirectoryReleaseSource.archive(directory, id).isEmpty()) {
@@ -148,7 +146,7 @@ public final class ReleaseStore {
             ReleaseId id, WorkDirectory work, ProgressListener.Step step, List<String> reasons)
             throws Failure, InterruptedException {
         for (ReleaseSource source :
-                ReleaseSources.of(environment, etcd, timeouts).inOrder()) {
+                ReleaseSources.of(environment, etcd, timeouts, goCache).inOrder()) {
             step.now(source.name());
             switch (source.fetch(id, work.fresh(), step)) {
                 case Outcome.Found found -> {
@@ -189,7 +187,7 @@ public final class ReleaseStore {
             String sha256 = verifyChecksum(archive, DirectoryReleaseSource.expectedChecksum(archive), "in the store");
             if (!unpacked.isIntact(sha256)) {
                 try (ProgressListener.Step step = progress.start("unpacking " + id);
-                        ReleaseLock _ = lock(id, step);
+                        InterprocessLock _ = lock(id, step);
                         WorkDirectory work = WorkDirectory.make(workDirectories(), id)) {
                     if (!unpacked.isIntact(sha256)) {
                         unpacked.unpack(archive, sha256, id, work.fresh());
@@ -224,7 +222,7 @@ public final class ReleaseStore {
                                 : "the archive is corrupt or has been modified, and was discarded");
     }
 
-    private ReleaseLock lock(ReleaseId id, ProgressListener.Step step) throws Failure, InterruptedException {
+    private InterprocessLock lock(ReleaseId id, ProgressListener.Step step) throws Failure, InterruptedException {
         return ReleaseLock.take(workDirectories().resolve(id.topDirectory() + ".lock"), id, timeouts.lock(), step);
     }
 

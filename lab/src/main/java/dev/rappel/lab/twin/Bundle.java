@@ -1,7 +1,8 @@
 package dev.rappel.lab.twin;
 
-import dev.rappel.engine.plan.PlanRequest;
+import dev.rappel.engine.module.Sha256;
 import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.text.syntax.ShellWords;
 import java.io.ByteArrayOutputStream;
 import java.io.EOFException;
 import java.io.IOException;
@@ -13,7 +14,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarConstants;
@@ -88,7 +88,7 @@ public final class Bundle {
     }
 
     private static void copy(Path path, long offset, Blob blob, OutputStream out) throws Failure, IOException {
-        MessageDigest digest = BundleFormat.newDigest();
+        MessageDigest digest = Sha256.newDigest();
         byte[] buffer = new byte[1 << 16];
         try (RandomAccessFile file = new RandomAccessFile(path.toFile(), "r")) {
             file.seek(offset);
@@ -159,7 +159,7 @@ public final class Bundle {
         return Failure.of(Failure.Kind.INVALID, "cannot read the bundle " + path)
                 .why(e instanceof EOFException ? "it is truncated" : String.valueOf(cause.getMessage()))
                 .help("copy it again, or replace it: rappel rehearse --capture %s -i INVENTORY"
-                        .formatted(PlanRequest.quote(List.of(path.toString()))))
+                        .formatted(ShellWords.quote(path.toString())))
                 .cause(e);
     }
 }

@@ -8,6 +8,8 @@ import dev.rappel.lab.host.HostSpec;
 import dev.rappel.lab.host.LabHosts;
 import dev.rappel.lab.load.EtcdLogin;
 import dev.rappel.lab.process.CacheDirectory;
+import dev.rappel.lab.process.Cleanup;
+import dev.rappel.lab.process.InterprocessLock;
 import dev.rappel.lab.process.ProgressListener;
 import dev.rappel.lab.release.ReleaseStore;
 import java.time.Duration;
@@ -52,7 +54,7 @@ public final class TwinBuilder {
      *
      * @throws Failure REFUSED if another rehearsal has it
      */
-    public TwinNameLock reserve(String lab) throws Failure {
+    public InterprocessLock reserve(String lab) throws Failure, InterruptedException {
         return TwinNameLock.acquire(cache, lab);
     }
 
@@ -61,21 +63,6 @@ public final class TwinBuilder {
         DockerCli docker = DockerCli.ready(cache, progress);
         try {
             LabHosts.checkNewName(docker, lab);
-        } finally {
-            cleanUp(docker, Optional.empty(), progress);
-        }
-    }
-
-    /**
-     * Checks that this machine can build the twin, without building anything.
-     *
-     * @throws Failure REFUSED, naming everything that cannot be copied
-     */
-    public void check(Bundle bundle, ProgressListener progress) throws Failure, InterruptedException {
-        checkManifest(bundle.manifest());
-        DockerCli docker = DockerCli.ready(cache, progress);
-        try {
-            checkMachine(docker, bundle, progress);
         } finally {
             cleanUp(docker, Optional.empty(), progress);
         }
@@ -147,17 +134,11 @@ public final class TwinBuilder {
 
     private void cleanUp(DockerCli docker, Optional<String> lab, ProgressListener progress)
             throws Failure, InterruptedException {
-        // Clear the interrupt flag, or the cleanup commands could not run.
-        boolean interrupted = Thread.interrupted();
-        try {
+        Cleanup.runDespiteInterrupt(() -> {
             if (lab.isPresent()) {
                 LabHosts.down(docker, cache, lab.get(), progress);
             }
             docker.stopIfOurs(progress);
-        } finally {
-            if (interrupted) {
-                Thread.currentThread().interrupt();
-            }
-        }
+        });
     }
 }

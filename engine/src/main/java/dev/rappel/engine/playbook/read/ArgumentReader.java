@@ -5,7 +5,6 @@ import dev.rappel.engine.module.ArgumentTextKind;
 import dev.rappel.engine.module.DeclaredArgument;
 import dev.rappel.engine.module.ExclusiveArguments;
 import dev.rappel.engine.module.ModuleSpec;
-import dev.rappel.engine.module.ModuleUseErrorCode;
 import dev.rappel.engine.playbook.check.AnsibleArguments;
 import dev.rappel.engine.playbook.check.ArgumentValueCheck;
 import dev.rappel.engine.playbook.check.KeyValueArgumentCheck;
@@ -15,6 +14,7 @@ import dev.rappel.engine.playbook.model.TemplatedNodeFactory;
 import dev.rappel.engine.playbook.model.TemplatedValue;
 import dev.rappel.engine.playbook.model.TemplatedValueReader;
 import dev.rappel.engine.playbook.model.TypeInference;
+import dev.rappel.engine.registry.ModuleUseErrorCode;
 import dev.rappel.engine.template.Template;
 import dev.rappel.engine.text.Diagnostic;
 import dev.rappel.engine.text.DiagnosticCollector;
@@ -25,6 +25,7 @@ import dev.rappel.engine.value.NameScope;
 import dev.rappel.engine.value.Value;
 import dev.rappel.engine.value.ValueType;
 import dev.rappel.engine.value.YamlNode;
+import dev.rappel.engine.value.YamlNodes;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collections;
@@ -135,7 +136,7 @@ final class ArgumentReader {
         if (given instanceof YamlNode.Mapping mapping) {
             return Optional.of(mapping);
         }
-        if (DiagnosticPhrases.isNothing(given)) {
+        if (YamlNodes.isNull(given)) {
             return Optional.of(new YamlNode.Mapping(List.of(), given.span()));
         }
         if (given instanceof YamlNode.Scalar scalar) {
@@ -207,7 +208,7 @@ final class ArgumentReader {
     private Optional<TemplatedValue> value(YamlNode node, ValueType type) {
         if (!(TypeInference.open(type) instanceof ValueType.Items)
                 || !(node instanceof YamlNode.Scalar scalar)
-                || DiagnosticPhrases.isNothing(scalar)) {
+                || YamlNodes.isNull(scalar)) {
             return inputs.read(node, type);
         }
         YamlNode list = new YamlNode.Sequence(List.of(node), node.span());

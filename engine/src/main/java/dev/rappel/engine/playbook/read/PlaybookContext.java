@@ -1,12 +1,12 @@
 package dev.rappel.engine.playbook.read;
 
-import dev.rappel.engine.inventory.HostLimit;
 import dev.rappel.engine.inventory.Inventory;
 import dev.rappel.engine.inventory.InventoryVariable;
 import dev.rappel.engine.inventory.VariableLayers;
 import dev.rappel.engine.inventory.VariableOrigin;
-import dev.rappel.engine.module.Modules;
+import dev.rappel.engine.inventory.pattern.HostLimit;
 import dev.rappel.engine.playbook.model.TagSelection;
+import dev.rappel.engine.registry.Modules;
 import java.util.List;
 import java.util.Optional;
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.rappel.engine.module.Sha256;
 import dev.rappel.engine.module.Undo;
+import dev.rappel.engine.value.Value;
 import dev.rappel.modules.LoopbackServer;
 import dev.rappel.modules.file.archive.AnsibleUnarchiveModule;
 import dev.rappel.modules.file.download.AnsibleGetUrlModule;
@@ -117,8 +118,8 @@ class PathUndoTest extends UndoFixture {
         sh("echo again > g; touch -d yesterday g; rm -r " + state + "/backup");
         assertThat(inspect(replaced)).containsExactly("no_backup @/f", "applied @/f");
         assertThat(inspect(removed)).contains("no_backup @/g");
-        assertThatThrownBy(() -> undo(replaced)).hasStackTraceContaining("is gone");
-        assertThatThrownBy(() -> undo(removed)).hasStackTraceContaining("is gone");
+        assertThatThrownBy(() -> undo(replaced)).hasStackTraceContaining("is missing");
+        assertThatThrownBy(() -> undo(removed)).hasStackTraceContaining("is missing");
         assertThat(sh("cat f g")).isEqualTo("newagain");
     }
 
@@ -148,7 +149,7 @@ class PathUndoTest extends UndoFixture {
         sh("printf %s '" + KEY + "' > key");
         Undo undo = change(copy, "dest: @/key, content: hunter2");
         assertThat(undo.toString())
-                .doesNotContain("Secret[", "hunter2")
+                .doesNotContain(Value.Secret.MASK, "hunter2")
                 .doesNotContain(Sha256.of("hunter2".getBytes(StandardCharsets.UTF_8)))
                 .doesNotContain(Sha256.of(KEY.getBytes(StandardCharsets.UTF_8)));
         assertThat(inspect(undo)).containsExactly("applied @/key");
@@ -211,7 +212,7 @@ class PathUndoTest extends UndoFixture {
         Undo undo = change(unarchive, EXTRACT);
         sh("find " + state + " -name '*.tar' -delete");
         assertThat(inspect(undo)).containsExactly("no_backup @/d/");
-        assertThatThrownBy(() -> undo(undo)).hasStackTraceContaining("is gone");
+        assertThatThrownBy(() -> undo(undo)).hasStackTraceContaining("is missing");
         assertThat(sh("cat d/old d/a | xargs")).isEqualTo("new a");
     }
 }
