@@ -4,20 +4,34 @@ import dev.rappel.engine.registry.Modules;
 import dev.rappel.engine.registry.PluginDirectories;
 import dev.rappel.engine.text.Failure;
 import java.nio.file.Path;
-import org.jspecify.annotations.Nullable;
 
-/** The bundled modules and guards and those of the plug-ins, loaded once so that a whole command sees the same. */
+/**
+ * The bundled modules and guards and those of the plug-ins: a constant of the process, loaded on first use. What
+ * depends on a run belongs in a registry derived from it, as with {@link Modules#guardedBy}.
+ */
 public final class InstalledModules {
-    private static @Nullable Modules loaded;
+    private interface LoadResult {
+        Modules orElseThrow() throws Failure;
+    }
+
+    private static final LoadResult LOADED = load();
 
     private InstalledModules() {}
 
-    public static synchronized Modules get() throws Failure {
-        if (loaded == null) {
+    public static Modules get() throws Failure {
+        return LOADED.orElseThrow();
+    }
+
+    private static LoadResult load() {
+        try {
             Path home = Path.of(System.getProperty("user.home"));
-            loaded = Modules.installed()
+            Modules modules = Modules.installed()
                     .with(PluginDirectories.of(System.getenv(), home).load());
+            return () -> modules;
+        } catch (Failure failure) {
+            return () -> {
+                throw failure;
+            };
         }
-        return loaded;
     }
 }
