@@ -179,6 +179,11 @@
       </dependency>
       <dependency>
         <groupId>dev.rappel</groupId>
+        <artifactId>rappel-modules-guards</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.rappel</groupId>
         <artifactId>rappel-lab</artifactId>
         <version>${project.version}</version>
       </dependency>

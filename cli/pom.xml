@@ -34,6 +34,10 @@
     </dependency>
     <dependency>
       <groupId>dev.rappel</groupId>
+      <artifactId>rappel-modules-guards</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.rappel</groupId>
       <artifactId>rappel-ansible</artifactId>
     </dependency>
     <dependency>

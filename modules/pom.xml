@@ -17,6 +17,7 @@
     <module>etcd</module>
     <module>kubernetes</module>
     <module>patroni</module>
+    <module>guards</module>
   </modules>
 
   <dependencies>

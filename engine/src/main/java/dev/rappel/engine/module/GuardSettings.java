@@ -1,7 +1,10 @@
 package dev.rappel.engine.module;
 
 import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.value.Value;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /** Gives a service guard the configuration it needs to query its service, per host. */
 public interface GuardSettings {
@@ -15,4 +18,25 @@ public interface GuardSettings {
 
     /** Returns the arguments of the disrupting task on a host; empty outside a task. */
     Optional<Record> taskArguments(String host);
+
+    /**
+     * Returns a host's variable by name; empty if it is not set.
+     *
+     * @param secret whether to mask the value in all output from now on
+     * @throws Failure of kind INVALID if the variable cannot be evaluated
+     */
+    default Optional<Value> variable(String name, String host, boolean secret) throws Failure {
+        return Optional.empty();
+    }
+
+    /**
+     * Returns the inventory hosts that may run the peers of a member, also those outside the run, in stages of
+     * decreasing likelihood. Those that are not among {@link HostAccess#partitionHosts} are reached with {@link
+     * HostAccess#excludedHost}.
+     *
+     * @param names the names and addresses that the service gives for its members
+     */
+    default List<List<String>> likelyPeers(String host, Set<String> names) {
+        return List.of();
+    }
 }

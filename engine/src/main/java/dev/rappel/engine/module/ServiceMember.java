@@ -37,6 +37,14 @@ public interface ServiceMember {
         return Handover.TRANSFER;
     }
 
+    /**
+     * Whether a handover makes the members rewrite their configuration files, which would revert an edit that waits for
+     * its restart. The leader's host then waits before its first change until the other members are done, and hands over.
+     */
+    default boolean handoverRewritesConfig() {
+        return false;
+    }
+
     /** Whether starting this target starts the member. */
     boolean isStartedBy(Disruption.Target target);
 
