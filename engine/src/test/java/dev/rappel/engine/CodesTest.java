@@ -59,7 +59,7 @@ final class CodesTest {
     void each_is_explained_with_an_example_and_the_way_out() {
         SoftAssertions all = new SoftAssertions();
         for (DiagnosticCode code : codes()) {
-            String text = CodeExplanations.of(code).orElse("");
+            String text = CodeExplanations.of(code.id()).orElse("");
             all.assertThat(text).as("explain/" + code.id() + ".md").startsWith("# " + code.id());
             all.assertThat(text.length()).as(code.id() + " is long enough").isGreaterThan(120);
         }

@@ -113,7 +113,6 @@ final class TaskExpander {
         }
     }
 
-    /** Expands the tasks of a file. */
     void expand(Path file, Place place, SourceSpan use) throws Refusal {
         if (place.files().contains(file)) {
             throw Refusal.unsupported("a file that includes itself", use);

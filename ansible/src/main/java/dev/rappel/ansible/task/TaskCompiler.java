@@ -30,21 +30,12 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /** Builds the engine's tasks. */
-public final class TaskCompiler {
-    private final Modules modules;
-    private final boolean becomeByDefault;
-    private final Constants constants;
+public record TaskCompiler(Modules modules, boolean becomeByDefault, Constants constants) {
 
     /** Evaluates a keyword whose value must be known when the playbook is read. */
     @FunctionalInterface
     public interface Constants {
         Value evaluate(Evaluable keyword, YamlNode node, VariableStack variables) throws Refusal;
-    }
-
-    public TaskCompiler(Modules modules, boolean becomeByDefault, Constants constants) {
-        this.modules = modules;
-        this.becomeByDefault = becomeByDefault;
-        this.constants = constants;
     }
 
     /**

@@ -1,12 +1,14 @@
 package dev.rappel.cli.command;
 
+import static dev.rappel.engine.text.QuantityText.count;
+
 import dev.rappel.ansible.jinja.runtime.JinjaErrorCode;
 import dev.rappel.cli.help.Examples;
 import dev.rappel.cli.help.OptionGroup;
 import dev.rappel.cli.help.OptionGroup.Heading;
 import dev.rappel.cli.session.LoadedPlaybooks;
 import dev.rappel.cli.session.PlaybookOptions;
-import dev.rappel.cli.terminal.DiagnosticsView;
+import dev.rappel.cli.terminal.CommandOutput;
 import dev.rappel.cli.terminal.ExitCode;
 import dev.rappel.engine.inventory.Inventory;
 import dev.rappel.engine.plan.check.DelegatedHosts;
@@ -18,10 +20,8 @@ import dev.rappel.engine.playbook.model.Play;
 import dev.rappel.engine.playbook.model.Playbook;
 import dev.rappel.engine.playbook.read.DocumentKind;
 import dev.rappel.engine.text.DiagnosticCollector;
-import dev.rappel.engine.text.DiagnosticJson;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.text.KnownSecrets;
-import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -106,16 +106,11 @@ public final class CheckCommand implements Callable<Integer> {
             SequencedMap<Path, DocumentKind> kinds,
             List<Playbook> playbooks,
             Optional<Inventory> inventory) {
-        PrintWriter out = spec.commandLine().getOut();
-        if (json) {
-            problems.sorted().forEach(d -> out.println(secrets.mask(DiagnosticJson.line(d))));
-        } else {
-            DiagnosticsView.print(problems, spec.commandLine().getErr(), secrets);
-        }
+        CommandOutput output = CommandOutput.of(spec, json, secrets);
+        output.problems(problems);
         if (!problems.hasErrors() && !json) {
-            out.println("ok: " + summary(kinds, playbooks, inventory));
+            output.text(List.of("ok: " + summary(kinds, playbooks, inventory)));
         }
-        out.flush();
         return (problems.hasErrors() ? ExitCode.INVALID : ExitCode.DONE).number();
     }
 
@@ -130,7 +125,7 @@ public final class CheckCommand implements Callable<Integer> {
                 playbooks.isEmpty()
                         ? count(i.hosts().size(), "host")
                         : count(
-                                (int) playbooks.stream()
+                                playbooks.stream()
                                         .flatMap(p -> p.plays().stream())
                                         .map(Play::hosts)
                                         .flatMap(List::stream)
@@ -142,9 +137,5 @@ public final class CheckCommand implements Callable<Integer> {
             kinds.forEach((file, kind) -> parts.add(file + " read as " + kind));
         }
         return String.join(", ", parts);
-    }
-
-    private static String count(int number, String noun) {
-        return number + " " + noun + (number == 1 ? "" : "s");
     }
 }

@@ -67,8 +67,7 @@ public final class FactsCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws Failure, InterruptedException {
-        CommandOutput output = new CommandOutput(
-                spec.commandLine().getOut(), spec.commandLine().getErr(), connectionOptions.json(), new KnownSecrets());
+        CommandOutput output = CommandOutput.of(spec, connectionOptions.json(), new KnownSecrets());
         return output.reportingFailures(() -> call(output));
     }
 

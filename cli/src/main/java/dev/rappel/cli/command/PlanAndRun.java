@@ -61,11 +61,8 @@ final class PlanAndRun {
         this.spec = spec;
         this.work = work;
         this.runOptions = runOptions;
-        this.output = new CommandOutput(
-                spec.commandLine().getOut(),
-                spec.commandLine().getErr(),
-                work.json(),
-                StateDirectory.ofThisUser().newSecrets());
+        this.output =
+                CommandOutput.of(spec, work.json(), StateDirectory.ofThisUser().newSecrets());
     }
 
     /** The body of a command. */

@@ -97,8 +97,7 @@ public final class PlanCommand implements Callable<Integer> {
     @Override
     public Integer call() throws Failure, InterruptedException {
         KnownSecrets secrets = StateDirectory.ofThisUser().newSecrets();
-        CommandOutput output = new CommandOutput(
-                spec.commandLine().getOut(), spec.commandLine().getErr(), connectionOptions.json(), secrets);
+        CommandOutput output = CommandOutput.of(spec, connectionOptions.json(), secrets);
         return output.reportingFailures(() -> call(output));
     }
 

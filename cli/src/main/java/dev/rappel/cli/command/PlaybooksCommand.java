@@ -123,9 +123,8 @@ public final class PlaybooksCommand implements Callable<Integer> {
             return List.copyOf(copies.keySet());
         } catch (IOException e) {
             throw Failure.of(Failure.Kind.REFUSED, "cannot copy " + item.name())
-                    .why(e.getClass().getSimpleName() + " " + e.getMessage())
-                    .help("run the command in a writable directory")
-                    .cause(e);
+                    .because(e)
+                    .help("run the command in a writable directory");
         }
     }
 

@@ -72,9 +72,8 @@ public final class ReportCommand implements Callable<Integer> {
             Path _ = Files.writeString(file, page);
         } catch (IOException e) {
             throw Failure.of(Failure.Kind.REFUSED, "cannot write the report to " + file)
-                    .why(e.getClass().getSimpleName() + " " + e.getMessage())
-                    .help("choose another path with --out FILE")
-                    .cause(e);
+                    .because(e)
+                    .help("choose another path with --out FILE");
         }
         spec.commandLine().getOut().println("report of " + run + ": " + file);
         return ExitCode.DONE.number();

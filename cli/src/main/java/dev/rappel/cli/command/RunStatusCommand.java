@@ -49,8 +49,7 @@ public final class RunStatusCommand implements Callable<Integer> {
     @Override
     public Integer call() throws Failure, InterruptedException {
         if (json) {
-            CommandOutput output = new CommandOutput(
-                    spec.commandLine().getOut(), spec.commandLine().getErr(), true, new KnownSecrets());
+            CommandOutput output = CommandOutput.of(spec, true, new KnownSecrets());
             return output.reportingFailures(() -> printJson(output));
         }
         return printText();

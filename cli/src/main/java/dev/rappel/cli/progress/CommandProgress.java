@@ -62,18 +62,7 @@ public final class CommandProgress implements AutoCloseable {
         if (Optional.ofNullable(System.console()).filter(Console::isTerminal).isEmpty()) {
             return Optional.empty();
         }
-        try {
-            // Leave Ctrl-C to the JVM, whose shutdown hooks clean up.
-            return Optional.of(TerminalBuilder.builder()
-                    .system(true)
-                    .dumb(false)
-                    .systemOutput(TerminalBuilder.SystemOutput.SysErr)
-                    .nativeSignals(false)
-                    .build());
-        } catch (IOException | IllegalStateException e) {
-            // Standard error is redirected, or the terminal lacks cursor control.
-            return Optional.empty();
-        }
+        return LiveLines.open(TerminalBuilder.SystemOutput.SysErr);
     }
 
     private static void close(Terminal terminal) {

@@ -1,8 +1,11 @@
 package dev.rappel.cli.progress;
 
+import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 import org.jline.terminal.Size;
 import org.jline.terminal.Terminal;
+import org.jline.terminal.TerminalBuilder;
 import org.jline.utils.AttributedString;
 import org.jline.utils.Display;
 
@@ -25,5 +28,21 @@ public final class LiveLines {
                         .toList(),
                 0);
         terminal.flush();
+    }
+
+    /** Opens the system terminal, or returns empty if it cannot be drawn on. */
+    public static Optional<Terminal> open(TerminalBuilder.SystemOutput output) {
+        try {
+            // Leave Ctrl-C to the command's handler, which stops a run at a safe point, or to the JVM's shutdown hooks.
+            return Optional.of(TerminalBuilder.builder()
+                    .system(true)
+                    .dumb(false)
+                    .systemOutput(output)
+                    .nativeSignals(false)
+                    .build());
+        } catch (IOException | IllegalStateException e) {
+            // The stream is redirected, or the terminal lacks cursor control.
+            return Optional.empty();
+        }
     }
 }

@@ -39,8 +39,7 @@ record PlaybookInputs(List<Path> playbooks, Optional<Path> rollback, PlaybookOpt
             loaded.misplaced().forEach(loaded.problems()::add);
         }
         ReportedFailure.throwIfErrors(loaded.problems(), output);
-        return loaded.playbooks().stream()
-                .flatMap(playbook -> playbook.plays().stream())
+        return loaded.plays().stream()
                 .flatMap(play -> play.names().secrets().stream())
                 .collect(Collectors.toSet());
     }

@@ -108,11 +108,8 @@ public final class RehearseCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws Failure, InterruptedException {
-        CommandOutput output = new CommandOutput(
-                spec.commandLine().getOut(),
-                spec.commandLine().getErr(),
-                connectionOptions.json(),
-                StateDirectory.ofThisUser().newSecrets());
+        CommandOutput output = CommandOutput.of(
+                spec, connectionOptions.json(), StateDirectory.ofThisUser().newSecrets());
         return output.reportingFailures(() -> {
             checkUsage();
             try {

@@ -5,13 +5,11 @@ import dev.rappel.engine.inventory.Inventory;
 import dev.rappel.engine.inventory.InventoryVariable;
 import dev.rappel.engine.inventory.JinjaRenderer;
 import dev.rappel.engine.inventory.VariableLayers;
-import dev.rappel.engine.inventory.VariableOrigin;
 import dev.rappel.engine.inventory.connection.ConnectionSettings;
 import dev.rappel.engine.module.QueriesExcludedHosts;
 import dev.rappel.engine.plan.check.DelegatedHosts;
 import dev.rappel.engine.playbook.model.Play;
 import dev.rappel.engine.playbook.model.PlayNames;
-import dev.rappel.engine.playbook.model.Playbook;
 import dev.rappel.engine.ssh.config.SshTarget;
 import dev.rappel.engine.text.DiagnosticCollector;
 import dev.rappel.engine.text.Failure;
@@ -27,7 +25,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
-import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** The connection settings of each host, resolved from its variables in its play. */
@@ -37,10 +34,15 @@ final class ConnectionSettingsByHost {
 
     private final Map<String, SshTarget.Local> local = new HashMap<>();
 
-    /** Resolves a host that no task runs on, but on which the run may reserve a cluster. */
-    private Function<String, Optional<ConnectionSettings>> others = _ -> Optional.empty();
+    private final LoadedPlaybooks loaded;
+    private final Inventory inventory;
+    private final KnownSecrets secrets;
 
-    private ConnectionSettingsByHost() {}
+    private ConnectionSettingsByHost(LoadedPlaybooks loaded, Inventory inventory, KnownSecrets secrets) {
+        this.loaded = loaded;
+        this.inventory = inventory;
+        this.secrets = secrets;
+    }
 
     /**
      * Resolves the connection settings of the hosts that the playbooks use.
@@ -50,63 +52,51 @@ final class ConnectionSettingsByHost {
     static ConnectionSettingsByHost of(
             LoadedPlaybooks loaded, Inventory inventory, KnownSecrets secrets, DiagnosticCollector problems)
             throws Failure {
-        ConnectionSettingsByHost settings = new ConnectionSettingsByHost();
-        for (Playbook playbook : loaded.playbooks()) {
-            for (Play play : playbook.plays()) {
-                // Extra variables are saved with the plan even if the play has no hosts, so mask
-                // them now.
-                loaded.extra().variables().values().stream()
-                        .filter(v -> play.names().secrets().contains(v.name()))
-                        .forEach(v -> SecretTexts.maskAll(v.value(), secrets::add));
-                for (String name : play.hosts()) {
-                    Optional<Host> host = inventory.host(name);
-                    if (host.isPresent()) {
-                        settings.use(name, inPlay(host.get(), play, inventory, loaded, secrets, problems));
-                    }
+        ConnectionSettingsByHost settings = new ConnectionSettingsByHost(loaded, inventory, secrets);
+        for (Play play : loaded.plays()) {
+            // Extra variables are saved with the plan even if the play has no hosts, so mask
+            // them now.
+            loaded.extra().variables().values().stream()
+                    .filter(v -> play.names().secrets().contains(v.name()))
+                    .forEach(v -> SecretTexts.maskAll(v.value(), secrets::add));
+            for (String name : play.hosts()) {
+                Optional<Host> host = inventory.host(name);
+                if (host.isPresent()) {
+                    settings.use(name, settings.inPlay(host.get(), play, problems));
                 }
             }
         }
-        settings.addDelegates(loaded, inventory, secrets, problems);
-        loaded.playbooks()
-                .forEach(playbook ->
-                        playbook.plays().forEach(play -> settings.addExcluded(play, inventory, loaded, secrets)));
-        settings.others = name -> inventory
-                .host(name)
-                .flatMap(host -> loaded.playbooks().stream()
-                        .flatMap(playbook -> playbook.plays().stream())
-                        .filter(play -> !play.hosts().isEmpty())
-                        .findFirst()
-                        .flatMap(play -> ifValid(host, play, inventory, loaded, secrets)));
+        settings.addDelegates(problems);
+        loaded.plays().forEach(settings::addExcluded);
         settings.all().forEach((name, connection) -> {
             if (connection.local()) {
-                settings.local.put(name, LocalConnections.settings(name, loaded.playbooks(), inventory, problems));
+                settings.local.put(name, LocalConnections.settings(name, loaded.plays(), inventory, problems));
             }
         });
         return settings;
     }
 
     /** Adds the hosts that a play excludes, if one of its tasks queries them. */
-    private void addExcluded(Play play, Inventory inventory, LoadedPlaybooks loaded, KnownSecrets secrets) {
+    private void addExcluded(Play play) {
         if (play.tasks().stream()
                 .anyMatch(task -> QueriesExcludedHosts.class.isAssignableFrom(
                         task.module().schema().record()))) {
             play.excludedHosts().keySet().stream()
                     .filter(name -> !used.containsKey(name) && !onDemand.containsKey(name))
                     .flatMap(name -> inventory.host(name).stream())
-                    .forEach(host -> addOnDemand(host, play, inventory, loaded, secrets));
+                    .forEach(host -> addOnDemand(host, play));
         }
     }
 
     /** Adds hosts that no play targets but that tasks are delegated to. */
-    private void addDelegates(
-            LoadedPlaybooks loaded, Inventory inventory, KnownSecrets secrets, DiagnosticCollector problems) {
+    private void addDelegates(DiagnosticCollector problems) {
         DelegatedHosts delegates = DelegatedHosts.of(loaded.playbooks(), inventory, problems);
         delegates
                 .hosts()
                 .forEach((name, play) -> inventory
                         .host(name)
                         .filter(host -> !used.containsKey(host.name()))
-                        .ifPresent(host -> used.put(name, inPlay(host, play, inventory, loaded, secrets, problems))));
+                        .ifPresent(host -> used.put(name, inPlay(host, play, problems))));
         List<Host> candidates = new ArrayList<>(inventory.hosts());
         if (delegates.open().isPresent()) {
             candidates.addAll(inventory.sharedHosts());
@@ -118,20 +108,19 @@ final class ConnectionSettingsByHost {
         for (Host host : candidates) {
             if (!used.containsKey(host.name())) {
                 registerSecrets(inventory.vars(host), secrets);
-                delegates.open().ifPresent(play -> addOnDemand(host, play, inventory, loaded, secrets));
+                delegates.open().ifPresent(play -> addOnDemand(host, play));
             }
         }
     }
 
     /** Adds a host that a task may connect to at run time, unless the host's connection settings are invalid. */
-    private void addOnDemand(Host host, Play play, Inventory inventory, LoadedPlaybooks loaded, KnownSecrets secrets) {
-        ifValid(host, play, inventory, loaded, secrets).ifPresent(connection -> onDemand.put(host.name(), connection));
+    private void addOnDemand(Host host, Play play) {
+        ifValid(host, play).ifPresent(connection -> onDemand.put(host.name(), connection));
     }
 
-    private static Optional<ConnectionSettings> ifValid(
-            Host host, Play play, Inventory inventory, LoadedPlaybooks loaded, KnownSecrets secrets) {
+    private Optional<ConnectionSettings> ifValid(Host host, Play play) {
         DiagnosticCollector own = new DiagnosticCollector();
-        ConnectionSettings connection = inPlay(host, play, inventory, loaded, secrets, own);
+        ConnectionSettings connection = inPlay(host, play, own);
         // Partially resolved settings could point at the wrong machine.
         return own.hasErrors() ? Optional.empty() : Optional.of(connection);
     }
@@ -145,13 +134,7 @@ final class ConnectionSettingsByHost {
         }
     }
 
-    private static ConnectionSettings inPlay(
-            Host host,
-            Play play,
-            Inventory inventory,
-            LoadedPlaybooks loaded,
-            KnownSecrets secrets,
-            DiagnosticCollector problems) {
+    private ConnectionSettings inPlay(Host host, Play play, DiagnosticCollector problems) {
         boolean own = play.hosts().contains(host.name());
         PlayNames known = own ? play.names() : play.names().with(host);
         VariableLayers vars = known.vars(host).with(loaded.extra());
@@ -167,14 +150,12 @@ final class ConnectionSettingsByHost {
                 rendered.add(new InventoryVariable(variable.name(), value, variable.span()));
             }
         }
-        VariableLayers.Layer layer =
-                VariableLayers.Layer.of(new VariableOrigin(VariableOrigin.Kind.EXTRA, ""), rendered);
+        VariableLayers.Layer layer = LoadedPlaybooks.layer(rendered);
         registerSecrets(VariableLayers.empty().with(layer), secrets);
-        return of(host, vars.with(layer).over(loaded.config().connectionDefaults()), inventory, secrets, problems);
+        return of(host, vars.with(layer).over(loaded.config().connectionDefaults()), problems);
     }
 
-    private static ConnectionSettings of(
-            Host host, VariableLayers vars, Inventory inventory, KnownSecrets secrets, DiagnosticCollector problems) {
+    private ConnectionSettings of(Host host, VariableLayers vars, DiagnosticCollector problems) {
         ConnectionSettings connection =
                 ConnectionSettings.of(host, vars, new JinjaRenderer(inventory, host, vars), problems);
         Stream.of(connection.password(), connection.becomePassword())
@@ -218,7 +199,12 @@ final class ConnectionSettingsByHost {
 
     /** Returns the address and credentials of a remote host that is not among the {@link #targets}. */
     synchronized Optional<SshTarget> otherTarget(String name, EnteredPasswords entered) {
-        return others.apply(name)
+        return inventory
+                .host(name)
+                .flatMap(host -> loaded.plays().stream()
+                        .filter(play -> !play.hosts().isEmpty())
+                        .findFirst()
+                        .flatMap(play -> ifValid(host, play)))
                 .filter(connection -> !connection.local())
                 .map(connection -> target(name, connection, entered));
     }

@@ -63,7 +63,6 @@ public record History(StateDirectory state) {
                 : onHosts;
     }
 
-    /** Returns the latest run with changes. */
     public Optional<Run> latestWithChanges() throws Failure {
         return Stream.<Run>concat(runs().latestWithChanges().stream().map(Single::new), recentFleets().stream())
                 .max(Comparator.comparing(Run::time));

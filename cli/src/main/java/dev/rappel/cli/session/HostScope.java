@@ -49,8 +49,7 @@ public final class HostScope {
         List<String> outside = session.hosts().stream()
                 .filter(host -> !session.calls().mayRunOn(host))
                 .toList();
-        session.loaded().playbooks().stream()
-                .flatMap(playbook -> playbook.plays().stream())
+        session.plays().stream()
                 .forEach(play -> play.hosts().stream()
                         .filter(outside::contains)
                         .forEach(host -> skip(play, host, session.calls())));

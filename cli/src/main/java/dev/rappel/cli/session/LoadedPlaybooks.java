@@ -7,6 +7,7 @@ import dev.rappel.engine.inventory.VariableOrigin;
 import dev.rappel.engine.inventory.config.AnsibleConfig;
 import dev.rappel.engine.plan.check.OfflineTaskCheck;
 import dev.rappel.engine.plan.resolve.CallResolver;
+import dev.rappel.engine.playbook.model.Play;
 import dev.rappel.engine.playbook.model.Playbook;
 import dev.rappel.engine.playbook.model.PlaybookErrorCode;
 import dev.rappel.engine.playbook.read.DocumentKind;
@@ -71,8 +72,7 @@ public record LoadedPlaybooks(
 
     /** Returns the hosts that the plays select. */
     public List<String> hosts() {
-        return playbooks.stream()
-                .flatMap(playbook -> playbook.plays().stream())
+        return plays().stream()
                 .flatMap(play -> play.hosts().stream())
                 .distinct()
                 .toList();
@@ -124,5 +124,10 @@ public record LoadedPlaybooks(
 
     static VariableLayers.Layer layer(List<InventoryVariable> extra) {
         return VariableLayers.Layer.of(new VariableOrigin(VariableOrigin.Kind.EXTRA, ""), extra);
+    }
+
+    /** Returns the plays of all playbooks, in order. */
+    public List<Play> plays() {
+        return playbooks.stream().flatMap(playbook -> playbook.plays().stream()).toList();
     }
 }

@@ -16,11 +16,7 @@ import java.util.Objects;
 final class LocalConnections {
     private LocalConnections() {}
 
-    static SshTarget.Local settings(
-            String host, List<Playbook> playbooks, Inventory inventory, DiagnosticCollector problems) {
-        List<Play> plays = playbooks.stream()
-                .flatMap(playbook -> playbook.plays().stream())
-                .toList();
+    static SshTarget.Local settings(String host, List<Play> plays, Inventory inventory, DiagnosticCollector problems) {
         return new SshTarget.Local(directory(host, plays, inventory, problems), isExclusive(host, plays, inventory));
     }
 

@@ -99,8 +99,7 @@ public final class PlanCreation implements AutoCloseable {
             public boolean isBlockedByUnreachableHost() {
                 return plan.blocked()
                         && !coversAllHosts
-                        && session.loaded().playbooks().stream()
-                                .flatMap(playbook -> playbook.plays().stream())
+                        && session.plays().stream()
                                 .flatMap(play -> play.tasks().stream())
                                 .anyMatch(task -> ReportsUnreachableHosts.class.isAssignableFrom(
                                         task.module().record()));

@@ -8,9 +8,9 @@ import dev.rappel.engine.module.Step;
 import dev.rappel.engine.plan.Plan;
 import dev.rappel.engine.plan.PlannedOutcome;
 import dev.rappel.engine.plan.PlayPlan;
+import dev.rappel.engine.plan.TaskPlan;
 import dev.rappel.engine.plan.resolve.LocalFileDigestCache;
 import dev.rappel.engine.playbook.model.Play;
-import dev.rappel.engine.playbook.model.Playbook;
 import dev.rappel.engine.playbook.model.Task;
 import dev.rappel.engine.text.SourceSpan;
 import java.nio.file.Files;
@@ -35,22 +35,19 @@ final class PlanInputHashes {
         loaded.kinds().sequencedKeySet().forEach(files::add);
         inventory.hosts().forEach(h -> files.add(h.declared()));
         inventory.groups().forEach(g -> files.add(inventory.vars(g)));
-        for (Playbook playbook : loaded.playbooks()) {
-            for (Play play : playbook.plays()) {
-                files.add(play.span());
-                play.hosts().stream()
-                        .flatMap(h -> inventory.host(h).stream())
-                        .forEach(h -> files.add(play.names().vars(h)));
-                for (Task task : play.tasks()) {
-                    files.add(task.span());
-                    task.scope().files().forEach(files::add);
-                }
+        for (Play play : loaded.plays()) {
+            files.add(play.span());
+            play.hosts().stream()
+                    .flatMap(h -> inventory.host(h).stream())
+                    .forEach(h -> files.add(play.names().vars(h)));
+            for (Task task : play.tasks()) {
+                files.add(task.span());
+                task.scope().files().forEach(files::add);
             }
         }
         plays.stream()
                 .flatMap(p -> p.tasks().stream())
-                .flatMap(t -> t.hostPlans().stream())
-                .flatMap(o -> o.iterations().stream())
+                .flatMap(TaskPlan::outcomes)
                 .forEach(files::add);
         return files.sorted();
     }

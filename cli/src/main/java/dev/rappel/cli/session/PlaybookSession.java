@@ -69,8 +69,7 @@ public record PlaybookSession(
      * unreachable hosts and have at least one other host.
      */
     boolean canContinueWithout(Collection<String> excluded) {
-        List<Play> affected = loaded.playbooks().stream()
-                .flatMap(b -> b.plays().stream())
+        List<Play> affected = loaded.plays().stream()
                 .filter(p -> !Collections.disjoint(p.hosts(), excluded))
                 .toList();
         return affected.stream()
@@ -115,8 +114,7 @@ public record PlaybookSession(
         Set<RunAs> all = new LinkedHashSet<>();
         inventory
                 .host(name)
-                .ifPresent(host -> loaded.playbooks().stream()
-                        .flatMap(p -> p.plays().stream())
+                .ifPresent(host -> loaded.plays().stream()
                         .filter(p -> p.hosts().contains(name))
                         .forEach(p -> all.addAll(calls.privileges(p, host))));
         return all;
@@ -150,9 +148,7 @@ public record PlaybookSession(
     }
 
     public List<Play> plays() {
-        return loaded.playbooks().stream()
-                .flatMap(playbook -> playbook.plays().stream())
-                .toList();
+        return loaded.plays();
     }
 
     /**

@@ -34,32 +34,17 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
 
 /** Executes a run, writing its journal and debug log and displaying its progress. */
-public final class RunExecution {
-    private final CommandOutput output;
-    private final boolean verbose;
-    private final SignalHandling signals;
-    private final Duration reconnect;
-    private final boolean rollsBack;
-    private final CommandMetrics metrics;
+public record RunExecution(
+        CommandOutput output,
+        boolean verbose,
+        SignalHandling signals,
+        Duration reconnect,
+        boolean rollsBack,
+        CommandMetrics metrics) {
 
     public RunExecution(
             CommandOutput output, boolean verbose, SignalHandling signals, Duration reconnect, boolean rollsBack) {
         this(output, verbose, signals, reconnect, rollsBack, new CommandMetrics());
-    }
-
-    public RunExecution(
-            CommandOutput output,
-            boolean verbose,
-            SignalHandling signals,
-            Duration reconnect,
-            boolean rollsBack,
-            CommandMetrics metrics) {
-        this.metrics = metrics;
-        this.rollsBack = rollsBack;
-        this.output = output;
-        this.verbose = verbose;
-        this.signals = signals;
-        this.reconnect = reconnect;
     }
 
     /**

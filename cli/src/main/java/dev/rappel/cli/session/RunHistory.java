@@ -27,7 +27,6 @@ public record RunHistory(Path directory, Optional<Path> former) {
 
     private static final String RESUMED_BY = "resumed-by";
 
-    /** A run and the path of its journal. */
     public record Entry(Path journal, RecordedRun run) {
         /** Records that a new run continues this one, so that its fleet does not repeat the new run's work. */
         public void markResumedBy(Path newRun) throws Failure {
@@ -65,9 +64,7 @@ public record RunHistory(Path directory, Optional<Path> former) {
             try {
                 return Files.exists(marker) ? Files.readAllLines(marker) : List.of();
             } catch (IOException e) {
-                throw Failure.of(Failure.Kind.REFUSED, "cannot read " + marker)
-                        .why(e.getClass().getSimpleName() + " " + e.getMessage())
-                        .cause(e);
+                throw Failure.of(Failure.Kind.REFUSED, "cannot read " + marker).because(e);
             }
         }
     }
@@ -248,8 +245,7 @@ public record RunHistory(Path directory, Optional<Path> former) {
             return runs.toList();
         } catch (IOException e) {
             throw Failure.of(Failure.Kind.REFUSED, "cannot list the runs in " + directory)
-                    .why(e.getClass().getSimpleName() + " " + e.getMessage())
-                    .cause(e);
+                    .because(e);
         }
     }
 }

@@ -91,9 +91,8 @@ public record ShippedFiles(Optional<Path> home) {
             return files.sorted().toList();
         } catch (IOException e) {
             throw Failure.of(Failure.Kind.REFUSED, "cannot read the directory " + directory)
-                    .why(e.getClass().getSimpleName() + " " + e.getMessage())
-                    .help("reinstall rappel")
-                    .cause(e);
+                    .because(e)
+                    .help("reinstall rappel");
         }
     }
 }

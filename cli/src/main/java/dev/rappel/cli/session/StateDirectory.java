@@ -153,8 +153,7 @@ public record StateDirectory(Path directory, Optional<Path> former) {
 
     private static Failure cannotCreate(Path runDirectory, IOException e) {
         return Failure.of(Failure.Kind.REFUSED, "cannot create " + runDirectory)
-                .why(e.getClass().getSimpleName() + " " + e.getMessage())
-                .help("choose another directory with RAPPEL_STATE=DIR")
-                .cause(e);
+                .because(e)
+                .help("choose another directory with RAPPEL_STATE=DIR");
     }
 }

@@ -13,12 +13,14 @@ import dev.rappel.engine.text.DiagnosticCollector;
 import dev.rappel.engine.text.DiagnosticJson;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.text.KnownSecrets;
+import dev.rappel.engine.text.QuantityText;
 import java.io.PrintWriter;
 import java.io.Writer;
 import java.time.Instant;
 import java.util.List;
 import java.util.SequencedMap;
 import java.util.function.Supplier;
+import picocli.CommandLine.Model.CommandSpec;
 
 /**
  * The output streams of a command. In text mode, results go to standard output and problems to
@@ -28,6 +30,11 @@ import java.util.function.Supplier;
  * @param secrets the values to mask
  */
 public record CommandOutput(PrintWriter out, PrintWriter err, boolean json, KnownSecrets secrets) {
+
+    public static CommandOutput of(CommandSpec command, boolean json, KnownSecrets secrets) {
+        return new CommandOutput(
+                command.commandLine().getOut(), command.commandLine().getErr(), json, secrets);
+    }
 
     /** Returns an output that discards everything but learns the same secrets. */
     public CommandOutput silent() {
@@ -61,8 +68,7 @@ public record CommandOutput(PrintWriter out, PrintWriter err, boolean json, Know
         err.println("rappel: "
                 + failures.size()
                 + " of "
-                + hosts
-                + (hosts == 1 ? " host" : " hosts")
+                + QuantityText.count(hosts, "host")
                 + " cannot be used; "
                 + (continues ? "continuing with the rest" : "nothing was changed"));
         err.flush();

@@ -85,18 +85,8 @@ public final class LiveRunView implements EventListener, AutoCloseable {
         if (TerminalQuestions.terminal().isEmpty() || OutputCapabilities.isDumb()) {
             return Optional.empty();
         }
-        try {
-            // Leave Ctrl-C to the command's own handler, which stops the run at a safe point.
-            Terminal terminal = TerminalBuilder.builder()
-                    .system(true)
-                    .dumb(false)
-                    .systemOutput(TerminalBuilder.SystemOutput.SysOut)
-                    .nativeSignals(false)
-                    .build();
-            return Optional.of(new LiveRunView(terminal, style, text, backgroundStatus, fallback));
-        } catch (IOException | IllegalStateException e) {
-            return Optional.empty();
-        }
+        return LiveLines.open(TerminalBuilder.SystemOutput.SysOut)
+                .map(terminal -> new LiveRunView(terminal, style, text, backgroundStatus, fallback));
     }
 
     @Override

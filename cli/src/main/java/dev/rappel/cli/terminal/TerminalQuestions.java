@@ -1,11 +1,16 @@
 package dev.rappel.cli.terminal;
 
+import dev.rappel.engine.platform.Threads;
 import dev.rappel.engine.ssh.keys.KeyPassphraseSource;
 import dev.rappel.engine.text.Failure;
 import java.io.Console;
 import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** Prompts the user, if a terminal is attached. */
 public final class TerminalQuestions {
@@ -21,26 +26,30 @@ public final class TerminalQuestions {
                 .orElseThrow(() -> Failure.of(Failure.Kind.REFUSED, "cannot prompt for the " + what)
                         .why("no terminal is available")
                         .help("run the command in a terminal"));
-        return answer(InterruptibleInput.of(() -> console.readPassword("%s: ", what)))
+        return answer(() -> console.readPassword("%s: ", what))
                 .map(String::new)
                 .orElseThrow(() -> Failure.of(Failure.Kind.REFUSED, "no password was entered"));
     }
 
     /** Asks a yes/no question; the default is no. */
     public static boolean confirm(Console console, String question) throws InterruptedException {
-        String answer = answer(InterruptibleInput.of(() -> console.readLine("%s [y/N] ", question)))
-                .orElse("");
+        String answer = answer(() -> console.readLine("%s [y/N] ", question)).orElse("");
         return switch (answer.strip().toLowerCase(Locale.ROOT)) {
             case "y", "yes" -> true;
             default -> false;
         };
     }
 
-    private static <T> Optional<T> answer(InterruptibleInput<T> typed) throws InterruptedException {
+    private static <T> Optional<T> answer(Supplier<@Nullable T> reader) throws InterruptedException {
+        // A terminal read cannot be interrupted, and a pending read must not keep the process alive.
+        FutureTask<Optional<T>> typed = new FutureTask<>(() -> Optional.ofNullable(reader.get()));
+        Threads.start("answer", typed);
         Optional<T> answer = Optional.empty();
         try {
             answer = typed.get();
             return answer;
+        } catch (ExecutionException e) {
+            throw new IllegalStateException(e.getCause());
         } finally {
             // After Ctrl-C or Ctrl-D the cursor is still on the prompt line. Avoid the console's
             // own writer, whose
@@ -57,8 +66,8 @@ public final class TerminalQuestions {
             Optional<Console> console = terminal();
             return console.isEmpty()
                     ? Optional.empty()
-                    : answer(InterruptibleInput.of(() -> console.get()
-                            .readPassword("%spassphrase for %s: ", retry ? "incorrect passphrase; " : "", key)));
+                    : answer(() -> console.get()
+                            .readPassword("%spassphrase for %s: ", retry ? "incorrect passphrase; " : "", key));
         };
     }
 }

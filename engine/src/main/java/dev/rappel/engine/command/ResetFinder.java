@@ -12,12 +12,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Recognizes the tasks that discard the data of a member. */
-public final class ResetFinder {
-    private final MemberData data;
-
-    public ResetFinder(MemberData data) {
-        this.data = data;
-    }
+public record ResetFinder(MemberData data) {
 
     /**
      * Returns how a task resets the member, if it does.

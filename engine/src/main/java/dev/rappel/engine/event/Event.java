@@ -104,11 +104,7 @@ public sealed interface Event {
     record HostDone(Instant at, int play, String host) implements Event {}
 
     /** @param invocation the call, if it could be resolved; it is written only to the journal */
-    record TaskStarted(Instant at, TaskPlace place, Optional<Invocation> invocation) implements Event {
-        public TaskStarted(Instant at, TaskPlace place) {
-            this(at, place, Optional.empty());
-        }
-    }
+    record TaskStarted(Instant at, TaskPlace place, Optional<Invocation> invocation) implements Event {}
 
     /** A progress update, such as what a module is waiting for. */
     record Progress(Instant at, TaskPlace place, String text) implements Event {}

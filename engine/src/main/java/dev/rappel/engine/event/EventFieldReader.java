@@ -18,7 +18,6 @@ import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -26,8 +25,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
-import java.util.stream.StreamSupport;
 
 /** Reads the JSON fields of an event written by {@link EventFieldWriter}. */
 record EventFieldReader(JsonNode node) {
@@ -44,9 +41,7 @@ record EventFieldReader(JsonNode node) {
     }
 
     List<String> texts(String field) {
-        List<String> texts = new ArrayList<>();
-        node.path(field).forEach(t -> texts.add(t.asText()));
-        return texts;
+        return list(field, text -> text.node().asText());
     }
 
     long number(String field) {
@@ -90,7 +85,11 @@ record EventFieldReader(JsonNode node) {
     }
 
     <T> List<T> list(String field, Function<EventFieldReader, T> reader) {
-        return objects(field).map(reader).toList();
+        return node.path(field)
+                .valueStream()
+                .map(EventFieldReader::new)
+                .map(reader)
+                .toList();
     }
 
     Plan plan(String field) {
@@ -109,9 +108,7 @@ record EventFieldReader(JsonNode node) {
     }
 
     List<Act> acts(String field) {
-        List<Act> acts = new ArrayList<>();
-        node.path(field).forEach(act -> acts.add(ActJson.act(act)));
-        return acts;
+        return list(field, act -> ActJson.act(act.node()));
     }
 
     Optional<Event.Receipt> receipt() {
@@ -152,31 +149,27 @@ record EventFieldReader(JsonNode node) {
     }
 
     List<HostSummary> hosts(String field) {
-        List<HostSummary> hosts = new ArrayList<>();
-        for (JsonNode one : node.path(field)) {
-            EventFieldReader host = new EventFieldReader(one);
-            hosts.add(new HostSummary(
-                    host.text("host"),
-                    host.enumValue("standing", HostStatus.class),
-                    host.count("changed"),
-                    host.count("same"),
-                    host.count("skipped")));
-        }
-        return hosts;
+        return list(
+                field,
+                host -> new HostSummary(
+                        host.text("host"),
+                        host.enumValue("standing", HostStatus.class),
+                        host.count("changed"),
+                        host.count("same"),
+                        host.count("skipped")));
     }
 
     List<NextCommand> commands(String field) {
-        return objects(field)
-                .map(command -> new NextCommand(
+        return list(
+                field,
+                command -> new NextCommand(
                         command.enumValue("purpose", NextCommand.Purpose.class),
                         command.texts("arguments"),
-                        command.inputs()))
-                .toList();
+                        command.inputs()));
     }
 
     Optional<RollbackRecipe> rollback(String field) {
-        return Optional.ofNullable(node.get(field))
-                .map(EventFieldReader::new)
+        return optionalObject(field)
                 .map(rollback -> new RollbackRecipe(
                         rollback.optionalText("playbook"),
                         rollback.texts("variables"),
@@ -186,23 +179,20 @@ record EventFieldReader(JsonNode node) {
     }
 
     Optional<SummaryTable> table(String field) {
-        return Optional.ofNullable(node.get(field))
-                .map(EventFieldReader::new)
+        return optionalObject(field)
                 .map(table -> new SummaryTable(
-                        table.objects("columns")
-                                .map(column -> new SummaryTable.Column(column.text("heading"), column.bool("numeric")))
-                                .toList(),
-                        table.objects("rows").map(row -> row.texts("cells")).toList(),
+                        table.list(
+                                "columns",
+                                column -> new SummaryTable.Column(column.text("heading"), column.bool("numeric"))),
+                        table.list("rows", row -> row.texts("cells")),
                         table.text("legend")));
     }
 
     private List<RollbackRecipe.Input> inputs() {
-        return objects("inputs")
-                .map(input -> new RollbackRecipe.Input(input.text("placeholder"), input.text("description")))
-                .toList();
+        return list("inputs", input -> new RollbackRecipe.Input(input.text("placeholder"), input.text("description")));
     }
 
-    private Stream<EventFieldReader> objects(String field) {
-        return StreamSupport.stream(node.path(field).spliterator(), false).map(EventFieldReader::new);
+    private Optional<EventFieldReader> optionalObject(String field) {
+        return node.optional(field).map(EventFieldReader::new);
     }
 }

@@ -140,9 +140,7 @@ final class EventFieldWriter {
     EventFieldWriter plan(String field, Plan plan) {
         ObjectNode written = new PlanJson(secrets).write(plan);
         if (journal) {
-            EventFieldWriter ledger = new EventFieldWriter(secrets, true);
-            LedgerJson.write(ledger, plan.resumed());
-            written.set("ledger", ledger.node());
+            written.set("ledger", nested(plan.resumed(), LedgerJson::write));
         }
         node.set(field, written);
         return this;
@@ -161,23 +159,21 @@ final class EventFieldWriter {
      * event.
      */
     EventFieldWriter act(String field, Act act) {
-        node.set(field, brief(act));
-        return this;
+        return object(field, act, EventFieldWriter::brief);
     }
 
-    private ObjectNode brief(Act act) {
-        return new EventFieldWriter(secrets, journal)
-                .enumValue("kind", act.kind())
+    private void brief(Act act) {
+        enumValue("kind", act.kind())
                 .text("subject", act.subject())
                 .text("description", act.description())
-                .bool("disrupts", act.disrupts())
-                .node();
+                .bool("disrupts", act.disrupts());
     }
 
     EventFieldWriter acts(String field, List<Act> acts) {
         ArrayNode list = node.putArray(field);
         ActJson actJson = new ActJson(secrets);
-        acts.forEach(act -> list.add(journal ? actJson.writeWithDisruptions(act) : brief(act)));
+        acts.forEach(
+                act -> list.add(journal ? actJson.writeWithDisruptions(act) : nested(act, EventFieldWriter::brief)));
         return this;
     }
 
@@ -220,8 +216,7 @@ final class EventFieldWriter {
     }
 
     EventFieldWriter failure(String field, Failure failure) {
-        node.set(field, failure(new EventFieldWriter(secrets, journal), failure));
-        return this;
+        return object(field, failure, EventFieldWriter::failure);
     }
 
     static ObjectNode failure(EventFieldWriter to, Failure failure) {
@@ -234,60 +229,50 @@ final class EventFieldWriter {
     }
 
     EventFieldWriter hosts(String field, List<HostSummary> hosts) {
-        ArrayNode list = node.putArray(field);
-        for (HostSummary host : hosts) {
-            list.add(new EventFieldWriter(secrets, journal)
-                    .text("host", host.host())
-                    .enumValue("standing", host.standing())
-                    .number("changed", host.changed())
-                    .number("same", host.same())
-                    .number("skipped", host.skipped())
-                    .node());
-        }
-        return this;
+        return objects(
+                field,
+                hosts,
+                (to, host) -> to.text("host", host.host())
+                        .enumValue("standing", host.standing())
+                        .number("changed", host.changed())
+                        .number("same", host.same())
+                        .number("skipped", host.skipped()));
     }
 
     EventFieldWriter commands(String field, List<NextCommand> commands) {
-        ArrayNode list = node.putArray(field);
-        for (NextCommand command : commands) {
-            list.add(new EventFieldWriter(secrets, journal)
-                    .enumValue("purpose", command.purpose())
-                    .texts("arguments", command.arguments())
-                    .text("line", command.line())
-                    .inputs(command.inputs())
-                    .node());
-        }
-        return this;
+        return objects(
+                field,
+                commands,
+                (to, command) -> to.enumValue("purpose", command.purpose())
+                        .texts("arguments", command.arguments())
+                        .text("line", command.line())
+                        .inputs(command.inputs()));
     }
 
     EventFieldWriter rollback(String field, Optional<RollbackRecipe> rollback) {
-        rollback.ifPresent(known -> node.set(
+        rollback.ifPresent(known -> object(
                 field,
-                new EventFieldWriter(secrets, journal)
-                        .text("playbook", known.playbook())
-                        .texts("variables", known.variables())
-                        .inputs(known.inputs())
-                        .texts("dropped", known.dropped())
-                        .text("hosts_variable", known.hostsVariable())
-                        .node()));
+                known,
+                (to, recipe) -> to.text("playbook", recipe.playbook())
+                        .texts("variables", recipe.variables())
+                        .inputs(recipe.inputs())
+                        .texts("dropped", recipe.dropped())
+                        .text("hosts_variable", recipe.hostsVariable())));
         return this;
     }
 
     EventFieldWriter table(String field, Optional<SummaryTable> table) {
-        table.ifPresent(known -> {
-            ObjectNode object = node.putObject(field);
-            ArrayNode columns = object.putArray("columns");
-            known.columns()
-                    .forEach(column ->
-                            columns.addObject().put("heading", column.heading()).put("numeric", column.numeric()));
-            ArrayNode rows = object.putArray("rows");
-            known.rows()
-                    .forEach(row -> rows.add(new EventFieldWriter(secrets, journal)
-                            .texts("cells", row)
-                            .node()));
-            object.set("legend", values.text(known.legend()));
-        });
+        table.ifPresent(known -> object(field, known, EventFieldWriter::cells));
         return this;
+    }
+
+    private void cells(SummaryTable table) {
+        objects(
+                "columns",
+                table.columns(),
+                (to, column) -> to.identifier("heading", column.heading()).bool("numeric", column.numeric()));
+        objects("rows", table.rows(), (to, row) -> to.texts("cells", row));
+        text("legend", table.legend());
     }
 
     private EventFieldWriter inputs(List<RollbackRecipe.Input> inputs) {

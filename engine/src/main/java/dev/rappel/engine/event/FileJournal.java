@@ -46,9 +46,8 @@ final class FileJournal extends Journal {
             return new FileJournal(file, new FileOutputStream(file.toFile(), true), secrets);
         } catch (IOException e) {
             throw Failure.of(Failure.Kind.REFUSED, "cannot create the journal " + file)
-                    .why(e.getClass().getSimpleName() + " " + e.getMessage())
-                    .help("a run cannot be rolled back without a journal; check free space and permissions")
-                    .cause(e);
+                    .because(e)
+                    .help("a run cannot be rolled back without a journal; check free space and permissions");
         }
     }
 

@@ -65,9 +65,7 @@ public final class JournalReader {
         try {
             text = new String(Files.readAllBytes(file), StandardCharsets.UTF_8);
         } catch (IOException e) {
-            throw unreadable()
-                    .why(e.getClass().getSimpleName() + " " + e.getMessage())
-                    .cause(e);
+            throw unreadable().because(e);
         }
         List<JsonNode> lines = new ArrayList<>();
         int start = 0;

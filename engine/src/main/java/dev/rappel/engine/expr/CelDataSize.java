@@ -3,34 +3,21 @@ package dev.rappel.engine.expr;
 import com.google.errorprone.annotations.Immutable;
 import dev.cel.common.types.CelType;
 import dev.cel.common.types.StructTypeReference;
-import dev.cel.common.values.StructValue;
 import dev.rappel.engine.value.DataSize;
 import java.util.Optional;
 
 /** A data size in CEL, compared by its {@code bytes} field. */
 @Immutable
-final class CelDataSize extends StructValue<String, CelDataSize> implements Comparable<CelDataSize> {
+final class CelDataSize extends CelScalar<DataSize> {
     static final StructTypeReference TYPE = StructTypeReference.create("@size");
 
-    @SuppressWarnings("Immutable") // a record of a number and a string
-    private final DataSize size;
-
     CelDataSize(DataSize size) {
-        this.size = size;
-    }
-
-    DataSize size() {
-        return size;
-    }
-
-    @Override
-    public CelDataSize value() {
-        return this;
+        super(size);
     }
 
     @Override
     public boolean isZeroValue() {
-        return size.bytes() == 0;
+        return scalar.bytes() == 0;
     }
 
     @Override
@@ -49,26 +36,6 @@ final class CelDataSize extends StructValue<String, CelDataSize> implements Comp
 
     @Override
     public Optional<Object> find(String field) {
-        return field.equals("bytes") ? Optional.of(size.bytes()) : Optional.empty();
-    }
-
-    @Override
-    public int compareTo(CelDataSize other) {
-        return size.compareTo(other.size);
-    }
-
-    @Override
-    public boolean equals(Object other) {
-        return other instanceof CelDataSize value && size.equals(value.size);
-    }
-
-    @Override
-    public int hashCode() {
-        return size.hashCode();
-    }
-
-    @Override
-    public String toString() {
-        return size.written();
+        return field.equals("bytes") ? Optional.of(scalar.bytes()) : Optional.empty();
     }
 }

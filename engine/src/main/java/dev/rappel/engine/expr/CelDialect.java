@@ -145,12 +145,7 @@ final class CelDialect {
      * Looks up types by name. Rappel's type names begin with {@code @}, so expressions cannot refer
      * to them.
      */
-    private static final class Types implements CelTypeProvider {
-        private final ImmutableMap<String, CelType> byName;
-
-        Types(ImmutableMap<String, CelType> byName) {
-            this.byName = byName;
-        }
+    private record Types(ImmutableMap<String, CelType> byName) implements CelTypeProvider {
 
         @Override
         public ImmutableCollection<CelType> types() {

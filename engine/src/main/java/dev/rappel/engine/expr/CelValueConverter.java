@@ -10,7 +10,6 @@ import dev.rappel.engine.value.ValueType;
 import dev.rappel.engine.value.VersionNumber;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -41,14 +40,12 @@ final class CelValueConverter {
                 }
                 yield word;
             }
-            case ValueType.Items items -> {
-                if (!(value instanceof Value.ListValue list)) {
-                    throw typeMismatch(name, type);
-                }
-                List<Object> all = new ArrayList<>();
-                list.items().forEach(i -> all.add(toCel("an item of " + name, i, items.of())));
-                yield all;
-            }
+            case ValueType.Items items
+            when value instanceof Value.ListValue list ->
+                list.items().stream()
+                        .map(item -> toCel("an item of " + name, item, items.of()))
+                        .toList();
+            case ValueType.Items _ -> throw typeMismatch(name, type);
             case ValueType.Table table -> fields(name, value, type, _ -> table.of());
             case ValueType.Fields fields ->
                 fields(
@@ -154,8 +151,7 @@ final class CelValueConverter {
             case Long number -> new Value.Int(number);
             case Double number -> new Value.Decimal(number);
             case String text -> new Value.Text(text);
-            case CelVersion version -> version.version();
-            case CelDataSize size -> size.size();
+            case CelScalar<?> wrapped -> wrapped.scalar;
             case Duration duration -> new Value.Time(duration);
             case Instant instant -> new Value.Text(instant.toString());
             case NullValue _ -> new Value.Nothing();

@@ -19,21 +19,9 @@ import java.util.regex.PatternSyntaxException;
  * allowed value of an enumerated type. The first two would otherwise fail at run time, and the last would silently
  * compare as false.
  */
-final class LiteralCheck {
+record LiteralCheck(
+        NameScope scope, SubexpressionSpans layout, Map<Long, Integer> positions, DiagnosticCollector problems) {
     private static final Pattern NUMBERS = Pattern.compile("v?[0-9]+(\\.[0-9]+)*");
-
-    private final NameScope scope;
-    private final SubexpressionSpans layout;
-    private final Map<Long, Integer> positions;
-    private final DiagnosticCollector problems;
-
-    LiteralCheck(
-            NameScope scope, SubexpressionSpans layout, Map<Long, Integer> positions, DiagnosticCollector problems) {
-        this.scope = scope;
-        this.layout = layout;
-        this.positions = positions;
-        this.problems = problems;
-    }
 
     void visit(CelExpr root) {
         AstWalker.each(root, node -> {

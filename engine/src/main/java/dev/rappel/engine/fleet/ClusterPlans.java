@@ -29,7 +29,6 @@ public final class ClusterPlans implements AutoCloseable {
 
     private record Position(long start, int length) {}
 
-    /** A saved fleet plan. */
     public record Saved(Path file, FleetRequest request, ClusterPlans plans) {}
 
     private final ObjectMapper mapper = new ObjectMapper();
@@ -144,9 +143,8 @@ public final class ClusterPlans implements AutoCloseable {
         return Failure.of(
                         Failure.Kind.REFUSED,
                         "cannot keep the clusters' plans in " + System.getProperty("java.io.tmpdir"))
-                .why(e.getClass().getSimpleName() + " " + e.getMessage())
-                .help("free up space there, or choose another directory with RAPPEL_JAVA_OPTS=-Djava.io.tmpdir=DIR")
-                .cause(e);
+                .because(e)
+                .help("free up space there, or choose another directory with RAPPEL_JAVA_OPTS=-Djava.io.tmpdir=DIR");
     }
 
     @Override

@@ -18,14 +18,8 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /** Serializes fleet logs and plans, with secrets masked. */
-public final class FleetJson {
+public record FleetJson(KnownSecrets secrets) {
     static final int FORMAT = 1;
-
-    private final KnownSecrets secrets;
-
-    public FleetJson(KnownSecrets secrets) {
-        this.secrets = secrets;
-    }
 
     ObjectNode write(FleetEntry entry) {
         ObjectNode node =

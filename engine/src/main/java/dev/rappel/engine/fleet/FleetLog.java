@@ -85,8 +85,7 @@ public final class FleetLog implements AutoCloseable {
                     new RecordedFleet(directory, reader.catchUpUnlocked().orElseThrow(), running));
         } catch (IOException e) {
             throw Failure.of(Failure.Kind.INVALID, "cannot read " + file(directory))
-                    .why(describe(e))
-                    .cause(e);
+                    .because(e);
         }
     }
 
@@ -145,13 +144,8 @@ public final class FleetLog implements AutoCloseable {
 
     private static Failure unwritable(Path directory, IOException e) {
         return Failure.of(Failure.Kind.FAILED, "cannot update " + file(directory))
-                .why(describe(e))
-                .help("check free space and permissions; a shared volume must support file locks")
-                .cause(e);
-    }
-
-    private static String describe(IOException e) {
-        return e.getClass().getSimpleName() + " " + e.getMessage();
+                .because(e)
+                .help("check free space and permissions; a shared volume must support file locks");
     }
 
     @Override

@@ -18,18 +18,12 @@ import java.util.Set;
 /**
  * Formats an inventory exactly as {@code ansible-inventory} does, except that secrets are masked.
  */
-public final class AnsibleInventoryView {
+public record AnsibleInventoryView(Inventory inventory) {
     /**
      * The limit on the length of the graph output. A group is repeated under each of its parents, so the output can
      * grow exponentially.
      */
     private static final int MAX_LINES = 1_000_000;
-
-    private final Inventory inventory;
-
-    public AnsibleInventoryView(Inventory inventory) {
-        this.inventory = inventory;
-    }
 
     /** Returns the output of {@code --list}: the groups and the variables of the given hosts, as JSON. */
     public String list(Collection<Host> hosts) {

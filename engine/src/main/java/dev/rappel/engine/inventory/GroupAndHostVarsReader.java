@@ -20,15 +20,9 @@ import org.jspecify.annotations.Nullable;
  * first of these that exists is read: {@code NAME} (a file or directory), {@code NAME.yml}, {@code
  * NAME.yaml}, {@code NAME.json}.
  */
-final class GroupAndHostVarsReader {
+record GroupAndHostVarsReader(Path baseDirectory) {
     private static final List<String> EXTENSIONS = List.of("", ".yml", ".yaml", ".json");
     private static final int MAX_DEPTH = 20;
-
-    private final Path baseDirectory;
-
-    GroupAndHostVarsReader(Path baseDirectory) {
-        this.baseDirectory = baseDirectory;
-    }
 
     /** The variables found in a directory, by group and by host. */
     record Found(Path directory, Map<String, VariableLayers.Layer> groups, Map<String, VariableLayers.Layer> hosts) {

@@ -29,7 +29,6 @@ public final class VariableLayers {
         }
     }
 
-    /** A variable definition and its origin. */
     public record Definition(VariableOrigin origin, InventoryVariable variable) {}
 
     private final List<Layer> layers;

@@ -21,7 +21,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
-import java.util.stream.StreamSupport;
 
 /**
  * Serializes values as JSON. Strings, integers, booleans, lists and maps use their JSON types;
@@ -159,9 +158,7 @@ public final class ValueJson {
             return new Value.Nothing();
         }
         if (node.isArray()) {
-            return new Value.ListValue(StreamSupport.stream(node.spliterator(), false)
-                    .map(ValueJson::read)
-                    .toList());
+            return new Value.ListValue(node.valueStream().map(ValueJson::read).toList());
         }
         if (!node.isObject()) {
             throw new IllegalArgumentException("not a value: " + node.getNodeType());

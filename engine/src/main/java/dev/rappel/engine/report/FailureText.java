@@ -8,14 +8,8 @@ import java.util.List;
 import java.util.SequencedMap;
 
 /** Renders a failure as its summary, cause, evidence and help. Never prints a stack trace. */
-public final class FailureText {
+public record FailureText(OutputSanitizer style) {
     private static final int MAX_EVIDENCE_LINES = 40;
-
-    private final OutputSanitizer style;
-
-    public FailureText(OutputSanitizer style) {
-        this.style = style;
-    }
 
     /**
      * @param lead a prefix for the first line, such as {@code "h2: "}

@@ -23,15 +23,9 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** Renders the progress and the state of a fleet run. */
-public final class FleetText {
+public record FleetText(OutputSanitizer style) {
     private static final int MAX_NAME_WIDTH = 32;
     private static final int BAR_WIDTH = 20;
-
-    private final OutputSanitizer style;
-
-    public FleetText(OutputSanitizer style) {
-        this.style = style;
-    }
 
     /** Returns the state of a cluster in a word or two. */
     static String label(ClusterRecord cluster) {

@@ -12,16 +12,8 @@ import java.util.List;
 import java.util.Optional;
 
 /** Renders the planned outcome of a task on a host, as lines that start with a symbol. */
-final class PlannedOutcomeText {
+record PlannedOutcomeText(OutputSanitizer style, boolean verbose) {
     private static final int MAX_DIFF_LINES = 40;
-
-    private final OutputSanitizer style;
-    private final boolean verbose;
-
-    PlannedOutcomeText(OutputSanitizer style, boolean verbose) {
-        this.style = style;
-        this.verbose = verbose;
-    }
 
     /**
      * Renders a task's outcomes on a host, or returns an empty list if there is nothing to show. Consecutive

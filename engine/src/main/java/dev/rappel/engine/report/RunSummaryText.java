@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 
 /** Renders the summary of a run: each host's status in plan order, then the overall result. */
-public final class RunSummaryText {
+public record RunSummaryText(OutputSanitizer style) {
     private static final int MAX_HOSTS_WIDTH = 40;
     private static final int MAX_UNGROUPED_HOSTS = 12;
 
@@ -19,12 +19,6 @@ public final class RunSummaryText {
     private record HostResult(HostStatus standing, int changed, int same, int skipped) {}
 
     private record Line(HostResult alike, List<String> hosts) {}
-
-    private final OutputSanitizer style;
-
-    public RunSummaryText(OutputSanitizer style) {
-        this.style = style;
-    }
 
     public List<String> lines(Event.RunEnded ended) {
         return lines(ended, UnaryOperator.identity());

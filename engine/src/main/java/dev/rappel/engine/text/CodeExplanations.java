@@ -17,10 +17,6 @@ public final class CodeExplanations {
 
     private CodeExplanations() {}
 
-    public static Optional<String> of(DiagnosticCode code) {
-        return of(code.id());
-    }
-
     /** Looks up a code such as {@code R0120}, ignoring case. */
     public static Optional<String> of(String id) {
         String name = id.toUpperCase(Locale.ROOT);

@@ -9,12 +9,7 @@ import java.util.Map;
  * Prints diagnostics in the style of rustc: code and title, location, source lines with carets,
  * notes and help. Secrets in the source are masked and control characters are escaped.
  */
-public final class DiagnosticPrinter {
-    private final TerminalCapabilities terminal;
-
-    public DiagnosticPrinter(TerminalCapabilities terminal) {
-        this.terminal = terminal;
-    }
+public record DiagnosticPrinter(TerminalCapabilities terminal) {
 
     /** Formats all diagnostics, separated by blank lines and followed by a summary. */
     public String print(List<Diagnostic> diagnostics) {

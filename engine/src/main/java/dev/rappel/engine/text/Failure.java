@@ -1,5 +1,6 @@
 package dev.rappel.engine.text;
 
+import java.io.IOException;
 import java.io.Serializable;
 import java.util.ArrayList;
 import java.util.List;
@@ -147,5 +148,10 @@ public final class Failure extends Exception {
 
     public List<String> evidence() {
         return List.copyOf(evidence);
+    }
+
+    /** Returns a copy that is caused by an I/O error and gives its type and message as the explanation. */
+    public Failure because(IOException cause) {
+        return why(cause.getClass().getSimpleName() + " " + cause.getMessage()).cause(cause);
     }
 }

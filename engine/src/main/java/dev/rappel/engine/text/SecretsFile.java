@@ -108,9 +108,8 @@ public final class SecretsFile {
             // Most documents have no secrets.
         } catch (IOException e) {
             throw Failure.of(Failure.Kind.INVALID, "cannot read " + file)
-                    .why(e.getClass().getSimpleName() + " " + e.getMessage())
-                    .help("run the command as the owner of that file")
-                    .cause(e);
+                    .because(e)
+                    .help("run the command as the owner of that file");
         }
     }
 

@@ -50,15 +50,12 @@ public final class NodeDecoder {
         }
         return switch (shape) {
             case DecodingTarget.One(ValueType type, Class<?> as) -> byType(node, type, as, path);
-            case DecodingTarget.Maybe(DecodingTarget of) -> YamlNodes.isNull(node) ? nothing() : decode(node, of, path);
+            case DecodingTarget.Maybe(DecodingTarget of) ->
+                YamlNodes.isNull(node) ? Optional.of(new Value.Nothing()) : decode(node, of, path);
             case DecodingTarget.Many(DecodingTarget of) -> items(node, of, path);
             case DecodingTarget.Named(DecodingTarget of) -> table(node, of, path);
             case DecodingTarget.Nested(RecordSchema<?> schema) -> fields(node, schema, path);
         };
-    }
-
-    private static Optional<Value> nothing() {
-        return Optional.of(new Value.Nothing());
     }
 
     private Optional<Value> byType(YamlNode node, ValueType type, Class<?> as, String path) {
@@ -126,17 +123,14 @@ public final class NodeDecoder {
         return Optional.empty();
     }
 
-    private Optional<Value> unexpectedScalar(YamlNode.Scalar scalar, ValueType type) {
-        return scalar(scalar, type, Value.class);
+    /** Reports a node that is not the expected kind of collection. */
+    private Optional<Value> mismatch(YamlNode node, ValueType type) {
+        return node instanceof YamlNode.Scalar scalar ? scalar(scalar, type, Value.class) : wrongKind(node, type);
     }
 
     private Optional<Value> items(YamlNode node, DecodingTarget of, String path) {
-        ValueType type = new ValueType.Items(of.type());
-        if (node instanceof YamlNode.Scalar scalar) {
-            return unexpectedScalar(scalar, type);
-        }
         if (!(node instanceof YamlNode.Sequence sequence)) {
-            return wrongKind(node, type);
+            return mismatch(node, new ValueType.Items(of.type()));
         }
         List<Value> values = new ArrayList<>();
         int index = 0;
@@ -147,12 +141,8 @@ public final class NodeDecoder {
     }
 
     private Optional<Value> table(YamlNode node, DecodingTarget of, String path) {
-        ValueType type = new ValueType.Table(of.type());
-        if (node instanceof YamlNode.Scalar scalar) {
-            return unexpectedScalar(scalar, type);
-        }
         if (!(node instanceof YamlNode.Mapping mapping)) {
-            return wrongKind(node, type);
+            return mismatch(node, new ValueType.Table(of.type()));
         }
         SequencedMap<String, Value> fields = new LinkedHashMap<>();
         for (YamlNode.Entry entry : mapping.entries()) {
@@ -167,11 +157,8 @@ public final class NodeDecoder {
     }
 
     private Optional<Value> fields(YamlNode node, ValueType.Fields type, String path) {
-        if (node instanceof YamlNode.Scalar scalar) {
-            return unexpectedScalar(scalar, type);
-        }
         if (!(node instanceof YamlNode.Mapping mapping)) {
-            return wrongKind(node, type);
+            return mismatch(node, type);
         }
         SequencedMap<String, Value> fields = new LinkedHashMap<>();
         for (YamlNode.Entry entry : mapping.entries()) {
@@ -193,15 +180,12 @@ public final class NodeDecoder {
     }
 
     private Optional<Value> fields(YamlNode node, RecordSchema<?> schema, String path) {
-        if (node instanceof YamlNode.Scalar scalar) {
+        if (YamlNodes.isNull(node)) {
             // A bare `module:` means no arguments.
-            if (!YamlNodes.isNull(node)) {
-                return unexpectedScalar(scalar, schema.type());
-            }
             return fields(new YamlNode.Mapping(List.of(), node.span()), schema, path);
         }
         if (!(node instanceof YamlNode.Mapping mapping)) {
-            return wrongKind(node, schema.type());
+            return mismatch(node, schema.type());
         }
         SequencedMap<String, Value> fields = new LinkedHashMap<>();
         for (YamlNode.Entry entry : mapping.entries()) {

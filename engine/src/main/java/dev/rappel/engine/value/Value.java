@@ -62,7 +62,6 @@ public sealed interface Value {
         }
     }
 
-    /** A list. */
     record ListValue(List<Value> items) implements Value {
         public ListValue {
             items = List.copyOf(items);

@@ -1,8 +1,13 @@
 package dev.rappel.engine.value;
 
-import java.util.ArrayList;
+import java.math.BigInteger;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * A version number such as {@code 3.6.14} or {@code v3.6.0-rc.1+build.5}.
@@ -19,6 +24,9 @@ import java.util.Optional;
 public record VersionNumber(List<Long> parts, String preRelease, String written)
         implements Value.Scalar, Comparable<VersionNumber> {
     private static final int MAX_PARTS = 8;
+    private static final String IDENTIFIERS = "[0-9A-Za-z-]++(?:\\.[0-9A-Za-z-]++)*+";
+    private static final Pattern SYNTAX = Pattern.compile(
+            "v?(?<parts>\\d{1,18}+(?:\\.\\d{1,18}+)*+)(?:-(?<pre>" + IDENTIFIERS + "))?(?:\\+" + IDENTIFIERS + ")?");
 
     public VersionNumber {
         if (parts.isEmpty()) {
@@ -29,30 +37,14 @@ public record VersionNumber(List<Long> parts, String preRelease, String written)
 
     /** Parses a version; empty if it is malformed. */
     public static Optional<VersionNumber> parse(String written) {
-        String rest = written.startsWith("v") ? written.substring(1) : written;
-        int plus = rest.indexOf('+');
-        if (plus >= 0) {
-            if (!isIdentifiers(rest.substring(plus + 1))) {
-                return Optional.empty();
-            }
-            rest = rest.substring(0, plus);
+        Matcher version = SYNTAX.matcher(written);
+        if (!version.matches()) {
+            return Optional.empty();
         }
-        int dash = rest.indexOf('-');
-        String pre = "";
-        if (dash >= 0) {
-            pre = rest.substring(dash + 1);
-            if (!isIdentifiers(pre)) {
-                return Optional.empty();
-            }
-            rest = rest.substring(0, dash);
-        }
-        List<Long> parts = new ArrayList<>();
-        for (String part : rest.split("\\.", -1)) {
-            if (part.isEmpty() || part.length() > 18 || !isDigits(part)) {
-                return Optional.empty();
-            }
-            parts.add(Long.parseLong(part));
-        }
+        List<Long> parts = Stream.of(version.group("parts").split("\\."))
+                .map(Long::valueOf)
+                .toList();
+        String pre = Objects.requireNonNullElse(version.group("pre"), "");
         return parts.size() > MAX_PARTS ? Optional.empty() : Optional.of(new VersionNumber(parts, pre, written));
     }
 
@@ -83,55 +75,20 @@ public record VersionNumber(List<Long> parts, String preRelease, String written)
         if (preRelease.isEmpty() || other.preRelease.isEmpty()) {
             return Boolean.compare(preRelease.isEmpty(), other.preRelease.isEmpty());
         }
-        return comparePreReleases(preRelease.split("\\.", -1), other.preRelease.split("\\.", -1));
-    }
-
-    private static int comparePreReleases(String[] mine, String[] theirs) {
-        for (int i = 0; i < Math.min(mine.length, theirs.length); i++) {
-            int order = compareIdentifiers(mine[i], theirs[i]);
-            if (order != 0) {
-                return order;
-            }
-        }
-        return Integer.compare(mine.length, theirs.length);
+        return Arrays.compare(
+                preRelease.split("\\.", -1), other.preRelease.split("\\.", -1), VersionNumber::compareIdentifiers);
     }
 
     private static int compareIdentifiers(String mine, String theirs) {
         boolean number = isDigits(mine);
         if (number != isDigits(theirs)) {
             return number ? -1 : 1;
-        } else if (!number) {
-            return mine.compareTo(theirs);
         }
-        String a = withoutZeros(mine);
-        String b = withoutZeros(theirs);
-        return a.length() == b.length() ? a.compareTo(b) : Integer.compare(a.length(), b.length());
-    }
-
-    private static String withoutZeros(String digits) {
-        int start = 0;
-        while (start < digits.length() - 1 && digits.charAt(start) == '0') {
-            start++;
-        }
-        return digits.substring(start);
+        return number ? new BigInteger(mine).compareTo(new BigInteger(theirs)) : mine.compareTo(theirs);
     }
 
     private static boolean isDigits(String text) {
         return !text.isEmpty() && text.chars().allMatch(c -> c >= '0' && c <= '9');
-    }
-
-    private static boolean isIdentifiers(String text) {
-        for (String part : text.split("\\.", -1)) {
-            if (part.isEmpty()
-                    || !part.chars()
-                            .allMatch(c -> (c >= '0' && c <= '9')
-                                    || (c >= 'a' && c <= 'z')
-                                    || (c >= 'A' && c <= 'Z')
-                                    || c == '-')) {
-                return false;
-            }
-        }
-        return true;
     }
 
     @Override

@@ -51,14 +51,7 @@ public final class YamlNodes {
         return switch (value) {
             case Value.Secret hidden -> of(hidden.reveal(), true, at);
             case Value.Nothing _ -> new YamlNode.Scalar("null", YamlNode.Style.PLAIN, secret, true, at);
-            case Value.Text(String text) -> text(text, secret, at);
-            case Value.Int(var _, String written) -> plain(written, secret, at);
-            case Value.Decimal(var _, String written) -> plain(written, secret, at);
-            case Value.Bool(var _, String written) -> plain(written, secret, at);
-            case Value.Time(var _, String written) -> text(written, secret, at);
-            case VersionNumber version -> text(version.written(), secret, at);
-            case DataSize size -> text(size.written(), secret, at);
-            case FileMode mode -> text(mode.written(), secret, at);
+            case Value.Scalar scalar -> new YamlNode.Scalar(scalar.written(), style(scalar), secret, true, at);
             case Value.ListValue(List<Value> items) ->
                 new YamlNode.Sequence(items.stream().map(i -> of(i, secret, at)).toList(), at);
             case Value.MapValue fields ->
@@ -76,12 +69,11 @@ public final class YamlNodes {
                 of(e.getValue(), secret, at));
     }
 
-    private static YamlNode text(String text, boolean secret, SourceSpan at) {
-        return new YamlNode.Scalar(text, YamlNode.Style.SINGLE_QUOTED, secret, true, at);
-    }
-
-    private static YamlNode plain(String written, boolean secret, SourceSpan at) {
-        return new YamlNode.Scalar(written, YamlNode.Style.PLAIN, secret, true, at);
+    private static YamlNode.Style style(Value.Scalar scalar) {
+        return switch (scalar) {
+            case Value.Int _, Value.Decimal _, Value.Bool _ -> YamlNode.Style.PLAIN;
+            default -> YamlNode.Style.SINGLE_QUOTED;
+        };
     }
 
     /** Whether the node is an unquoted {@code null}, {@code ~} or empty value. */

@@ -154,7 +154,7 @@ final class InventoryGoldenTest {
     @ParameterizedTest
     @EnumSource
     void each_code_has_an_explanation(InventoryErrorCode code) {
-        assertThat(CodeExplanations.of(code)).as(code.id()).isPresent();
+        assertThat(CodeExplanations.of(code.id())).as(code.id()).isPresent();
     }
 
     @Test

@@ -39,7 +39,7 @@ final class PlainRunViewTest {
     }
 
     private void starts(int task) {
-        BATCH.forEach(h -> view.on(new Event.TaskStarted(Instant.EPOCH, place(task, h))));
+        BATCH.forEach(h -> view.on(new Event.TaskStarted(Instant.EPOCH, place(task, h), Optional.empty())));
     }
 
     private void end(int task, String host) {
@@ -110,7 +110,7 @@ final class PlainRunViewTest {
         Act act = Act.quiet(Act.Kind.CHANGE, "/etc/one.conf", reasons);
         for (String host : BATCH.subList(0, 2)) {
             view.on(new Event.BatchStarted(Instant.EPOCH, 0, Optional.empty(), 0, List.of(host)));
-            view.on(new Event.TaskStarted(Instant.EPOCH, place(0, host)));
+            view.on(new Event.TaskStarted(Instant.EPOCH, place(0, host), Optional.empty()));
             view.on(new Event.ActEnded(Instant.EPOCH, place(0, host), 0, act, false, Duration.ZERO));
             end(0, host);
             view.on(new Event.BatchEnded(Instant.EPOCH, 0, 0, List.of(host), Duration.ZERO, true));

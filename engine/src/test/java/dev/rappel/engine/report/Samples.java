@@ -187,7 +187,7 @@ public final class Samples {
                 new Event.PlayStarted(AT, 1, "Roll", List.of("h2", "h3", "h1"), true),
                 new Event.OrderDecided(AT, 1, Optional.empty(), List.of("h2", "h3", "h1"), List.of("h1")),
                 new Event.BatchStarted(AT, 1, Optional.of("east"), 1, List.of("h2")),
-                new Event.TaskStarted(AT, conf),
+                new Event.TaskStarted(AT, conf, Optional.empty()),
                 new Event.ChangeStarted(
                         AT,
                         conf,

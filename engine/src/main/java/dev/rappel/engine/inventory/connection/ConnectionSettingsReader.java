@@ -24,26 +24,14 @@ import java.util.function.UnaryOperator;
  * Reads connection variables. If a setting has several aliases, the last one that is set wins, as
  * in Ansible's plugins.
  */
-final class ConnectionSettingsReader {
+record ConnectionSettingsReader(
+        Host host, VariableLayers vars, UnaryOperator<Value> render, DiagnosticCollector problems) {
     private static final Set<String> SSH = Set.of("ssh", "smart", "paramiko", "paramiko_ssh", "ansible.builtin.ssh");
     private static final Set<String> LOCAL = Set.of("local", "ansible.builtin.local", "ansible.legacy.local");
     private static final Set<String> SUDO = Set.of("sudo", "ansible.builtin.sudo");
 
     /** A value and the alias under which it was set. */
     private record Found(String name, Value value, VariableLayers.Definition definition) {}
-
-    private final Host host;
-    private final VariableLayers vars;
-    private final UnaryOperator<Value> render;
-    private final DiagnosticCollector problems;
-
-    ConnectionSettingsReader(
-            Host host, VariableLayers vars, UnaryOperator<Value> render, DiagnosticCollector problems) {
-        this.host = host;
-        this.vars = vars;
-        this.render = render;
-        this.problems = problems;
-    }
 
     ConnectionSettings read() {
         Optional<Found> connection = find("ansible_connection");

@@ -32,7 +32,6 @@ public record HostPattern(String text, List<Part> parts) {
 
     /** The names that a part selects. */
     public sealed interface Names {
-        /** An exact name. */
         record Exactly(String name) implements Names {}
 
         record Like(String glob) implements Names {}

@@ -118,13 +118,7 @@ final class PythonLiteral {
         skipWhitespace();
         while (peek() != close) {
             items.add(value());
-            skipWhitespace();
-            if (peek() == ',') {
-                at++;
-                skipWhitespace();
-            } else if (peek() != close) {
-                throw new NotALiteralException();
-            }
+            skipSeparator(close);
         }
         at++;
         return items;
@@ -168,13 +162,7 @@ final class PythonLiteral {
         while (true) {
             at++;
             fields.put(key(key), value());
-            skipWhitespace();
-            if (peek() == ',') {
-                at++;
-                skipWhitespace();
-            } else if (peek() != '}') {
-                throw new NotALiteralException();
-            }
+            skipSeparator('}');
             if (peek() == '}') {
                 at++;
                 return new Value.MapValue(fields);
@@ -251,10 +239,7 @@ final class PythonLiteral {
 
     private Value emptySet() throws NotALiteralException {
         skipWhitespace();
-        if (peek() != '(') {
-            throw new NotALiteralException();
-        }
-        if (!items(')').isEmpty()) {
+        if (peek() != '(' || !items(')').isEmpty()) {
             throw new NotALiteralException();
         }
         return new Value.ListValue(List.of());
@@ -299,6 +284,17 @@ final class PythonLiteral {
                 at = end;
                 return new Value.Text(joined.toString());
             }
+        }
+    }
+
+    /** Skips the comma after an element, which only the last element may omit. */
+    private void skipSeparator(char close) throws NotALiteralException {
+        skipWhitespace();
+        if (peek() == ',') {
+            at++;
+            skipWhitespace();
+        } else if (peek() != close) {
+            throw new NotALiteralException();
         }
     }
 }

@@ -3,9 +3,20 @@ package dev.rappel.engine.inventory.read;
 import dev.rappel.engine.value.Value;
 import java.math.BigInteger;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** Parses an unsigned Python number literal. */
 final class PythonNumber {
+    private static final int MAX_LENGTH = 4000;
+
+    /** Digits, with single underscores between them. */
+    private static final String DIGITS = "\\d(?:_?\\d)*+";
+
+    private static final Pattern PREFIXED = Pattern.compile("(?i)0(?:x(?:_?[0-9a-f])++|o(?:_?[0-7])++|b(?:_?[01])++)");
+    private static final Pattern DECIMAL =
+            Pattern.compile("(?:D(?:\\.(?:D)?)?|\\.D)(?:[eE][+-]?D)?".replace("D", DIGITS));
+
     private PythonNumber() {}
 
     /**
@@ -39,79 +50,29 @@ final class PythonNumber {
     }
 
     private static Optional<Found> prefixed(String text, int begin) {
-        if (begin + 2 >= text.length() || text.charAt(begin) != '0') {
+        Matcher number = PREFIXED.matcher(text).region(begin, text.length());
+        if (!number.lookingAt() || number.end() - begin > MAX_LENGTH) {
             return Optional.empty();
         }
         int radix = switch (text.charAt(begin + 1)) {
             case 'x', 'X' -> 16;
             case 'o', 'O' -> 8;
-            case 'b', 'B' -> 2;
-            default -> 0;
+            default -> 2;
         };
-        if (radix == 0) {
-            return Optional.empty();
-        }
-        int from = begin + 2;
-        int digits = text.charAt(from) == '_' ? from + 1 : from;
-        int end = digits(text, digits, radix);
-        return end == digits || end - begin > 4000
-                ? Optional.empty()
-                : Optional.of(new Found(text.substring(digits, end).replace("_", ""), radix, end));
+        return Optional.of(new Found(number.group().substring(2).replace("_", ""), radix, number.end()));
     }
 
     private static Optional<Found> decimal(String text, int begin) {
-        int whole = digits(text, begin, 10);
-        int end = whole;
-        boolean fraction = end < text.length() && text.charAt(end) == '.';
-        if (fraction) {
-            int more = digits(text, end + 1, 10);
-            if (whole == begin && more == end + 1) {
-                return Optional.empty();
-            }
-            end = more;
-        } else if (whole == begin) {
+        Matcher number = DECIMAL.matcher(text).region(begin, text.length());
+        if (!number.lookingAt()) {
             return Optional.empty();
         }
-        if (end < text.length() && (text.charAt(end) == 'e' || text.charAt(end) == 'E')) {
-            int sign = end + 1;
-            if (sign < text.length() && (text.charAt(sign) == '+' || text.charAt(sign) == '-')) {
-                sign++;
-            }
-            int exponent = digits(text, sign, 10);
-            if (exponent > sign) {
-                fraction = true;
-                end = exponent;
-            }
-        }
-        String digits = text.substring(begin, end).replace("_", "");
+        String digits = number.group().replace("_", "");
+        boolean fraction = !digits.matches("\\d+");
         // Python rejects 0755 but accepts 00, and limits integer literals to 4300 digits.
-        boolean octalLooking = !fraction && digits.length() > 1 && digits.startsWith("0") && !isZero(digits);
-        return octalLooking || digits.length() > 4000
+        boolean octalLooking = !fraction && digits.matches("0++\\d+");
+        return octalLooking || digits.length() > MAX_LENGTH
                 ? Optional.empty()
-                : Optional.of(new Found(digits, fraction ? 0 : 10, end));
-    }
-
-    private static boolean isZero(String digits) {
-        return digits.chars().allMatch(c -> c == '0');
-    }
-
-    /** Returns the end offset of a run of digits, which may contain single underscores. */
-    private static int digits(String text, int from, int radix) {
-        int at = from;
-        while (at < text.length()) {
-            char c = text.charAt(at);
-            boolean digit = c < 128 && Character.digit(c, radix) >= 0;
-            boolean underscore = c == '_'
-                    && at > from
-                    && at + 1 < text.length()
-                    && text.charAt(at - 1) != '_'
-                    && text.charAt(at + 1) < 128
-                    && Character.digit(text.charAt(at + 1), radix) >= 0;
-            if (!digit && !underscore) {
-                break;
-            }
-            at++;
-        }
-        return at;
+                : Optional.of(new Found(digits, fraction ? 0 : 10, number.end()));
     }
 }

@@ -1,5 +1,6 @@
 package dev.rappel.engine.inventory.read;
 
+import java.util.HexFormat;
 import java.util.Optional;
 
 /** Parses a Python string literal, including prefixes, all four quote styles and escapes. */
@@ -114,18 +115,12 @@ final class PythonString {
     }
 
     private boolean hex(int digits) {
-        if (at + digits > text.length()) {
+        if (at + digits > text.length()
+                || !text.substring(at, at + digits).chars().allMatch(HexFormat::isHexDigit)) {
             return false;
         }
-        int value = 0;
-        for (int i = 0; i < digits; i++) {
-            char c = text.charAt(at++);
-            int digit = c < 128 ? Character.digit(c, 16) : -1;
-            if (digit < 0 || value > Character.MAX_CODE_POINT) {
-                return false;
-            }
-            value = value * 16 + digit;
-        }
+        int value = HexFormat.fromHexDigits(text, at, at + digits);
+        at += digits;
         if (!Character.isValidCodePoint(value)) {
             return false;
         }

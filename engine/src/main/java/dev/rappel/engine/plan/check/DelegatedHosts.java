@@ -51,7 +51,6 @@ public record DelegatedHosts(SequencedMap<String, Play> hosts, Optional<Play> op
         return new DelegatedHosts(hosts, open);
     }
 
-    /** A delegated task. */
     private record DelegatedTask(
             Play play, Task task, Inventory inventory, AssignedVariables assigned, DiagnosticCollector problems) {
 

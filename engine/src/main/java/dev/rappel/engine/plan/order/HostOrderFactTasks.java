@@ -17,7 +17,6 @@ import java.util.stream.Stream;
 public final class HostOrderFactTasks {
     private HostOrderFactTasks() {}
 
-    /** A task and its play. */
     public record Source(Play play, Task task) {}
 
     /** Returns the variables used by a strategy's {@code order} and {@code last}. */

@@ -20,12 +20,7 @@ import java.util.Optional;
  * Sorts hosts by the play's strategy: hosts matching {@code last} go at the end, then {@code order}
  * applies, and ties keep the play's order.
  */
-public final class StrategyHostSorter implements HostSorter {
-    private final Inventory inventory;
-
-    public StrategyHostSorter(Inventory inventory) {
-        this.inventory = inventory;
-    }
+public record StrategyHostSorter(Inventory inventory) implements HostSorter {
 
     @Override
     public List<String> of(Play play, List<String> hosts, LearnedValues values) throws Failure {

@@ -103,7 +103,6 @@ public record ResultJudge(TaskEvaluation iteration) {
                 && results.stream().noneMatch(result -> RegisteredResultBuilder.isTrue(result, FAILED));
     }
 
-    /** Returns the facts that a result publishes. */
     public Map<String, Value> facts(Value.MapValue result) {
         return rules().format().facts(result);
     }

@@ -214,9 +214,7 @@ public final class ActJson {
     }
 
     private static List<Step> steps(JsonNode list) {
-        List<Step> steps = new ArrayList<>();
-        list.forEach(s -> steps.add(step(s)));
-        return steps;
+        return list.valueStream().map(ActJson::step).toList();
     }
 
     /** Serializes a step that may be executed from its stored form, so that only restorable secrets are masked. */
@@ -249,8 +247,8 @@ public final class ActJson {
     public static Step step(JsonNode node) {
         if (node.has("run")) {
             JsonNode run = node.get("run");
-            List<Value> parameters = new ArrayList<>();
-            run.path("parameters").forEach(p -> parameters.add(ValueJson.read(p)));
+            List<Value> parameters =
+                    run.path("parameters").valueStream().map(ValueJson::read).toList();
             SequencedMap<String, Value> environment =
                     ValueJson.read(run.path("environment")) instanceof Value.MapValue(var fields)
                             ? fields

@@ -28,7 +28,6 @@ public final class PlanFile {
 
     private PlanFile() {}
 
-    /** The content of a file. */
     public interface Content {
         void writeTo(Output out) throws IOException;
     }
@@ -111,9 +110,7 @@ public final class PlanFile {
                     .help("regenerate the plan with `rappel plan`")
                     .cause(e);
         } catch (IOException e) {
-            throw Failure.of(Failure.Kind.INVALID, "cannot read " + file)
-                    .why(e.getClass().getSimpleName() + " " + e.getMessage())
-                    .cause(e);
+            throw Failure.of(Failure.Kind.INVALID, "cannot read " + file).because(e);
         }
     }
 

@@ -5,7 +5,6 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.rappel.engine.inventory.config.AnsibleConfig;
-import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Handover;
 import dev.rappel.engine.module.ServiceIdentity;
 import dev.rappel.engine.plan.AccessSettings;
@@ -25,7 +24,6 @@ import dev.rappel.engine.plan.allowance.Allowance;
 import dev.rappel.engine.text.KnownSecrets;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -140,10 +138,7 @@ public final class PlanJson {
         if (play.allowsOutage()) {
             node.put("allow_outage", true);
         }
-        if (!play.clusters().isEmpty()) {
-            ArrayNode clusters = node.putArray("clusters");
-            play.clusters().forEach(c -> clusters.add(cluster(c)));
-        }
+        play.clusters().forEach(cluster -> node.withArrayProperty("clusters").add(cluster(cluster)));
         play.turns().forEach(turns -> node.withArrayProperty("command_turns").add(turns(turns)));
         if (!play.warnings().isEmpty()) {
             list(node, "warnings", play.warnings());
@@ -183,10 +178,11 @@ public final class PlanJson {
         if (task.onFailure()) {
             node.put("on_failure", true);
         }
-        if (!task.follows().isEmpty()) {
-            ArrayNode follows = node.putArray("follows");
-            task.follows()
-                    .forEach(f -> follows.addObject().put("play", f.play()).put("task", f.task()));
+        for (TaskPlan.Followed followed : task.follows()) {
+            node.withArrayProperty("follows")
+                    .addObject()
+                    .put("play", followed.play())
+                    .put("task", followed.task());
         }
         if (!task.changedEarlier().isEmpty()) {
             list(node, "changed_earlier", task.changedEarlier());
@@ -379,15 +375,12 @@ public final class PlanJson {
 
     private static PlannedOutcome readOutcome(JsonNode node) {
         return switch (text(node, "outlook")) {
-            case "same" ->
-                new PlannedOutcome.Same(node.has("message") ? Optional.of(text(node, "message")) : Optional.empty());
-            case "acts" -> {
-                List<Act> planned = each(node.path("acts"), ActJson::act);
-                yield new PlannedOutcome.Acts(
-                        planned,
-                        node.has("cannot_undo") ? Optional.of(text(node, "cannot_undo")) : Optional.empty(),
+            case "same" -> new PlannedOutcome.Same(optionalText(node, "message"));
+            case "acts" ->
+                new PlannedOutcome.Acts(
+                        each(node.path("acts"), ActJson::act),
+                        optionalText(node, "cannot_undo"),
                         new TreeSet<>(strings(node.path("unknown"))));
-            }
             case "later" -> new PlannedOutcome.Later(text(node, "because"));
             case "skipped" -> new PlannedOutcome.Skipped(text(node, "because"));
             case "blocked" -> new PlannedOutcome.Blocked(text(node, "what"), text(node, "why"), text(node, "help"));
@@ -396,9 +389,7 @@ public final class PlanJson {
     }
 
     private static <T> List<T> each(JsonNode list, Function<JsonNode, T> reader) {
-        List<T> read = new ArrayList<>();
-        list.forEach(n -> read.add(reader.apply(n)));
-        return read;
+        return list.valueStream().map(reader).toList();
     }
 
     private static List<String> strings(JsonNode list) {

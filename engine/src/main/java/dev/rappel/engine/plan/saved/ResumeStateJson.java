@@ -70,8 +70,7 @@ final class ResumeStateJson {
     static Ledger read(JsonNode node, List<PlayPlan> plays) {
         List<Entry> entries = new ArrayList<>();
         for (JsonNode one : node.path("finished")) {
-            List<Act> acts = new ArrayList<>();
-            one.path("acts").forEach(act -> acts.add(ActJson.act(act)));
+            List<Act> acts = one.path("acts").valueStream().map(ActJson::act).toList();
             Place place = new Place(
                     one.path("play").asInt(),
                     one.path("task").asInt(),

@@ -13,12 +13,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /** Matches the names under {@code notify} with the handlers of a play. Templated names are checked in the plan. */
-public final class NotifyCheck {
-    private final DiagnosticCollector problems;
-
-    public NotifyCheck(DiagnosticCollector problems) {
-        this.problems = problems;
-    }
+public record NotifyCheck(DiagnosticCollector problems) {
 
     public void checkKnown(Task task, Set<String> topics) {
         for (TemplatedValue topic : task.notified()) {

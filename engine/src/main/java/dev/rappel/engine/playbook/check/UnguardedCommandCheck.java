@@ -15,18 +15,12 @@ import java.util.stream.Stream;
  * Warns about commands that interrupt a service without declaring {@code disrupts}. Such a command gets the full
  * guard only if its text names a member that can be queried.
  */
-public final class UnguardedCommandCheck {
+public record UnguardedCommandCheck(DiagnosticCollector problems) {
     private static final String DISRUPTS = "disrupts";
     private static final List<String> COMMAND = List.of("cmd", "argv");
 
     private static final Pattern INTERRUPTS = Pattern.compile(
             "(?<![\\w/.-])(?:/\\S*bin/)?(?:(?:try-|force-|reload-or-)?restart|stop|stop_app|reboot|shutdown|poweroff)(?![\\w/.=-])");
-
-    private final DiagnosticCollector problems;
-
-    public UnguardedCommandCheck(DiagnosticCollector problems) {
-        this.problems = problems;
-    }
 
     /** Warns if the command explicitly stops a systemd unit or shuts down the host. Applies to every play. */
     public void checkDeclared(Task task) {

@@ -1,5 +1,7 @@
 package dev.rappel.engine.playbook.model;
 
+import dev.rappel.engine.text.Diagnostic;
+import dev.rappel.engine.text.DiagnosticCode;
 import dev.rappel.engine.text.SourceSpan;
 import dev.rappel.engine.value.YamlNode;
 import dev.rappel.engine.value.YamlNodes;
@@ -54,5 +56,10 @@ public final class DiagnosticPhrases {
 
     public static String hosts(int count) {
         return count == 1 ? "1 host" : count + " hosts";
+    }
+
+    /** Returns an error at the start of a node, labelled with the kind of node that was found. */
+    public static Diagnostic wrongKind(DiagnosticCode code, String title, YamlNode node) {
+        return Diagnostic.error(code, title, begin(node)).label("this is " + kind(node));
     }
 }

@@ -22,14 +22,7 @@ import java.util.SequencedMap;
  * Reads a YAML node as an expected type. Constants are decoded immediately; templates are compiled
  * and their variables checked.
  */
-public final class TemplatedValueReader {
-    private final NameScope scope;
-    private final DiagnosticCollector problems;
-
-    public TemplatedValueReader(NameScope scope, DiagnosticCollector problems) {
-        this.scope = scope;
-        this.problems = problems;
-    }
+public record TemplatedValueReader(NameScope scope, DiagnosticCollector problems) {
 
     /** Reads an input of any type. */
     public Optional<TemplatedValue> any(YamlNode node) {
@@ -70,9 +63,7 @@ public final class TemplatedValueReader {
         if (node instanceof YamlNode.Scalar scalar) {
             return CelExpression.compile(scalar, scope, wanted, problems);
         }
-        problems.add(Diagnostic.error(
-                        ModuleUseErrorCode.ARGUMENT_TYPE, "expected an expression", DiagnosticPhrases.begin(node))
-                .label("this is " + DiagnosticPhrases.kind(node))
+        problems.add(DiagnosticPhrases.wrongKind(ModuleUseErrorCode.ARGUMENT_TYPE, "expected an expression", node)
                 .help("write it as a string, such as `port > 80`"));
         return Optional.empty();
     }

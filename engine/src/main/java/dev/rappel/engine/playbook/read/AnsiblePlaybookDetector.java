@@ -22,18 +22,10 @@ import java.util.stream.Stream;
  * Recognizes an Ansible playbook that was read as a native one, from those of its errors that would be valid in
  * Ansible. A playbook without errors, or with a construct that only native playbooks have, is never Ansible's.
  */
-final class AnsiblePlaybookDetector {
+record AnsiblePlaybookDetector(List<PlayDraft> plays, Modules modules) {
     private static final List<String> NATIVE_PLAY_KEYWORDS = List.of("defaults", "secrets", "if_stopped");
     private static final Pattern JINJA_IN_CONDITION =
             Pattern.compile("and|or|not( +in)?|is\\s.*|if|[|~]|True|False|[Nn]one|lookup|(starts|ends)with");
-
-    private final List<PlayDraft> plays;
-    private final Modules modules;
-
-    AnsiblePlaybookDetector(List<PlayDraft> plays, Modules modules) {
-        this.plays = plays;
-        this.modules = modules;
-    }
 
     /**
      * Returns the diagnostics to show. Evidence on a single line may be a slip, so its error is kept and also names the

@@ -170,11 +170,10 @@ final class ArgumentReader {
                     .help("write one argument per line under `" + name + ":`"));
             return Optional.empty();
         }
-        problems.add(Diagnostic.error(
+        problems.add(DiagnosticPhrases.wrongKind(
                         ModuleUseErrorCode.ARGUMENTS_NOT_MAPPING,
                         "the arguments of `" + name + "` must be a mapping",
-                        DiagnosticPhrases.begin(given))
-                .label("this is " + DiagnosticPhrases.kind(given))
+                        given)
                 .help("write one `name: value` per line"));
         return Optional.empty();
     }

@@ -17,7 +17,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /** Reads the names of a play's handlers, and checks where the keywords for handlers are used. */
-final class HandlerReader {
+record HandlerReader(KeywordValueReader words, DiagnosticCollector problems) {
     private static final List<String> META_KEYWORDS = List.of("name", "when", "vars", "tags");
 
     /** @param topics its name and the topics under {@code listen} */
@@ -32,14 +32,6 @@ final class HandlerReader {
                     .anyMatch(topic -> TemplatedValueReader.holdsTemplate(topic)
                             || (topic instanceof YamlNode.Scalar literal && topics.contains(literal.text())));
         }
-    }
-
-    private final KeywordValueReader words;
-    private final DiagnosticCollector problems;
-
-    HandlerReader(KeywordValueReader words, DiagnosticCollector problems) {
-        this.words = words;
-        this.problems = problems;
     }
 
     List<Named> read(PlayDraft play) {

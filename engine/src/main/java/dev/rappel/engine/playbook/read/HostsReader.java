@@ -19,22 +19,11 @@ import java.util.List;
 import java.util.Optional;
 
 /** Reads a play's {@code hosts} and selects the matching hosts. */
-final class HostsReader {
-    private final PlaybookContext request;
-    private final Optional<Inventory> inventory;
-    private final HostIndependentValues shared;
-    private final DiagnosticCollector problems;
-
-    HostsReader(
-            PlaybookContext request,
-            Optional<Inventory> inventory,
-            HostIndependentValues shared,
-            DiagnosticCollector problems) {
-        this.request = request;
-        this.inventory = inventory;
-        this.shared = shared;
-        this.problems = problems;
-    }
+record HostsReader(
+        PlaybookContext request,
+        Optional<Inventory> inventory,
+        HostIndependentValues shared,
+        DiagnosticCollector problems) {
 
     /**
      * The result of selecting a play's hosts.
@@ -83,11 +72,8 @@ final class HostsReader {
         for (YamlNode item : list.items()) {
             Optional<HostPattern> pattern = item instanceof YamlNode.Scalar scalar ? parse(scalar) : Optional.empty();
             if (!(item instanceof YamlNode.Scalar)) {
-                problems.add(Diagnostic.error(
-                                PlaybookErrorCode.PLAY_WITHOUT_HOSTS,
-                                "a host pattern must be a string",
-                                DiagnosticPhrases.begin(item))
-                        .label("this is " + DiagnosticPhrases.kind(item)));
+                problems.add(DiagnosticPhrases.wrongKind(
+                        PlaybookErrorCode.PLAY_WITHOUT_HOSTS, "a host pattern must be a string", item));
             }
             pattern.ifPresent(p -> {
                 parts.addAll(p.parts());

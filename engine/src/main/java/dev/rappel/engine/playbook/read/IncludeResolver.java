@@ -1,5 +1,7 @@
 package dev.rappel.engine.playbook.read;
 
+import static dev.rappel.engine.playbook.model.DiagnosticPhrases.begin;
+
 import dev.rappel.engine.playbook.model.BlockSection;
 import dev.rappel.engine.playbook.model.DiagnosticPhrases;
 import dev.rappel.engine.playbook.model.PlaybookErrorCode;
@@ -82,15 +84,13 @@ final class IncludeResolver {
     private void plays(YamlNode root, Trail trail, List<PlayDraft> plays) {
         if (!(root instanceof YamlNode.Sequence list)) {
             problems.add(
-                    Diagnostic.error(PlaybookErrorCode.NOT_PLAYS, "a playbook must be a list of plays", begin(root))
-                            .label("this is " + DiagnosticPhrases.kind(root))
+                    DiagnosticPhrases.wrongKind(PlaybookErrorCode.NOT_PLAYS, "a playbook must be a list of plays", root)
                             .help("begin each play with `- hosts: …`"));
             return;
         }
         for (YamlNode item : list.items()) {
             if (!(item instanceof YamlNode.Mapping play)) {
-                problems.add(Diagnostic.error(PlaybookErrorCode.NOT_A_PLAY, "a play must be a mapping", begin(item))
-                        .label("this is " + DiagnosticPhrases.kind(item))
+                problems.add(DiagnosticPhrases.wrongKind(PlaybookErrorCode.NOT_A_PLAY, "a play must be a mapping", item)
                         .help("begin each play with `- hosts: …`"));
                 continue;
             }
@@ -132,8 +132,7 @@ final class IncludeResolver {
         if (!(node instanceof YamlNode.Sequence list)) {
             boolean nothing = node instanceof YamlNode.Scalar scalar && YamlNodes.isNull(scalar);
             if (!nothing) {
-                problems.add(Diagnostic.error(PlaybookErrorCode.NOT_TASKS, "tasks must be a list", begin(node))
-                        .label("this is " + DiagnosticPhrases.kind(node))
+                problems.add(DiagnosticPhrases.wrongKind(PlaybookErrorCode.NOT_TASKS, "tasks must be a list", node)
                         .help("begin each task with `- `"));
             } else if (!trail.elements().isEmpty()) {
                 problems.add(nothing(place));
@@ -145,8 +144,7 @@ final class IncludeResolver {
         }
         for (YamlNode item : list.items()) {
             if (!(item instanceof YamlNode.Mapping task)) {
-                problems.add(Diagnostic.error(PlaybookErrorCode.NOT_TASKS, "a task must be a mapping", begin(item))
-                        .label("this is " + DiagnosticPhrases.kind(item))
+                problems.add(DiagnosticPhrases.wrongKind(PlaybookErrorCode.NOT_TASKS, "a task must be a mapping", item)
                         .help("begin each task with `- name: …`"));
                 continue;
             }
@@ -330,9 +328,5 @@ final class IncludeResolver {
             }
         }
         return cycle.help("to repeat a task, use `loop` or `until`");
-    }
-
-    private static SourceSpan begin(YamlNode node) {
-        return DiagnosticPhrases.begin(node);
     }
 }

@@ -67,12 +67,9 @@ final class PlayVariablesReader {
             return mapping.entries();
         }
         if (!YamlNodes.isNull(node)) {
-            problems.add(Diagnostic.error(
-                            PlaybookErrorCode.NOT_VARIABLES,
-                            "variables must be a mapping",
-                            DiagnosticPhrases.begin(node))
-                    .label("this is " + DiagnosticPhrases.kind(node))
-                    .help("write one `name: value` per line"));
+            problems.add(
+                    DiagnosticPhrases.wrongKind(PlaybookErrorCode.NOT_VARIABLES, "variables must be a mapping", node)
+                            .help("write one `name: value` per line"));
         }
         // Still declare the variables, to avoid follow-up errors where they are used.
         return node instanceof YamlNode.Sequence list
@@ -126,11 +123,8 @@ final class PlayVariablesReader {
      */
     void file(YamlNode node, Path directory, VariableLayers.Layer extra) {
         if (!(node instanceof YamlNode.Scalar path) || YamlNodes.isNull(node)) {
-            problems.add(Diagnostic.error(
-                            PlaybookErrorCode.NOT_VARIABLES,
-                            "`vars_files` must be a list of paths",
-                            DiagnosticPhrases.begin(node))
-                    .label("this is " + DiagnosticPhrases.kind(node))
+            problems.add(DiagnosticPhrases.wrongKind(
+                            PlaybookErrorCode.NOT_VARIABLES, "`vars_files` must be a list of paths", node)
                     .help("write one `- FILE.yml` per line"));
             return;
         }

@@ -132,15 +132,8 @@ public final class PlaybookReader {
         asked.addAll(request.tags().skip());
         for (String tag : asked) {
             if (!known.contains(tag) && !TagSelection.SPECIAL.contains(tag)) {
-                Diagnostic unknown = new Diagnostic(
-                        Diagnostic.Severity.WARNING,
-                        PlaybookErrorCode.UNKNOWN_TAG,
-                        "no task has the tag `" + tag + "`",
-                        Optional.empty(),
-                        "",
-                        List.of(),
-                        List.of(),
-                        List.of());
+                Diagnostic unknown =
+                        Diagnostic.warning(PlaybookErrorCode.UNKNOWN_TAG, "no task has the tag `" + tag + "`");
                 found.add(DidYouMean.question(tag, known)
                         .map(unknown::help)
                         .orElse(

@@ -78,9 +78,7 @@ final class StrategyReader {
 
     private Strategy read(YamlNode node) {
         if (!(node instanceof YamlNode.Mapping mapping)) {
-            problems.add(Diagnostic.error(
-                            PlaybookErrorCode.STRATEGY, "`strategy` must be a mapping", DiagnosticPhrases.begin(node))
-                    .label("this is " + DiagnosticPhrases.kind(node))
+            problems.add(DiagnosticPhrases.wrongKind(PlaybookErrorCode.STRATEGY, "`strategy` must be a mapping", node)
                     .note("Ansible's strategy plugins (`linear`, `free`, …) are not supported")
                     .help("write `strategy: {serial: 1}`, or omit `strategy` to run on all hosts at once"));
             return Strategy.ALL_AT_ONCE;

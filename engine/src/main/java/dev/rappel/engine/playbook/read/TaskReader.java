@@ -429,9 +429,7 @@ final class TaskReader {
     private Optional<TemplatedValue> loop(YamlNode node, NameScope scope) {
         if (node instanceof YamlNode.Mapping
                 || (node instanceof YamlNode.Scalar s && !TemplatedValueReader.holdsTemplate(s))) {
-            problems.add(Diagnostic.error(
-                            PlaybookErrorCode.LOOP_TYPE, "`loop` must be a list", DiagnosticPhrases.begin(node))
-                    .label("this is " + DiagnosticPhrases.kind(node))
+            problems.add(DiagnosticPhrases.wrongKind(PlaybookErrorCode.LOOP_TYPE, "`loop` must be a list", node)
                     .help("write a list, or `\"{{name}}\"` for a list variable"));
             return Optional.empty();
         }
