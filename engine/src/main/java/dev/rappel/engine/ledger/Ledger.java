@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SequencedMap;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
@@ -78,6 +79,33 @@ public record Ledger(
 
     public boolean hasPinnedChanges() {
         return entries.stream().anyMatch(this::isPinned);
+    }
+
+    /**
+     * Returns the members that a killed run was restarting, on its way forward or in a rollback that this run continues.
+     * Such a member may still be shutting down or catching up.
+     *
+     * @param scope selects the changes to consider
+     */
+    public List<Interruption.Member> restartingMembers(Predicate<Entry> scope) {
+        // By host, because the killed run may have been starting a member that another change had taken down.
+        Set<String> changing = hostsOf(scope.and(Entry::isOpen).and(this::isPinned));
+        Set<String> reverting = hostsOf(scope.and(entry -> isReverting() && entry.reversal() != Entry.Reversal.NONE));
+        return entries.stream()
+                .filter(scope)
+                .flatMap(entry -> entry.interruptions().stream()
+                        .filter(interruption -> reverting.contains(entry.place().host())
+                                ? interruption.ranBefore()
+                                : changing.contains(entry.place().host()) && entry.isOpen() && interruption.down()))
+                .map(Interruption::member)
+                .toList();
+    }
+
+    private Set<String> hostsOf(Predicate<Entry> selected) {
+        return entries.stream()
+                .filter(selected)
+                .map(entry -> entry.place().host())
+                .collect(Collectors.toSet());
     }
 
     /** Whether a host is in the middle of a play, which only a run can finish or roll back. */

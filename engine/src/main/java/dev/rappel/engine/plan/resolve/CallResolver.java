@@ -42,7 +42,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** Resolves tasks into module calls without contacting any host. Thread-safe. */
@@ -158,20 +157,7 @@ public final class CallResolver {
 
     /** Returns the members that a killed run was restarting. The resumed run waits for them before it goes on. */
     public List<Interruption.Member> restartingMembers(int play) {
-        List<Entry> open = resumed.ledger().entries().stream()
-                .filter(entry -> entry.isOpen() && entry.place().play() <= play)
-                .toList();
-        // The killed run may have been starting a member that a failed run before it had taken down.
-        Set<String> hosts = open.stream()
-                .filter(resumed.ledger()::isPinned)
-                .map(entry -> entry.place().host())
-                .collect(Collectors.toSet());
-        return open.stream()
-                .filter(entry -> hosts.contains(entry.place().host()))
-                .flatMap(entry -> entry.interruptions().stream())
-                .filter(Interruption::down)
-                .map(Interruption::member)
-                .toList();
+        return resumed.ledger().restartingMembers(entry -> entry.place().play() <= play);
     }
 
     /** Returns the hosts that a killed run has begun a rolling play on, in the order in which the resumed run takes them. */

@@ -64,7 +64,7 @@ record UndoCheck(List<String> hosts, Map<Entry, PlannedOutcome.Blocked> blockers
     /** A member that reverting a change takes down. */
     private record Affected(Entry entry, AffectedMember member, boolean leads) {}
 
-    /** @param restarted the members that are down or that a killed undo was restarting, and that this undo starts */
+    /** @param restarted the members that are down or that a killed run was restarting, and that this undo starts */
     private record HostFindings(
             String host,
             Map<Entry, PlannedOutcome.Blocked> blockers,
@@ -84,8 +84,6 @@ record UndoCheck(List<String> hosts, Map<Entry, PlannedOutcome.Blocked> blockers
                 .stream()
                 .sorted(Comparator.comparingInt(HostFindings::rank))
                 .toList();
-        List<HostFindings> restarting =
-                findings.stream().filter(host -> !host.restarted().isEmpty()).toList();
         Map<Entry, PlannedOutcome.Blocked> blockers = new HashMap<>();
         SequencedMap<AffectedMember.ClusterKey, List<Affected>> clusters = new LinkedHashMap<>();
         for (HostFindings host : findings) {
@@ -98,7 +96,7 @@ record UndoCheck(List<String> hosts, Map<Entry, PlannedOutcome.Blocked> blockers
                         ServiceMember.Purpose.PLAN,
                         true,
                         List.of(),
-                        restarting.stream()
+                        findings.stream()
                                 .filter(other -> !other.host().equals(host.host()))
                                 .flatMap(other -> other.restarted().stream())
                                 .filter(member::isStartedBy)
@@ -152,12 +150,12 @@ record UndoCheck(List<String> hosts, Map<Entry, PlannedOutcome.Blocked> blockers
             }
         }
         // A member that is shutting down or catching up is found, but does not serve.
-        boolean begun = pending.stream().anyMatch(entry -> entry.reversal() != Entry.Reversal.NONE);
+        List<Interruption.Member> restarting = environment.calls().ledger().restartingMembers(pending::contains);
         List<Disruption.Target> restarted = pending.stream()
                 .flatMap(entry -> entry.interruptions().stream())
                 .filter(Interruption::ranBefore)
                 .map(Interruption::member)
-                .filter(member -> begun
+                .filter(member -> restarting.contains(member)
                         || affected.stream()
                                 .noneMatch(found -> found.member().identity().isSame(member)))
                 .<Disruption.Target>map(member -> new Disruption.Unit(member.unit()))
