@@ -33,7 +33,7 @@ public final class Rounds {
     public static <A extends Record, S> S observe(HostAccess host, Module<A, S> module, ModuleCall<A> call)
             throws Failure, InterruptedException {
         return switch (module.observe(call)) {
-            case ObservationMethod.Scripted<S>(var script, var reader) -> reader.read(host.run(script));
+            case ObservationMethod.Scripted<S> scripted -> scripted.at(host);
             case ObservationMethod.Direct<S>(var observer) -> observer.at(host);
             case ObservationMethod.Known<S>(S state) -> state;
         };

@@ -12,7 +12,11 @@ public sealed interface ObservationMethod<S> {
      * A script and a parser for its result. Preferred, because the engine can batch the scripts of
      * several tasks into one round trip.
      */
-    record Scripted<S>(Script script, Reader<S> reader) implements ObservationMethod<S> {}
+    record Scripted<S>(Script script, Reader<S> reader) implements ObservationMethod<S> {
+        public S at(HostAccess host) throws Failure, InterruptedException {
+            return reader.read(host.run(script), host);
+        }
+    }
 
     /**
      * An observation that needs more than one script, such as a query to a port through the host.
@@ -27,6 +31,11 @@ public sealed interface ObservationMethod<S> {
     interface Reader<S> {
         /** Throws if the result is unexpected, such as "permission denied". */
         S read(ScriptResult reply) throws Failure;
+
+        /** What the engine calls. Override it to query the host again if the result shows a transient state. */
+        default S read(ScriptResult reply, HostAccess host) throws Failure, InterruptedException {
+            return read(reply);
+        }
     }
 
     /** Observes a host using any number of round trips. */

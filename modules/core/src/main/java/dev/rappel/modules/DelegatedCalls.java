@@ -21,7 +21,7 @@ public final class DelegatedCalls {
         return switch (method) {
             case ObservationMethod.Known<S>(S state) -> state;
             case ObservationMethod.Direct<S>(var observer) -> observer.at(host);
-            case ObservationMethod.Scripted<S>(var script, var reader) -> reader.read(host.run(script));
+            case ObservationMethod.Scripted<S> scripted -> scripted.at(host);
         };
     }
 

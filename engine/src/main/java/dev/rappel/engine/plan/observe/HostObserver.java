@@ -18,8 +18,7 @@ public final class HostObserver {
         return switch (observation) {
             case ObservationMethod.Known<S>(S state) -> state;
             case ObservationMethod.Direct<S>(var observer) -> observer.at(host.get());
-            case ObservationMethod.Scripted<S>(var script, var reader) ->
-                reader.read(host.get().run(script));
+            case ObservationMethod.Scripted<S> scripted -> scripted.at(host.get());
         };
     }
 }

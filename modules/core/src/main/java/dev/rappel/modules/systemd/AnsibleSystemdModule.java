@@ -15,6 +15,7 @@ import dev.rappel.engine.value.Value;
 import dev.rappel.modules.Countdown;
 import dev.rappel.modules.ResultBuilder;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -38,7 +39,14 @@ public final class AnsibleSystemdModule implements UnitController<AnsibleSystemd
 
     @Override
     public ObservationMethod<AnsibleUnitState> observe(ModuleCall<AnsibleSystemdArguments> call) {
-        return AnsibleUnitState.observe(call.args());
+        AnsibleSystemdArguments args = call.args();
+        boolean leavesJobRunning = args.noBlock() && call.done().isPresent();
+        return new SettledUnitReader<>(
+                        AnsibleUnitState.observe(args),
+                        AnsibleUnitState::unit,
+                        args.state().filter(_ -> !leavesJobRunning),
+                        unit -> Collections.min(List.of(args.deadline(), UnitTimeouts.of(unit.properties()))))
+                .observation();
     }
 
     @Override

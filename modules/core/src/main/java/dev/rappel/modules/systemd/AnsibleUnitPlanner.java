@@ -86,10 +86,11 @@ final class AnsibleUnitPlanner {
         boolean running = state.isRunning();
         return switch (args.state().get()) {
             case STARTED -> running ? Optional.empty() : Optional.of(UnitAction.START);
-            case RESTARTED -> Optional.of(running ? UnitAction.RESTART : UnitAction.START);
+            case RESTARTED -> Optional.of(running || unit.startQueued() ? UnitAction.RESTART : UnitAction.START);
             case RELOADED -> Optional.of(running ? UnitAction.RELOAD : UnitAction.START);
             case STOPPED ->
-                !unit.alive() || (isDone(UnitAction.STOP) && (args.noBlock() || unit.onDemand()))
+                !(unit.alive() || unit.startQueued())
+                                || (isDone(UnitAction.STOP) && (args.noBlock() || unit.onDemand()))
                         ? Optional.empty()
                         : Optional.of(UnitAction.STOP);
         };

@@ -29,7 +29,7 @@ public record AnsibleUnitState(
     /** The property that is set if a generator creates the unit at the next daemon-reload. */
     private static final String GENERATED = "generated";
 
-    static ObservationMethod<AnsibleUnitState> observe(AnsibleSystemdArguments args) {
+    static ObservationMethod.Scripted<AnsibleUnitState> observe(AnsibleSystemdArguments args) {
         if (args.name().isEmpty()) {
             return new ObservationMethod.Scripted<>(
                     DaemonReload.query(),

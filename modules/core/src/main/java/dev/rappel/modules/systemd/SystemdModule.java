@@ -58,7 +58,13 @@ public final class SystemdModule implements UnitController<SystemdArguments, Uni
         Script script = new Script(
                         UnitQuery.OBSERVE, parameters, UnitChangePlanner.environment(call.args()), QUERY_TIMEOUT)
                 .withImpact(Script.Impact.NONE);
-        return new ObservationMethod.Scripted<>(script, reply -> UnitStateReader.read(unit(call), reply, call));
+        var query = new ObservationMethod.Scripted<>(script, reply -> UnitStateReader.read(unit(call), reply, call));
+        return new SettledUnitReader<>(
+                        query,
+                        unit -> unit,
+                        call.args().state(),
+                        unit -> UnitTimeouts.of(unit, call.args().deadline()))
+                .observation();
     }
 
     /**
@@ -190,7 +196,7 @@ public final class SystemdModule implements UnitController<SystemdArguments, Uni
     @Override
     public Duration settlingTime(UnitState state, ModuleCall<SystemdArguments> call) {
         return isStarted(call) && state.underWay()
-                ? call.args().deadline().orElseGet(() -> UnitTimeouts.of(state.properties()))
+                ? UnitTimeouts.of(state, call.args().deadline())
                 : Duration.ZERO;
     }
 

@@ -117,7 +117,8 @@ final class UnitChangePlanner {
             }
         }
         boolean outdated = args.wants(SystemdArguments.State.STARTED) && (state.differs() || dropIns);
-        boolean restart = (state.active() || state.starting()) && (forcesRestart || outdated);
+        boolean restart = ((state.active() || state.starting()) && (forcesRestart || outdated))
+                || (state.startQueued() && (forcesRestart || (outdated && dropIns)));
         if (restart && !state.get(SERVED).isEmpty()) {
             return new Change.Blocked<>(
                     "systemd cannot restart a socket while its service " + state.get(SERVED) + " is running",
@@ -135,7 +136,7 @@ final class UnitChangePlanner {
                     "journalctl -u " + state.unit() + " shows why",
                     Change.Lifted.BY_ACTS);
         }
-        boolean stops = args.wants(SystemdArguments.State.STOPPED) && state.alive();
+        boolean stops = args.wants(SystemdArguments.State.STOPPED) && (state.alive() || state.startQueued());
         if (stops
                 && state.onDemand()
                 && call.done().filter(UnitChangePlanner::stopped).isPresent()) {
@@ -224,16 +225,20 @@ final class UnitChangePlanner {
         return switch (verb) {
             case START ->
                 state.with("ActiveState", "active")
+                        .with("Job", "")
                         .with("NeedDaemonReload", "no")
                         .differs(false);
             case RESTART -> {
-                UnitState now = state.with("NeedDaemonReload", "no").differs(false);
+                UnitState now = after(state, UnitAction.START);
                 yield new UnitState(
                         now.unit(), now.properties(), false, now.hidden(), now.files(), now.dropIns(), true);
             }
             case RELOAD -> state;
             case STOP ->
-                state.with("ActiveState", "inactive").with("SubState", "dead").with("MainPID", "0");
+                state.with("ActiveState", "inactive")
+                        .with("SubState", "dead")
+                        .with("MainPID", "0")
+                        .with("Job", "");
             case ENABLE -> state.with("UnitFileState", "enabled");
             case DISABLE, UNMASK -> state.with("UnitFileState", "disabled");
             case MASK -> state.with("UnitFileState", "masked");

@@ -60,15 +60,19 @@ final class UnitRollback {
                                 unit,
                                 new Value.Text(invocationId(before)),
                                 new Value.Text(before.differs() ? "other" : "same"),
-                                new Value.Text(before.get("ActiveState"))),
+                                new Value.Text(wasStarting(before) ? "activating" : before.get("ActiveState"))),
                         UnitChangePlanner.environment(call.args()),
                         startTimeout(before, call.args().deadline())))
                 : UnitChangePlanner.run(UnitScripts.RELOAD);
         return new Undo.Steps(steps, List.of(then), cleanup);
     }
 
+    private static boolean wasStarting(UnitState before) {
+        return before.get("ActiveState").equals("activating") || before.startQueued();
+    }
+
     private static Duration startTimeout(UnitState before, Optional<Duration> deadline) {
-        Duration time = deadline.orElseGet(() -> UnitTimeouts.of(before.properties()));
+        Duration time = UnitTimeouts.of(before, deadline);
         return time.compareTo(MIN_START_TIMEOUT) < 0 ? MIN_START_TIMEOUT : time;
     }
 
@@ -78,7 +82,7 @@ final class UnitRollback {
      */
     private static String invocationId(UnitState before) {
         String id = before.get("InvocationID");
-        boolean ran = before.active() || before.get("ActiveState").equals("activating");
+        boolean ran = before.active() || wasStarting(before);
         return !ran ? "" : id.isEmpty() ? "unknown" : id;
     }
 }

@@ -190,6 +190,8 @@ final class UnitScripts {
             "# Brings a unit back to how it ran\n" + UnitQuery.COMMON + DEPENDENTS + """
                 systemctl daemon-reload || exit
                 load || exit
+                # A queued job is about to change the state, so it must be replaced.
+                case $state/$nl$say in *active/*"$nl"Job=[1-9]*) state=queued ;; esac
                 if [ -z "$2" ]; then
                   [ "$state" != inactive ] || exit 0
                   systemctl stop -- "$u" || exit

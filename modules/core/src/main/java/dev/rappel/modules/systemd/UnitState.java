@@ -126,7 +126,21 @@ public record UnitState(
 
     static boolean underWay(Map<String, String> properties) {
         return List.of("activating", "deactivating", "reloading").contains(properties.getOrDefault("ActiveState", ""))
-                || properties.getOrDefault("Job", "").matches("[1-9][0-9]*");
+                || hasJob(properties);
+    }
+
+    /** Whether the unit is shutting down, or is active with a job that waits for other units, as a restart does. */
+    boolean stopping() {
+        return get("ActiveState").equals("deactivating") || (get("ActiveState").equals("active") && hasJob(properties));
+    }
+
+    /** Whether the unit is down, and systemd will start it as soon as the units before it are up. */
+    boolean startQueued() {
+        return !alive() && hasJob(properties);
+    }
+
+    private static boolean hasJob(Map<String, String> properties) {
+        return properties.getOrDefault("Job", "").matches("[1-9][0-9]*");
     }
 
     boolean known() {

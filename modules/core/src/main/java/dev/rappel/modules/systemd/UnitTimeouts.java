@@ -2,6 +2,7 @@ package dev.rappel.modules.systemd;
 
 import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
 
 /** The stop and start timeouts that systemd applies to a unit. */
 final class UnitTimeouts {
@@ -15,6 +16,11 @@ final class UnitTimeouts {
     private static final Duration DEFAULT = Duration.ofSeconds(90);
 
     private UnitTimeouts() {}
+
+    /** Returns the task's deadline if it has one, and otherwise the unit's timeouts. */
+    static Duration of(UnitState unit, Optional<Duration> deadline) {
+        return deadline.orElseGet(() -> of(unit.properties()));
+    }
 
     /** Returns the sum of the unit's stop and start timeouts. */
     static Duration of(Map<String, String> properties) {

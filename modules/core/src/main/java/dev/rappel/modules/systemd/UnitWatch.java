@@ -60,7 +60,7 @@ final class UnitWatch {
     }
 
     /** Describes the unit's current state and the jobs it is waiting for. */
-    private static String describeState(Map<String, String> properties) {
+    static String describeState(Map<String, String> properties) {
         String state = properties.getOrDefault("ActiveState", "unknown");
         String busy = properties.getOrDefault("busy", "").strip();
         return busy.isEmpty()

@@ -203,6 +203,34 @@ class SystemdIT {
     }
 
     @Test
+    void a_restart_in_flight_is_awaited_and_not_taken_for_a_stop() throws Exception {
+        install("slowstop", PROGRAM, "ExecStop=/bin/sleep 2");
+        run(started("slowstop"));
+        out("systemctl --no-block restart slowstop");
+        settled(started("slowstop"));
+
+        out("systemctl --no-block stop slowstop");
+        assertThat(run(started("slowstop"))).containsExactly("CHANGE start");
+    }
+
+    @Test
+    void a_rollback_replaces_a_stop_that_is_still_queued() throws Exception {
+        install("queued", PROGRAM, "");
+        install("ahead", PROGRAM, "ExecStop=/bin/sleep 2\n[Unit]\nAfter=queued.service");
+        run(started("queued"));
+        run(started("ahead"));
+        var stop = ModuleCall.of(args("queued", SystemdArguments.State.STOPPED, Map.of(), List.of()));
+        UnitState before = Rounds.observe(root, module, stop);
+        Undo undo = module.undo(before, stop, (Change.Some<UnitState>) module.diff(before, stop));
+
+        out("systemctl --no-block stop ahead queued");
+        Rounds.undo(root, undo);
+        out("systemctl stop ahead");
+
+        settled(started("queued"));
+    }
+
+    @Test
     void a_program_that_is_replaced_by_rename_is_restarted_exactly_once() throws Exception {
         install("binary", PROGRAM, "");
         String swap = "cp /usr/bin/sleep \"$1.new\" && printf %s \"$2\" >> \"$1.new\" && mv \"$1.new\" \"$1\"";
