@@ -1,0 +1,130 @@
+package dev.rappel.modules.guards;
+
+import dev.rappel.engine.module.Disruption;
+import dev.rappel.engine.module.GuardSettings;
+import dev.rappel.engine.module.HostAccess;
+import dev.rappel.engine.module.MembersOnHost;
+import dev.rappel.engine.module.Script;
+import dev.rappel.engine.module.ScriptResult;
+import dev.rappel.engine.module.ServiceMember;
+import dev.rappel.engine.registry.DeclaredGuard;
+import dev.rappel.engine.registry.GuardReport;
+import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.value.Value;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** The service guard that one document of a guard file declares. */
+record FileGuard(GuardFile file) implements DeclaredGuard {
+
+    /** During a run, a probe may fail because another member is restarting. */
+    private static final int MAX_PROBE_ATTEMPTS = 3;
+
+    private static final List<Disruption.Target> WHOLE_HOST = List.of(new Disruption.WholeHost());
+
+    @Override
+    public String service() {
+        return file.service();
+    }
+
+    @Override
+    public String description() {
+        return file.document().description().strip();
+    }
+
+    @Override
+    public List<String> variables() {
+        return GuardVariables.names(file.document());
+    }
+
+    @Override
+    public List<String> secretVariables() {
+        return file.document().variables().entrySet().stream()
+                .filter(variable -> variable.getValue().secret())
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
+    @Override
+    public Script detection(String host, List<Disruption.Target> targets, GuardSettings settings) {
+        return ServerProcesses.script(file.document().process(), file.document().units(), targets);
+    }
+
+    @Override
+    public List<ServiceMember> affectedMembers(
+            HostAccess host, List<Disruption.Target> targets, GuardSettings settings, ScriptResult detected)
+            throws Failure, InterruptedException {
+        return List.copyOf(members(host, targets, settings, ServerProcesses.parse(service(), host.name(), detected)));
+    }
+
+    @Override
+    public MembersOnHost membersOn(HostAccess host, GuardSettings settings, ScriptResult detected)
+            throws Failure, InterruptedException {
+        ServerProcesses processes = ServerProcesses.parse(service(), host.name(), detected);
+        List<FileMember> members = members(host, WHOLE_HOST, settings, processes);
+        List<ServiceMember> serving = members.stream()
+                .filter(member -> member.found()
+                        .cluster()
+                        .map(view -> view.self().healthy())
+                        .orElse(true))
+                .map(ServiceMember.class::cast)
+                .toList();
+        return new MembersOnHost(
+                serving,
+                serving.size() < members.size()
+                        || (members.isEmpty() && !processes.down().isEmpty()));
+    }
+
+    private List<FileMember> members(
+            HostAccess host, List<Disruption.Target> targets, GuardSettings settings, ServerProcesses processes)
+            throws Failure, InterruptedException {
+        List<FileMember> members = new ArrayList<>();
+        for (String unit : processes.running()) {
+            if (ServerProcesses.isAffected(unit, targets, processes.affectedUnits())) {
+                MemberQuery query = new MemberQuery(new ServerQuery(file, settings, host), unit);
+                Sighting found = query.member(processes);
+                for (int i = 1;
+                        i < MAX_PROBE_ATTEMPTS && found instanceof Sighting.Unknown && !host.isPlanning();
+                        i++) {
+                    host.pause(MemberQuery.POLL_INTERVAL);
+                    found = query.member();
+                }
+                if (found instanceof Sighting.Clustered || found instanceof Sighting.Unknown) {
+                    members.add(
+                            new FileMember(file, settings, unit, found.cluster().map(ClusterView::id), found));
+                }
+            }
+        }
+        return members;
+    }
+
+    /** Journals nothing, but notes whether the host runs the service yet, in order to recognize a first installation. */
+    @Override
+    public Optional<Value.MapValue> checkpoint(HostAccess host, GuardSettings settings)
+            throws Failure, InterruptedException {
+        ServiceHistory.of(host, service())
+                .recordStart(
+                        host.name(),
+                        !new ServerQuery(file, settings, host)
+                                .processes()
+                                .running()
+                                .isEmpty());
+        return Optional.empty();
+    }
+
+    @Override
+    public Optional<ServiceMember> findMember(
+            HostAccess host, String unit, Optional<String> clusterId, GuardSettings settings) {
+        // Nothing is known to start a server that has no unit.
+        return ServerProcesses.isUnit(unit)
+                ? Optional.of(new FileMember(file, settings, unit, clusterId, new Sighting.Absent()))
+                : Optional.empty();
+    }
+
+    @Override
+    public List<GuardReport> inspect(HostAccess host, GuardSettings settings) throws Failure, InterruptedException {
+        return new GuardInspection(new ServerQuery(file, settings, host)).reports();
+    }
+}

@@ -1,0 +1,70 @@
+package dev.rappel.modules.guards;
+
+import dev.rappel.engine.value.Value;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.SequencedMap;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * A cluster as a probe has printed it.
+ *
+ * @param declaredSize the number of members that there should be; 0 if the probe has not said
+ * @param addresses those of members that the probe could not name
+ */
+record MemberList(
+        String cluster,
+        String self,
+        Value.MapValue out,
+        List<ListedMember> members,
+        int declaredSize,
+        List<String> addresses) {
+
+    int size() {
+        return Math.max(declaredSize, members.size());
+    }
+
+    boolean isComplete() {
+        return members.stream().filter(ListedMember::answers).count() == size();
+    }
+
+    ListedMember own() {
+        return members.stream()
+                .filter(member -> member.name().equals(self))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    /** Returns what may identify the members' hosts in the inventory. */
+    Set<String> hostNames() {
+        return Stream.concat(
+                        addresses.stream(),
+                        members.stream()
+                                .flatMap(member -> Stream.concat(Stream.of(member.name()), member.address().stream())))
+                .collect(Collectors.toSet());
+    }
+
+    /** Adds what another member says about itself, unless it has answered already. */
+    MemberList with(ListedMember peer) {
+        SequencedMap<String, ListedMember> byName = new LinkedHashMap<>();
+        members.forEach(member -> byName.put(member.name(), member));
+        byName.merge(peer.name(), peer, (listed, own) -> listed.answers() ? listed : own);
+        return new MemberList(cluster, self, out, List.copyOf(byName.values()), declaredSize, addresses);
+    }
+
+    MemberList seenFrom(String member) {
+        return new MemberList(cluster, member, out, members, declaredSize, addresses);
+    }
+
+    /** Adds a member that does not answer for each one that is missing from the declared size. */
+    MemberList withAbsent() {
+        List<ListedMember> all = new ArrayList<>(members);
+        for (int i = members.size(); i < declaredSize; i++) {
+            all.add(new ListedMember("(member " + (i + 1) + ")", new LinkedHashMap<>(), false));
+        }
+        return new MemberList(cluster, self, out, all, declaredSize, addresses);
+    }
+}

@@ -1,0 +1,119 @@
+package dev.rappel.modules.guards;
+
+import dev.rappel.engine.module.HostAccess;
+import dev.rappel.engine.module.Parallel;
+import dev.rappel.engine.text.Failure;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** Runs a guard file's probe on the hosts of a member's peers. A peer that cannot be queried is left out. */
+record PeerQuery(ServerQuery own, String unit) {
+
+    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
+    private static final int MAX_CONCURRENT = 16;
+
+    /** Adds the peers' own answers to a member's view, if the file asks for that. */
+    Sighting complete(Sighting sighting) throws InterruptedException {
+        if (!own.file().document().probePeers() || !(sighting instanceof Sighting.Clustered(ClusterView view))) {
+            return sighting;
+        }
+        MemberList list = view.list();
+        Set<String> queried = new HashSet<>();
+        for (List<String> stage : own.settings().likelyPeers(own.host().name(), list.hostNames())) {
+            if (!list.isComplete()) {
+                list = merge(list, viewsOn(stage.stream().filter(queried::add).toList()));
+            }
+        }
+        return assess(list);
+    }
+
+    /**
+     * Returns the cluster of a member that cannot be queried, as its peers see it. That needs one cluster among the
+     * likely peers, with exactly one member that none of their hosts runs.
+     */
+    Optional<ClusterView> borrowView() throws InterruptedException {
+        List<ClusterView> views = new ArrayList<>();
+        Set<String> queried = new HashSet<>();
+        for (List<String> stage : own.settings().likelyPeers(own.host().name(), Set.of())) {
+            views.addAll(viewsOn(stage.stream().filter(queried::add).toList()));
+            if (views.stream().map(ClusterView::id).distinct().count() == 1) {
+                MemberList list = merge(views.getFirst().list(), views);
+                Set<String> located =
+                        views.stream().map(view -> view.list().self()).collect(Collectors.toSet());
+                List<String> missing = list.withAbsent().members().stream()
+                        .map(ListedMember::name)
+                        .filter(name -> !located.contains(name))
+                        .toList();
+                if (missing.size() == 1) {
+                    return assess(list.seenFrom(missing.getFirst())).cluster();
+                }
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** Returns the cluster's members on the hosts that the play has yet to change. */
+    Set<String> pendingMembers(String cluster) throws InterruptedException {
+        HostAccess host = own.host();
+        List<String> pending = host.partitionHosts().stream()
+                .map(HostAccess::name)
+                .filter(host::isPending)
+                .limit(MAX_CONCURRENT)
+                .toList();
+        return viewsOn(pending).stream()
+                .filter(view -> view.id().equals(cluster))
+                .map(view -> view.list().self())
+                .collect(Collectors.toSet());
+    }
+
+    private static MemberList merge(MemberList list, List<ClusterView> peers) {
+        MemberList merged = list;
+        for (ClusterView peer : peers) {
+            if (peer.id().equals(list.cluster())) {
+                merged = merged.with(peer.self().listed());
+            }
+        }
+        return merged;
+    }
+
+    private Sighting assess(MemberList list) {
+        try {
+            return new Sighting.Clustered(ClusterView.of(own.file(), list));
+        } catch (Failure failure) {
+            return new Sighting.Unknown(failure);
+        }
+    }
+
+    private List<ClusterView> viewsOn(List<String> hosts) throws InterruptedException {
+        return new Parallel(MAX_CONCURRENT)
+                .each(hosts, this::viewsOn).stream().flatMap(List::stream).toList();
+    }
+
+    private List<ClusterView> viewsOn(String name) throws InterruptedException {
+        List<ClusterView> views = new ArrayList<>();
+        try {
+            ServerQuery query = own.on(connect(name));
+            ServerProcesses processes = query.processes();
+            for (String server : processes.running()) {
+                if (!(name.equals(own.host().name()) && server.equals(unit))) {
+                    query.probe(processes, server).sighting().cluster().ifPresent(views::add);
+                }
+            }
+        } catch (Failure unreachable) {
+            // Its members count as not answering.
+        }
+        return views;
+    }
+
+    private HostAccess connect(String name) throws Failure, InterruptedException {
+        Optional<HostAccess> inPlay = own.host().partitionHosts().stream()
+                .filter(host -> host.name().equals(name))
+                .findFirst();
+        return inPlay.isPresent() ? inPlay.get() : own.host().excludedHost(name, CONNECT_TIMEOUT);
+    }
+}

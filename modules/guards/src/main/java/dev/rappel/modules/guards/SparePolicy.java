@@ -1,0 +1,166 @@
+package dev.rappel.modules.guards;
+
+import dev.rappel.engine.expr.Expression;
+import dev.rappel.engine.module.Act;
+import dev.rappel.engine.module.GuardVerdict;
+import dev.rappel.engine.module.ModuleCall;
+import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.value.Value;
+import dev.rappel.modules.ResultBuilder;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+
+/**
+ * Decides whether a cluster can spare a member: the cases that are the same for every service, and then the file's
+ * rules. Performs no I/O.
+ *
+ * @param stopped the other members that will be down at the same time
+ * @param started the number of members that are down now, but will have been started
+ */
+record SparePolicy(ClusterView view, Set<String> stopped, int started, Phase phase) {
+
+    static final Act HANDOVER = Act.quiet(Act.Kind.CHANGE, "leader", "transfer leadership to another member");
+
+    private static final String OVERRIDE = "to accept an outage, set `allow_outage: true` on the play";
+
+    /** What is known about the cluster besides its present state. */
+    enum Phase {
+        /** It is expected to serve. */
+        SERVING,
+        /** It is down, and the run has not caused that. */
+        REPAIR,
+        /** The run has started all the members that it has so far. */
+        INSTALLATION
+    }
+
+    /** Returns the denial for a member whose state is unknown. */
+    static GuardVerdict.Denied unknown(String service, String host, Failure failure) {
+        String help = failure.help().isEmpty()
+                ? "check the guard's variables, and that the task has `become: true`"
+                : failure.help();
+        return new GuardVerdict.Denied(
+                GuardVerdict.Reason.UNKNOWN_STATE,
+                "the guard cannot query " + service + " on " + host + ": " + failure.getMessage(),
+                help + "; " + OVERRIDE,
+                ModuleCall.nothing());
+    }
+
+    /** @throws Failure if no member answers, or a condition cannot be evaluated */
+    GuardVerdict verdict() throws Failure {
+        if (view.isSilent()) {
+            throw Failure.of(Failure.Kind.FAILED, "no member answers");
+        }
+        if (view.others().isEmpty() && stopped.isEmpty()) {
+            return allow(service() + " has only one member, and is unavailable while that is down");
+        }
+        if (phase == Phase.INSTALLATION) {
+            return allow("this run has started " + service() + ", and not all members have joined yet");
+        }
+        if (phase == Phase.REPAIR) {
+            // No rule about the remaining members can hold, but the others still protect this one.
+            return brokenRule(rule -> !rule.names().contains("rest"))
+                    .map(this::refusal)
+                    .orElseGet(() ->
+                            allow("no member of " + service() + " is healthy; they are interrupted one at a time"));
+        }
+        if (view.isDown()) {
+            return deny(
+                    GuardVerdict.Reason.PEERS_UNHEALTHY,
+                    "no member of " + service() + " is healthy",
+                    "repair the cluster first");
+        }
+        Optional<String> broken = brokenRule(_ -> true);
+        boolean startsMissing = stopped.isEmpty()
+                && !missing().isEmpty()
+                && started >= missing().size();
+        if (broken.isPresent() && !startsMissing) {
+            return refusal(broken.get());
+        }
+        if (view.self().leader() && view.file().document().handover().isPresent()) {
+            return view.successors(stopped).isEmpty() && !startsMissing
+                    ? refusal("another member can take over the leadership")
+                    : new GuardVerdict.Denied(
+                            GuardVerdict.Reason.LEADER,
+                            view.self().name() + " is the leader of " + service(),
+                            "the handover did not succeed: see the service's log on that host",
+                            seen(),
+                            Optional.of(HANDOVER));
+        }
+        return broken.isPresent()
+                ? allow("the plan assumes that the members of " + service()
+                        + " that it starts become healthy; if not, the run stops")
+                : new GuardVerdict.Allowed(seen());
+    }
+
+    /** Returns the sentence of the first of these rules that does not hold. */
+    private Optional<String> brokenRule(Predicate<Expression> applies) throws Failure {
+        for (Map.Entry<String, Expression> rule : view.file().spare().entrySet()) {
+            if (applies.test(rule.getValue())
+                    && !view.holds(rule.getValue(), stopped).orElse(true)) {
+                return Optional.of(rule.getKey());
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** Returns the other members that are not healthy, apart from the stopped ones. */
+    private List<ClusterView.Member> missing() {
+        return view.others().stream()
+                .filter(member -> !member.healthy() && !stopped.contains(member.name()))
+                .toList();
+    }
+
+    private GuardVerdict refusal(String sentence) {
+        List<String> reasons = new ArrayList<>(List.of(service() + " requires that " + sentence));
+        missing().forEach(member -> reasons.add(member.problem()));
+        if (!stopped.isEmpty()) {
+            reasons.add("down at the same time: " + String.join(", ", new TreeSet<>(stopped)));
+            return deny(
+                    GuardVerdict.Reason.TOO_FEW_MEMBERS,
+                    String.join("; ", reasons),
+                    "start each member again in the play that stops it");
+        }
+        if (!missing().isEmpty()) {
+            return deny(GuardVerdict.Reason.PEERS_UNHEALTHY, String.join("; ", reasons), "repair those members first");
+        }
+        return view.members().size() == 2
+                ? deny(
+                        GuardVerdict.Reason.TOO_FEW_MEMBERS,
+                        reasons.getFirst() + "; the cluster has only two members",
+                        "add a member")
+                : deny(GuardVerdict.Reason.PRECONDITION, reasons.getFirst(), "correct that first");
+    }
+
+    private GuardVerdict allow(String warning) {
+        return new GuardVerdict.Allowed(seen(), true, List.of(warning));
+    }
+
+    private GuardVerdict deny(GuardVerdict.Reason reason, String why, String help) {
+        return new GuardVerdict.Denied(reason, why, help + "; " + OVERRIDE, seen());
+    }
+
+    private Value.MapValue seen() {
+        return new ResultBuilder()
+                .put("self", view.self().name())
+                .put("members", view.members().size())
+                .put("healthy", names(ClusterView.Member::healthy))
+                .put("leaders", names(ClusterView.Member::leader))
+                .fields();
+    }
+
+    private List<String> names(Predicate<ClusterView.Member> condition) {
+        return view.members().stream()
+                .filter(condition)
+                .map(ClusterView.Member::name)
+                .toList();
+    }
+
+    private String service() {
+        return view.file().service();
+    }
+}

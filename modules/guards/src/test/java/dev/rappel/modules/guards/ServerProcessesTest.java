@@ -1,0 +1,102 @@
+package dev.rappel.modules.guards;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.rappel.engine.module.Disruption;
+import dev.rappel.engine.module.ScriptResult;
+import dev.rappel.engine.registry.DeclaredGuard;
+import dev.rappel.engine.registry.GuardReport;
+import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.value.Value;
+import dev.rappel.testkit.LocalHost;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.SequencedMap;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+final class ServerProcessesTest {
+
+    private static ServerProcesses parse(String output) throws Failure {
+        return ServerProcesses.parse("ledger", "a", new ScriptResult(0, output, ""));
+    }
+
+    @Test
+    void forks_and_wrappers_are_not_servers() throws Exception {
+        assertThat(parse("""
+                        process 10 1 a.service sudo
+                        process 11 10 a.service java
+                        process 12 11 a.service java
+                        process 20 1 b.service my server
+                        """).pids())
+                .containsExactly(Map.entry("a.service", List.of("11")), Map.entry("b.service", List.of("20")));
+    }
+
+    @Test
+    void a_running_unit_without_a_matching_process_cannot_be_queried() throws Exception {
+        FakeCluster cluster = new FakeCluster("", "leader");
+        ServerProcesses processes = parse("unit Id=ledgerd.service ActiveState=active SubState=running\n");
+        ServerQuery query = new ServerQuery(((FileGuard) cluster.guard()).file(), cluster, cluster.host("a"));
+        assertThat(query.probe(processes, FakeCluster.UNIT).sighting()).isInstanceOf(Sighting.Unknown.class);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "ActiveState=failed Job=, true",
+        "ActiveState=inactive Job=41, false",
+        "ActiveState=activating SubState=auto-restart Job=, false",
+        "ActiveState=active SubState=exited ControlGroup= Job=, true",
+        "ActiveState=active SubState=exited ControlGroup=/system.slice/a.service Job=, false",
+        "'', false",
+    })
+    void a_unit_is_stopped_only_if_nothing_will_start_it(String properties, boolean stopped) {
+        assertThat(ServerProcesses.UnitState.parse(properties).isStopped()).isEqualTo(stopped);
+    }
+
+    @Test
+    void a_real_process_is_found_and_probed(@TempDir Path directory) throws Exception {
+        String argument = directory.resolve("ledgerd").toString();
+        String pattern = "^" + argument + "$";
+        LocalHost host = new LocalHost();
+        DeclaredGuard guard = FakeCluster.read(
+                FakeCluster.FILE
+                        .replace("^ledgerd$", pattern)
+                        .replace("units: [ledgerd.service]\n", "functions: 'line() { echo \"$1: $2\"; }'\n")
+                        .replace(
+                                "probe: query",
+                                "probe: line cluster \"$ledger_token\"; line self $PID; line member $PID; line role leader; line lag 0"));
+        FakeCluster settings = new FakeCluster("");
+        settings.variables.put("ledger_token", new Value.Text("$(exit) 'x'"));
+        SequencedMap<String, String> patterns = new TreeMap<>(Map.of("ledger", pattern, "other", pattern + "x"));
+        List<Disruption.Target> reboot = List.of(new Disruption.WholeHost());
+        assertThat(guard.inspect(host, settings)).isEmpty();
+        assertThat(ServiceSurvey.affected(reboot, host.run(ServiceSurvey.script(patterns, reboot))))
+                .isEmpty();
+
+        Process server = new ProcessBuilder("sh", "-c", "read -r line", argument).start();
+        try {
+            assertThat(guard.inspect(host, settings).getFirst().state())
+                    .isInstanceOfSatisfying(GuardReport.Clustered.class, state -> {
+                        assertThat(state.id()).isEqualTo("$(exit) 'x'");
+                        assertThat(state.self()).isEqualTo(Long.toString(server.pid()));
+                    });
+            ScriptResult survey = host.run(ServiceSurvey.script(patterns, reboot));
+            assertThat(ServiceSurvey.affected(reboot, survey)).containsExactly("ledger");
+            assertThat(ServiceSurvey.affected(List.of(new Disruption.Unit("other")), survey))
+                    .isEmpty();
+        } finally {
+            server.destroy();
+        }
+    }
+
+    @Test
+    void a_pattern_that_grep_rejects_is_an_error() throws Exception {
+        ScriptResult reply = new LocalHost().run(ServerProcesses.script("[[:nothing:]]", List.of(), List.of()));
+        assertThatThrownBy(() -> ServerProcesses.parse("ledger", "a", reply)).hasMessageContaining("cannot determine");
+    }
+}
