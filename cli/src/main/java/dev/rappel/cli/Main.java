@@ -15,6 +15,7 @@ import dev.rappel.cli.command.RunCommand;
 import dev.rappel.cli.command.RunStatusCommand;
 import dev.rappel.cli.command.SchemaCommand;
 import dev.rappel.cli.command.UndoCommand;
+import dev.rappel.cli.guards.GuardsCommand;
 import dev.rappel.cli.help.Examples;
 import dev.rappel.cli.help.HelpText;
 import dev.rappel.cli.lab.LabCommand;
@@ -53,7 +54,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
         addMethodSubcommands = false,
         description = {
             "Plans and applies playbooks over SSH.",
-            "Guards check recognized interruptions of etcd, Kubernetes API servers and Patroni, and interrupt one member at a time. Other services have no guard: use `serial`."
+            "Guards check recognized interruptions of etcd, Kubernetes API servers and Patroni, and interrupt one member at a time. Other services need a guard file: see `rappel guards`."
         },
         footer = {
             "Environment:",
@@ -80,6 +81,7 @@ public final class Main implements Callable<Integer>, SignalHandling.Source {
             ExecCommand.class,
             ExplainCommand.class,
             FactsCommand.class,
+            GuardsCommand.class,
             CommandLine.HelpCommand.class,
             CompletionCandidatesCommand.class,
             InventoryCommand.class,
@@ -99,7 +101,8 @@ public final class Main implements Callable<Integer>, SignalHandling.Source {
 
     private static final String[] VERSION = {"--version"};
 
-    private static final Set<String> CONNECTING = Set.of("exec", "facts", "plan", "rehearse", "resume", "run");
+    private static final Set<String> CONNECTING =
+            Set.of("exec", "facts", "guards", "plan", "rehearse", "resume", "run");
 
     @Spec
     private CommandSpec spec = CommandSpec.create();
@@ -182,7 +185,8 @@ public final class Main implements Callable<Integer>, SignalHandling.Source {
                 .toList();
         boolean all =
                 !Arrays.equals(args, VERSION) && (named.isEmpty() || named.contains(CommandLine.HelpCommand.class));
-        (all ? COMMANDS : named).forEach(commandLine::addSubcommand);
+        // picocli applies a model transformer only to a command that is created this way.
+        (all ? COMMANDS : named).forEach(command -> commandLine.addSubcommand(new CommandLine(command)));
         commandLine
                 .setParameterExceptionHandler((e, arguments) -> reportUsageError(e))
                 .setExecutionExceptionHandler((e, command, parsed) -> reportFailure(e, command.getErr()))

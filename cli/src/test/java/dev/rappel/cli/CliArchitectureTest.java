@@ -25,6 +25,7 @@ final class CliArchitectureTest {
                     "dev.rappel.cli",
                     "dev.rappel.cli.command",
                     "dev.rappel.cli.fleet",
+                    "dev.rappel.cli.guards",
                     "dev.rappel.cli.metrics",
                     "dev.rappel.cli.session",
                     "dev.rappel.cli.terminal")

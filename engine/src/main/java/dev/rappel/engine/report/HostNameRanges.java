@@ -9,13 +9,13 @@ import java.util.regex.Pattern;
 /**
  * Abbreviates consecutively numbered host names as inventory ranges, such as {@code web[01:20]}.
  */
-final class HostNameRanges {
+public final class HostNameRanges {
     private static final Pattern NUMBERED = Pattern.compile("(.*?)([0-9]+)([^0-9]*)");
     private static final int MIN_RANGE_SIZE = 4;
 
     private HostNameRanges() {}
 
-    static String brief(List<String> hosts) {
+    public static String brief(List<String> hosts) {
         List<String> parts = new ArrayList<>();
         int at = 0;
         while (at < hosts.size()) {

@@ -1,0 +1,9 @@
+/**
+ * The {@code guards} command: lists the guards, and shows what a guard file sees on the hosts.
+ *
+ * <p>Must not depend on any service's modules.
+ */
+@NullMarked
+package dev.rappel.cli.guards;
+
+import org.jspecify.annotations.NullMarked;
