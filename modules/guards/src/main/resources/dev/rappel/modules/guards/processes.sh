@@ -6,7 +6,8 @@
 print_processes() {
   printf '%s\n' "$1" | grep -qzEf - /dev/null
   [ $? -le 1 ] || return 2
-  for cmdline in $(printf '%s\n' "$1" | grep -lszEf - /proc/[0-9]*/cmdline); do
+  # shellcheck disable=SC2062 # these are the files; the pattern is on standard input
+  for cmdline in $(printf '%s\n' "$1" | grep -lszE -f - /proc/[0-9]*/cmdline); do
     pid=${cmdline#/proc/} pid=${pid%/*} name='' parent=''
     while read -r field value; do
       case $field in
