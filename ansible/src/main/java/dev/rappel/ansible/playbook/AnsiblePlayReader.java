@@ -4,6 +4,7 @@ import dev.rappel.ansible.task.Keywords;
 import dev.rappel.ansible.task.Nodes;
 import dev.rappel.ansible.task.Refusal;
 import dev.rappel.ansible.task.TaskContext;
+import dev.rappel.ansible.vars.AnsibleTaskScope;
 import dev.rappel.ansible.vars.Layer;
 import dev.rappel.ansible.vars.PlayVariables;
 import dev.rappel.ansible.vars.Templates;
@@ -15,9 +16,11 @@ import dev.rappel.engine.inventory.VariableLayers;
 import dev.rappel.engine.inventory.VariableOrigin;
 import dev.rappel.engine.inventory.pattern.HostPattern;
 import dev.rappel.engine.playbook.model.BecomeSettings;
+import dev.rappel.engine.playbook.model.EnabledGuards;
 import dev.rappel.engine.playbook.model.Play;
 import dev.rappel.engine.playbook.model.PlayNames;
 import dev.rappel.engine.playbook.model.Strategy;
+import dev.rappel.engine.playbook.model.TaskScope;
 import dev.rappel.engine.playbook.model.TaskSequence;
 import dev.rappel.engine.playbook.read.PlaybookContext;
 import dev.rappel.engine.text.DiagnosticCollector;
@@ -101,7 +104,8 @@ final class AnsiblePlayReader {
                 pattern.text(),
                 hosts.stream().map(Host::name).toList(),
                 connectionVariables(
-                        inventory.isPresent() ? Optional.of(settings.withLogin(inventory.get())) : inventory),
+                        inventory.isPresent() ? Optional.of(settings.withLogin(inventory.get())) : inventory,
+                        new AnsibleTaskScope(VariableStack.of(variables), List.of(), span)),
                 new BecomeSettings(Optional.empty(), Optional.empty()),
                 strategy,
                 Set.of(),
@@ -111,6 +115,7 @@ final class AnsiblePlayReader {
                 List.of(),
                 built.tasks(),
                 built.listeners(),
+                EnabledGuards.NONE,
                 span));
     }
 
@@ -233,12 +238,13 @@ final class AnsiblePlayReader {
     }
 
     /** Returns the variables from which the engine derives the connections to the play's hosts. */
-    private PlayNames connectionVariables(Optional<Inventory> inventory) {
+    private PlayNames connectionVariables(Optional<Inventory> inventory, TaskScope scope) {
         return PlayNames.untyped(
                 inventory,
                 VariableLayers.Layer.of(new VariableOrigin(VariableOrigin.Kind.PLAY, ""), definitions),
                 VariableLayers.Layer.of(
                         new VariableOrigin(VariableOrigin.Kind.EXTRA, ""),
-                        playbook.context().extra()));
+                        playbook.context().extra()),
+                scope);
     }
 }

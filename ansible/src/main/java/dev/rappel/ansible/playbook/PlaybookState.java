@@ -4,6 +4,7 @@ import dev.rappel.ansible.jinja.LocalFiles;
 import dev.rappel.ansible.vars.PlaybookVariables;
 import dev.rappel.engine.inventory.ConnectionVariables;
 import dev.rappel.engine.inventory.InventoryVariable;
+import dev.rappel.engine.playbook.model.EnabledGuards;
 import dev.rappel.engine.playbook.model.PlaybookErrorCode;
 import dev.rappel.engine.playbook.model.Task;
 import dev.rappel.engine.playbook.read.PlaybookContext;
@@ -64,6 +65,12 @@ final class PlaybookState {
     /** Warns about misspelled connection variables. */
     void checkSpelling(List<InventoryVariable> definitions) {
         definitions.forEach(variable -> ConnectionVariables.checkSpelling(variable, problems));
+    }
+
+    /** Checks the variables of a role, a block or a task. */
+    void checkLocal(List<InventoryVariable> definitions) {
+        checkSpelling(definitions);
+        EnabledGuards.findMisplaced(definitions).ifPresent(problems::add);
     }
 
     /** Whether {@code --tags} and {@code --skip-tags} select a task with these tags. */

@@ -85,8 +85,8 @@ record RoleLoader(RoleFinder finder, PlaybookState playbook, StaticValues static
         for (YamlNode dependency : Nodes.elements(meta, "dependencies")) {
             dependencies.add(load(dependency, place, Optional.of(role), chain));
         }
-        playbook.checkSpelling(YamlFiles.definitions(entry));
-        playbook.checkSpelling(YamlFiles.definitionsIn(params));
+        playbook.checkLocal(YamlFiles.definitions(entry));
+        playbook.checkLocal(YamlFiles.definitionsIn(params));
         Value identifying = UntypedDecoder.fromNode(Nodes.only(
                 entry, one -> Set.of("when", "tags", "vars").contains(one.key().text())));
         return new RoleUse(
@@ -119,7 +119,7 @@ record RoleLoader(RoleFinder finder, PlaybookState playbook, StaticValues static
         List<Layer> layers = new ArrayList<>();
         for (Path file : role.variableFiles(directory, name)) {
             layers.add(playbook.files().variables(file));
-            playbook.checkSpelling(playbook.files().definitions(file));
+            playbook.checkLocal(playbook.files().definitions(file));
         }
         if (layers.isEmpty() && !name.equals(RoleUse.EntryFiles.MAIN)) {
             throw new Refusal(YamlFiles.missing(role.path().resolve(directory) + "/" + name, span));

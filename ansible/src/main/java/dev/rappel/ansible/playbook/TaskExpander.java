@@ -127,7 +127,7 @@ final class TaskExpander {
 
     private void expand(YamlNode.Mapping node, Place outer) throws Refusal {
         Place place = outer.inside(node);
-        playbook.checkSpelling(YamlFiles.definitions(node));
+        playbook.checkLocal(YamlFiles.definitions(node));
         if (isBlock(node)) {
             attempt(place, Nodes.start(node), () -> expandBlock(node, place));
             return;

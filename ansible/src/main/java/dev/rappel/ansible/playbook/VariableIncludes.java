@@ -11,6 +11,8 @@ import dev.rappel.ansible.vars.HostScope;
 import dev.rappel.ansible.vars.Layer;
 import dev.rappel.ansible.vars.Templates;
 import dev.rappel.engine.inventory.VariableFile;
+import dev.rappel.engine.playbook.model.EnabledGuards;
+import dev.rappel.engine.text.Diagnostic;
 import dev.rappel.engine.text.DiagnosticCollector;
 import dev.rappel.engine.value.Value;
 import dev.rappel.engine.value.YamlNode;
@@ -99,7 +101,11 @@ record VariableIncludes(TaskExpander expander) {
                                 () -> new Refusal(YamlFiles.missing(String.join("` or `", names), Nodes.start(name))));
                 List<Path> files = isDirectory ? filesIn(found) : List.of(found);
                 for (Path file : files) {
-                    Layer _ = expander.playbook().files().variables(file);
+                    Optional<Diagnostic> misplaced = EnabledGuards.findMisplaced(
+                            expander.playbook().files().definitions(file));
+                    if (misplaced.isPresent()) {
+                        return new Binding.Failed(misplaced.get().related(name.span(), "loaded here"));
+                    }
                 }
                 return new Binding.Known(
                         new Value.Text(files.stream().map(Path::toString).collect(Collectors.joining(SEPARATOR))));

@@ -269,15 +269,30 @@ public final class HostScope implements NameBindings {
 
     @Override
     public Bound find(String name) {
+        return switch (setting(name).orElse(null)) {
+            case null -> new Absent();
+            case Binding.Known(Value value) -> new Known(value);
+            default -> new Unknown();
+        };
+    }
+
+    @Override
+    public Optional<Diagnostic> error(String name) {
+        return setting(name).orElse(null) instanceof Binding.Failed(Diagnostic error)
+                ? Optional.of(error)
+                : Optional.empty();
+    }
+
+    private Optional<Binding> setting(String name) {
         List<Layer> operators = new ArrayList<>(List.of(HostLayers.INVENTORY));
         operators.addAll(play().own());
         operators.add(play().playbook().extra());
         for (Layer layer : operators.reversed()) {
             Optional<Binding> found = layer.find(name, this);
             if (found.isPresent()) {
-                return found.get().force() instanceof Binding.Known(Value value) ? new Known(value) : new Unknown();
+                return found.map(Binding::force);
             }
         }
-        return new Absent();
+        return Optional.empty();
     }
 }

@@ -134,6 +134,9 @@ final class PlaybookLoader {
         });
         inMemory.ifPresent(source -> playbooks.add(reader.read(source, Path.of(source.name()))));
         inventory.ifPresent(i -> checkConnections(i, playbooks, request.extra(), problems));
+        if (playbooks.isEmpty()) {
+            inventory.ifPresent(reader::checkGuards);
+        }
         if (sources.isEmpty()) {
             warnIfInventoryMissing(problems);
         }

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -68,6 +69,8 @@ public final class Inventory {
      * may refer to it.
      */
     private volatile Value.@Nullable MapValue groupsValue;
+
+    private volatile @Nullable Map<String, List<String>> namesByAddress;
 
     Inventory(
             Members members,
@@ -171,6 +174,30 @@ public final class Inventory {
         return Optional.of(listedLocalhost()
                 .map(other -> new Host(name, other.declared(), other.groups()))
                 .orElseGet(() -> new Host(name, IMPLICIT_LOCALHOST, List.of())));
+    }
+
+    /** Returns the names of the hosts that have this name, or this address as their {@code ansible_host}. */
+    public List<String> hostsCalled(String nameOrAddress) {
+        Map<String, List<String>> known = namesByAddress;
+        if (known == null) {
+            known = new HashMap<>();
+            for (Host host : hosts()) {
+                if (vars(host).value("ansible_host").orElse(null) instanceof Value.Text(String address)) {
+                    known.computeIfAbsent(address, _ -> new ArrayList<>()).add(host.name());
+                }
+            }
+            namesByAddress = known;
+        }
+        return Stream.concat(
+                        Stream.of(nameOrAddress).filter(this::lists),
+                        known.getOrDefault(nameOrAddress, List.of()).stream())
+                .toList();
+    }
+
+    /** Whether any host has this variable. */
+    public boolean defines(String variable) {
+        return Stream.concat(hosts().stream(), sharedHosts().stream())
+                .anyMatch(host -> vars(host).find(variable).isPresent());
     }
 
     /** Whether an inventory source lists a host of this name. */

@@ -93,7 +93,8 @@ public interface HostAccess {
 
     /**
      * Connects to one of the {@link ModuleCall#excludedHosts} as the same user, for a module whose arguments implement
-     * {@link QueriesExcludedHosts}. That host is not locked and must only be read.
+     * {@link QueriesExcludedHosts}, or to one of a guard's {@link GuardSettings#likelyPeers}. That host is not locked
+     * and must only be read.
      *
      * @throws Failure if the host cannot be reached
      */

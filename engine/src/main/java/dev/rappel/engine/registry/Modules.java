@@ -55,12 +55,15 @@ public final class Modules {
     private final Supplier<SortedMap<String, AnsibleModule>> ansibleModules;
 
     private final List<Plugin> plugins;
+    private final GuardFiles guardFiles;
 
     private Modules(
             SortedMap<String, ModuleRegistration> byName,
             Supplier<List<ServiceGuard>> guards,
             Supplier<SortedMap<String, AnsibleModule>> ansibleModules,
-            List<Plugin> plugins) {
+            List<Plugin> plugins,
+            GuardFiles guardFiles) {
+        this.guardFiles = guardFiles;
         this.byName = Collections.unmodifiableSortedMap(byName);
         this.guards = guards;
         this.ansibleModules = ansibleModules;
@@ -70,7 +73,8 @@ public final class Modules {
     /** Every module and service guard on the class path. */
     public static Modules installed() {
         Modules found = from(ServiceLoader.load(ModuleSource.class));
-        return new Modules(found.byName, () -> InstalledGuards.ALL, found.ansibleModules, List.of());
+        return new Modules(
+                found.byName, () -> InstalledGuards.ALL, found.ansibleModules, List.of(), GuardFiles.installed());
     }
 
     /**
@@ -113,7 +117,8 @@ public final class Modules {
                 allModules,
                 () -> combined,
                 allAnsible.isEmpty() ? ansibleModules : () -> Collections.unmodifiableSortedMap(allAnsible),
-                added);
+                added,
+                guardFiles);
     }
 
     private static void claim(String what, boolean taken, Plugin plugin, Map<String, Path> owners) throws Failure {
@@ -160,9 +165,19 @@ public final class Modules {
     /** Returns the same modules with these service guards. */
     public Modules guardedBy(List<ServiceGuard> others) {
         List<ServiceGuard> copy = List.copyOf(others);
-        return new Modules(byName, () -> copy, ansibleModules, plugins);
+        return new Modules(byName, () -> copy, ansibleModules, plugins, guardFiles);
     }
 
+    /** Returns the same modules and guards with this format of guard files. */
+    public Modules with(GuardFileFormat format) {
+        return new Modules(byName, guards, ansibleModules, plugins, GuardFiles.of(format));
+    }
+
+    public GuardFiles guardFiles() {
+        return guardFiles;
+    }
+
+    /** Returns the guards that apply to every host without being enabled. */
     public List<ServiceGuard> guards() {
         return guards.get();
     }
@@ -199,7 +214,7 @@ public final class Modules {
                 origin.put(name, source.name());
             }
         }
-        return new Modules(found, List::of, () -> InstalledAnsibleModules.BY_NAME, List.of());
+        return new Modules(found, List::of, () -> InstalledAnsibleModules.BY_NAME, List.of(), GuardFiles.none());
     }
 
     /** Looks up a module by its name or an Ansible name such as {@code ansible.builtin.copy}. */

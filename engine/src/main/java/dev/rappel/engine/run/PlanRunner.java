@@ -84,7 +84,7 @@ public final class PlanRunner {
         this.log = new RunLog(events, settings.time(), settings.secrets(), machines);
         this.control = new RunControl(settings.with(prompt), events::emit);
         this.inputs = new TaskInputs(inventory, calls, new LearnedValues());
-        ClusterReservations reservations = new ClusterReservations(control, inventory, hosts);
+        ClusterReservations reservations = new ClusterReservations(control, hosts);
         RunHosts runHosts = new RunHosts(log, control, hosts, reservations::fence);
         this.runGuards = new RunGuards(log, control, inputs, runHosts, machines, reservations);
         this.approvals = new Approvals(log, control, inputs, runHosts, machines);

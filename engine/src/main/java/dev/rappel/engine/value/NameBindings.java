@@ -1,5 +1,6 @@
 package dev.rappel.engine.value;
 
+import dev.rappel.engine.text.Diagnostic;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -12,6 +13,11 @@ import java.util.Set;
 @FunctionalInterface
 public interface NameBindings {
     Bound find(String name);
+
+    /** Returns the error that leaves a variable {@link Unknown}; empty if it only waits for a task. */
+    default Optional<Diagnostic> error(String name) {
+        return Optional.empty();
+    }
 
     /** The state of a variable, which is known, unknown or undefined. */
     sealed interface Bound {}

@@ -11,8 +11,9 @@ import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.ScriptResult;
 import dev.rappel.engine.module.ServiceCluster;
-import dev.rappel.engine.module.ServiceGuard;
 import dev.rappel.engine.module.ServiceMember;
+import dev.rappel.engine.registry.DeclaredGuard;
+import dev.rappel.engine.registry.GuardReport;
 import dev.rappel.engine.text.Failure;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -23,6 +24,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Guards a service on {@link KeyValueHosts}. The key {@code member} names a host's cluster, {@code
@@ -30,7 +32,7 @@ import java.util.stream.Stream;
  * {@code twin} names the cluster of a second member on the host, in the unit {@code twin}. Both members require
  * every other unit. The key {@code primary} marks the twin as its cluster's leader, which needs a switchover.
  */
-final class MemoryGuard implements ServiceGuard {
+final class MemoryGuard implements DeclaredGuard {
     private static final Act TRANSFER = Act.quiet(Act.Kind.CHANGE, "leadership", "transfer");
 
     /** Every call but {@link #detection} and {@link #affectedMembers}, such as {@code h1 ACT}, in order. */
@@ -39,6 +41,7 @@ final class MemoryGuard implements ServiceGuard {
     final AtomicInteger searches = new AtomicInteger();
     private final KeyValueHosts hosts;
 
+    volatile @Nullable GuardSettings lastSettings;
     boolean survivesReload;
     ServiceCluster shared = ServiceCluster.UNSHARED;
 
@@ -57,7 +60,28 @@ final class MemoryGuard implements ServiceGuard {
     }
 
     @Override
+    public String description() {
+        return "";
+    }
+
+    @Override
+    public List<String> variables() {
+        return List.of("db_port", "db_key");
+    }
+
+    @Override
+    public List<String> secretVariables() {
+        return List.of("db_key");
+    }
+
+    @Override
+    public List<GuardReport> inspect(HostAccess host, GuardSettings settings) {
+        return List.of();
+    }
+
+    @Override
     public Script detection(String host, List<Disruption.Target> targets, GuardSettings settings) {
+        lastSettings = settings;
         return Script.of(":", Duration.ofMinutes(1));
     }
 

@@ -62,6 +62,7 @@ final class Trial {
 
     boolean rollsBack = true;
     Modules modules = KeepModule.ALL;
+    String inventoryText = INVENTORY;
 
     Runnable onPause = () -> {};
     volatile Duration jump = Duration.ZERO;
@@ -114,7 +115,7 @@ final class Trial {
 
     Event.RunEnded run(String playbook) throws Failure, InterruptedException {
         DiagnosticCollector problems = new DiagnosticCollector();
-        Inventory inventory = InventoryReader.read(new SourceText("hosts.ini", INVENTORY), problems);
+        Inventory inventory = InventoryReader.read(new SourceText("hosts.ini", inventoryText), problems);
         Playbook read = new PlaybookReader(PlaybookContext.of(modules).with(inventory), problems)
                 .read(new SourceText("p.yml", playbook), Path.of("p.yml"));
         assertThat(problems.hasErrors()).as("%s", problems.sorted()).isFalse();

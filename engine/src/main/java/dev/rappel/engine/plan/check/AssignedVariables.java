@@ -1,6 +1,5 @@
 package dev.rappel.engine.plan.check;
 
-import dev.rappel.engine.playbook.model.BlockSection;
 import dev.rappel.engine.playbook.model.Play;
 import dev.rappel.engine.playbook.model.Task;
 import dev.rappel.engine.value.NameBindings;
@@ -22,13 +21,8 @@ final class AssignedVariables {
     /** Adds the variables that a play's tasks set. */
     void addPlay(Play play) {
         for (Task task : play.tasks()) {
-            Set<String> names = new HashSet<>(task.assignedNames());
-            task.register().ifPresent(names::add);
-            if (task.isRescue()) {
-                names.addAll(BlockSection.FAILURE_VARIABLES);
-            }
-            task.includes().forEach(include -> include.notification().ifPresent(n -> names.add(n.variable())));
-            names.forEach(n -> hosts.computeIfAbsent(n, _ -> new HashSet<>()).addAll(play.hosts()));
+            task.runtimeNames()
+                    .forEach(n -> hosts.computeIfAbsent(n, _ -> new HashSet<>()).addAll(play.hosts()));
             if (task.results().delegateFacts()) {
                 delegated.addAll(task.assignedNames());
             }

@@ -58,10 +58,9 @@ public final class LockstepReview {
         Map<String, List<PlannedStep>> byTarget = byTarget(steps);
         Map<String, List<PlannedStep>> byHost = steps.stream().collect(Collectors.groupingBy(PlannedStep::host));
         DowntimeFinder downtimes = new DowntimeFinder(plan, finder, access);
-        UnguardedInterruptions unguarded =
-                new UnguardedInterruptions(finder.calls().modules());
+        UnguardedInterruptions unguarded = new UnguardedInterruptions(finder);
         RolledOutageCheck rolled = new RolledOutageCheck(
-                finder.calls(),
+                finder,
                 access,
                 host -> byTarget.getOrDefault(host, List.of()),
                 host -> pending.getOrDefault(host, List.of()));

@@ -6,7 +6,7 @@ import dev.rappel.engine.module.MemberData;
 import dev.rappel.engine.module.ServiceGuard;
 import dev.rappel.engine.plan.PlannedOutcome;
 import dev.rappel.engine.plan.observe.AffectedMember;
-import dev.rappel.engine.plan.resolve.CallResolver;
+import dev.rappel.engine.plan.observe.MemberFinder;
 import dev.rappel.engine.text.Failure;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -25,7 +25,7 @@ import java.util.stream.Stream;
  * blocked: the first member would lose its data and could not join the others, which still run.
  */
 final class RolledOutageCheck {
-    private final CallResolver calls;
+    private final MemberFinder finder;
     private final DisruptionPlanner.Access access;
     private final Function<String, List<PlannedStep>> steps;
     private final Function<String, List<PlannedStep>> earlierPlays;
@@ -39,11 +39,11 @@ final class RolledOutageCheck {
      * @param earlierPlays returns the steps of earlier plays that no service on a host has picked up yet
      */
     RolledOutageCheck(
-            CallResolver calls,
+            MemberFinder finder,
             DisruptionPlanner.Access access,
             Function<String, List<PlannedStep>> steps,
             Function<String, List<PlannedStep>> earlierPlays) {
-        this.calls = calls;
+        this.finder = finder;
         this.access = access;
         this.steps = steps;
         this.earlierPlays = earlierPlays;
@@ -84,7 +84,7 @@ final class RolledOutageCheck {
         AffectedMember member = downtime.member().orElseThrow();
         List<PlannedStep> own = ownWork(downtime, cluster);
         List<PlannedStep> work = Stream.concat(earlierPlays.apply(member.host()).stream(), own.stream())
-                .map(step -> step.ignoringConditions(calls))
+                .map(step -> step.ignoringConditions(finder.calls()))
                 .toList();
         Optional<MemberData> data = describeData(member);
         if (data.isEmpty()) {
@@ -123,14 +123,13 @@ final class RolledOutageCheck {
     }
 
     private Optional<MemberData> describeData(AffectedMember member) throws Failure, InterruptedException {
-        for (ServiceGuard guard : calls.modules().guards()) {
-            if (guard.service().equals(member.service())) {
-                return guard.describeData(
-                        access.to(member.host(), member.privileges()),
-                        member.member().unit());
-            }
-        }
-        return Optional.empty();
+        Optional<ServiceGuard> guard = finder.guardOf(member);
+        return guard.isEmpty()
+                ? Optional.empty()
+                : guard.get()
+                        .describeData(
+                                access.to(member.host(), member.privileges()),
+                                member.member().unit());
     }
 
     private static PlannedOutcome.Blocked blocked(Downtime downtime, PlannedStep work, MemberData.Reset reset) {

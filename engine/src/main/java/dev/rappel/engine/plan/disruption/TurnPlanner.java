@@ -3,7 +3,6 @@ package dev.rappel.engine.plan.disruption;
 import dev.rappel.engine.ledger.Interruption;
 import dev.rappel.engine.module.GuardVerdict;
 import dev.rappel.engine.module.Parallel;
-import dev.rappel.engine.module.ServiceGuard;
 import dev.rappel.engine.plan.CommandTurns;
 import dev.rappel.engine.plan.observe.CommandRules;
 import dev.rappel.engine.plan.observe.MemberFinder;
@@ -56,10 +55,7 @@ public final class TurnPlanner {
         }
         List<HostCommands> hosts =
                 parallel.each(byTarget(finder, commands, order), own -> HostCommands.plan(finder, own, access));
-        List<String> services = finder.calls().modules().guards().stream()
-                .map(ServiceGuard::service)
-                .distinct()
-                .toList();
+        List<String> services = finder.services();
         services.stream().filter(service -> !down(service, hosts).isEmpty()).forEach(underRepair::add);
 
         List<HostCommands.Serving> members = new ArrayList<>();

@@ -1,6 +1,7 @@
 package dev.rappel.engine.plan.disruption;
 
 import dev.rappel.engine.module.Disruption;
+import dev.rappel.engine.plan.observe.MemberFinder;
 import dev.rappel.engine.registry.Modules;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -15,11 +16,11 @@ final class UnguardedInterruptions {
     private static final int MAX_NAMES = 5;
 
     private final SequencedSet<String> targets = new LinkedHashSet<>();
-    private final Modules modules;
+    private final MemberFinder finder;
     private int mostHosts;
 
-    UnguardedInterruptions(Modules modules) {
-        this.modules = modules;
+    UnguardedInterruptions(MemberFinder finder) {
+        this.finder = finder;
     }
 
     /** Adds the downtimes of one batch. */
@@ -44,9 +45,10 @@ final class UnguardedInterruptions {
      * unit is named after a guard, or a bundled module is in a service's namespace and has its own preconditions.
      */
     private boolean isKnown(Downtime downtime) {
+        Modules modules = finder.calls().modules();
         String module = downtime.begin().evaluation().task().module().name();
         return (module.contains(".") && modules.findAnsible(module).isEmpty() && !modules.isFromPlugin(module))
-                || modules.guards().stream()
+                || finder.guardsOn(downtime.begin().on()).stream()
                         .anyMatch(guard -> downtime.target().equals(new Disruption.Unit(guard.service() + ".service")));
     }
 

@@ -43,7 +43,7 @@ public record CommandRules(MemberFinder finder, Task task, String on, RunAs priv
     /** Whether a rule may apply on a host. The implicit localhost is no member's host, whatever containers it runs. */
     public static boolean appliesOn(MemberFinder finder, String host) {
         return !finder.play().allowOutage()
-                && !finder.calls().modules().guards().isEmpty()
+                && !finder.guardsOn(host).isEmpty()
                 && finder.play()
                         .names()
                         .host(host)
@@ -78,7 +78,7 @@ public record CommandRules(MemberFinder finder, Task task, String on, RunAs priv
     }
 
     public HostSurvey survey(HostAccess host) throws Failure, InterruptedException {
-        return HostSurvey.take(finder.calls().modules().guards(), host, privileges, settings());
+        return HostSurvey.take(finder.guardsOn(on), host, privileges, settings());
     }
 
     /** Applies the rules on a host that has members. */

@@ -31,6 +31,11 @@ public class HostAccessWithPeers implements HostAccess {
         this.peers = peers;
     }
 
+    /** Returns access to a host that is a partition by itself, and that can reach all others as excluded hosts. */
+    public static HostAccess alone(HostAccess host, Hosts hosts, RunAs privileges) {
+        return new HostAccessWithPeers(host, () -> partitionHosts(hosts, List.of(host.name()), privileges));
+    }
+
     /** Returns access to each host of a partition, each with the same peers. */
     public static List<HostAccess> partitionHosts(Hosts hosts, List<String> names, RunAs privileges) {
         return names.stream()

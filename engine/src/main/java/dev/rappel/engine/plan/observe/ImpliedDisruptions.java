@@ -6,7 +6,6 @@ import dev.rappel.engine.module.Disruption;
 import dev.rappel.engine.module.ServiceGuard;
 import dev.rappel.engine.module.Step;
 import dev.rappel.engine.module.Undo;
-import dev.rappel.engine.registry.Modules;
 import dev.rappel.engine.text.Failure;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,7 +16,7 @@ public final class ImpliedDisruptions {
     private ImpliedDisruptions() {}
 
     /** Returns the change with the effects that the guards add to its acts. */
-    public static <S> Change<S> addTo(Change<S> change, Modules modules, HostObserver.Host host)
+    public static <S> Change<S> addTo(Change<S> change, List<ServiceGuard> guards, HostObserver.Host host)
             throws Failure, InterruptedException {
         if (!(change instanceof Change.Some<S> some)) {
             return change;
@@ -25,7 +24,7 @@ public final class ImpliedDisruptions {
         List<Act> acts = new ArrayList<>();
         for (Act declared : some.acts()) {
             Act act = declared;
-            for (ServiceGuard guard : act.kind().changes() ? modules.guards() : List.<ServiceGuard>of()) {
+            for (ServiceGuard guard : act.kind().changes() ? guards : List.<ServiceGuard>of()) {
                 act = HostObserver.at(host, guard.withImpliedEffects(act));
             }
             acts.add(act);

@@ -18,6 +18,7 @@ import dev.rappel.engine.plan.resolve.LearnedValues;
 import dev.rappel.engine.playbook.model.Play;
 import dev.rappel.engine.playbook.model.Task;
 import dev.rappel.engine.playbook.model.TaskScope;
+import dev.rappel.engine.text.Diagnostic;
 import dev.rappel.engine.text.DiagnosticCollector;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.NameBindings;
@@ -31,8 +32,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** Queries every service guard for the members that a disruption in a play takes down. */
 public record MemberFinder(CallResolver calls, Play play, LearnedValues values) {
@@ -64,6 +67,38 @@ public record MemberFinder(CallResolver calls, Play play, LearnedValues values) 
                 settings);
     }
 
+    public List<ServiceGuard> guardsOn(String host) {
+        return calls.guards(play, host);
+    }
+
+    /** Returns the services that are guarded on any host of the play. */
+    public List<String> services() {
+        return Stream.concat(calls.modules().guards().stream(), play.guards().all().stream())
+                .map(ServiceGuard::service)
+                .distinct()
+                .toList();
+    }
+
+    /** Returns the guard that has found a member. */
+    public Optional<ServiceGuard> guardOf(AffectedMember member) {
+        return guardsOn(member.host()).stream()
+                .filter(guard -> guard.service().equals(member.service()))
+                .findFirst();
+    }
+
+    /** Returns the members of a member's cluster on a host, which need not have that guard enabled itself. */
+    List<AffectedMember> peersOn(HostAccess host, AffectedMember member) throws Failure, InterruptedException {
+        return find(
+                        guardOf(member).stream().toList(),
+                        List.of(new Disruption.WholeHost()),
+                        host,
+                        member.privileges(),
+                        settings())
+                .stream()
+                .filter(other -> other.cluster().equals(member.cluster()))
+                .toList();
+    }
+
     /** Returns the settings that a task's variables give. */
     public GuardSettings settings(Task task) {
         return new Settings(task.scope(), _ -> Optional.empty());
@@ -88,11 +123,11 @@ public record MemberFinder(CallResolver calls, Play play, LearnedValues values) 
             List<Disruption.Target> targets, boolean reload, HostAccess host, RunAs privileges, GuardSettings settings)
             throws Failure, InterruptedException {
         if (!targets.isEmpty()) {
-            for (ServiceGuard guard : calls.modules().guards()) {
+            for (ServiceGuard guard : guardsOn(host.name())) {
                 guard.requireDataSurvives(host, targets, settings);
             }
         }
-        List<ServiceGuard> guards = calls.modules().guards().stream()
+        List<ServiceGuard> guards = guardsOn(host.name()).stream()
                 .filter(guard -> !(reload && guard.survivesReload()))
                 .toList();
         return find(guards, targets, host, privileges, settings);
@@ -102,7 +137,7 @@ public record MemberFinder(CallResolver calls, Play play, LearnedValues values) 
     public Optional<AffectedMember> recall(Interruption interruption, HostAccess host, GuardSettings settings)
             throws Failure, InterruptedException {
         Interruption.Member member = interruption.member();
-        List<ServiceGuard> guards = calls.modules().guards().stream()
+        List<ServiceGuard> guards = guardsOn(host.name()).stream()
                 .filter(guard -> guard.service().equals(member.service()))
                 .toList();
         for (ServiceGuard guard : guards) {
@@ -120,7 +155,7 @@ public record MemberFinder(CallResolver calls, Play play, LearnedValues values) 
     /** Returns what each guard needs to judge a later rollback to the host's present state, by service. */
     public Value.MapValue checkpoint(HostAccess host, GuardSettings settings) throws InterruptedException {
         SequencedMap<String, Value> byService = new LinkedHashMap<>();
-        for (ServiceGuard guard : calls.modules().guards()) {
+        for (ServiceGuard guard : guardsOn(host.name())) {
             try {
                 guard.checkpoint(host, settings).ifPresent(value -> byService.put(guard.service(), value));
             } catch (Failure unknown) {
@@ -133,7 +168,7 @@ public record MemberFinder(CallResolver calls, Play play, LearnedValues values) 
     /** Returns the first guard's reason not to return to a {@link #checkpoint}. */
     public Optional<GuardVerdict.Denied> refusalToRevert(
             Value.MapValue checkpoint, HostAccess host, GuardSettings settings) throws Failure, InterruptedException {
-        for (ServiceGuard guard : calls.modules().guards()) {
+        for (ServiceGuard guard : guardsOn(host.name())) {
             if (checkpoint.fields().get(guard.service()) instanceof Value.MapValue own
                     && guard.canRevertTo(host, own, settings) instanceof GuardVerdict.Denied denied) {
                 return Optional.of(denied);
@@ -146,7 +181,7 @@ public record MemberFinder(CallResolver calls, Play play, LearnedValues values) 
     public List<AffectedMember> allOn(HostAccess host, RunAs privileges, Predicate<String> services)
             throws Failure, InterruptedException {
         return find(
-                calls.modules().guards().stream()
+                guardsOn(host.name()).stream()
                         .filter(guard -> services.test(guard.service()))
                         .toList(),
                 List.of(new Disruption.WholeHost()),
@@ -157,7 +192,7 @@ public record MemberFinder(CallResolver calls, Play play, LearnedValues values) 
 
     /** Returns the settings that the play's variables give, outside any task. */
     public GuardSettings settings() {
-        return new Settings(play.names().scopeWith(List.of()), _ -> Optional.empty());
+        return new Settings(play.names().playScope(), _ -> Optional.empty());
     }
 
     /** Refuses an act that interrupts these members at a time that the guards cannot control. */
@@ -222,9 +257,47 @@ public record MemberFinder(CallResolver calls, Play play, LearnedValues values) 
         }
 
         @Override
+        public Optional<Value> variable(String name, String host, boolean secret) throws Failure {
+            NameBindings names = bindings(scope, host);
+            if (names.find(name) instanceof NameBindings.Unknown
+                    && !play.hosts().contains(host)) {
+                // The play's templates are compiled against the variables of its own hosts.
+                names = bindings(
+                        play.names().with(play.names().host(host).orElseThrow()).playScope(), host);
+            }
+            return switch (names.find(name)) {
+                case NameBindings.Absent _ -> Optional.empty();
+                case NameBindings.Known(Value value) -> {
+                    if (secret) {
+                        SecretTexts.maskAll(value, calls.secrets()::add);
+                    }
+                    yield Optional.of(value);
+                }
+                case NameBindings.Unknown _ ->
+                    throw Failure.of(Failure.Kind.INVALID, "cannot evaluate `" + name + "` for " + host)
+                            .why(names.error(name)
+                                    .map(Diagnostic::title)
+                                    .orElse("it depends on a fact or a result that is not known at this point"))
+                            .help("give it a value that the inventory alone determines");
+            };
+        }
+
+        @Override
+        public List<List<String>> likelyPeers(String host, Set<String> names) {
+            return LikelyPeers.of(MemberFinder.this, host, names).stream()
+                    .map(stage ->
+                            stage.stream().filter(peer -> !peer.equals(host)).toList())
+                    .filter(stage -> !stage.isEmpty())
+                    .toList();
+        }
+
+        private NameBindings bindings(TaskScope in, String host) {
+            return in.bindings(play.names().host(host).orElseThrow(), values.bindings(host), calls.secrets());
+        }
+
+        @Override
         public <R extends Record> R fromVariables(Class<R> type, String host) throws Failure {
-            NameBindings names =
-                    scope.bindings(play.names().host(host).orElseThrow(), values.bindings(host), calls.secrets());
+            NameBindings names = bindings(scope, host);
             RecordSchema<R> schema = RecordSchema.of(type);
             SequencedMap<String, Value> given = new LinkedHashMap<>();
             List<String> variables = new ArrayList<>();

@@ -6,6 +6,7 @@ import dev.rappel.engine.module.Change;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.Module;
 import dev.rappel.engine.module.ObservationMethod;
+import dev.rappel.engine.module.ServiceGuard;
 import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.plan.PlannedOutcome;
 import dev.rappel.engine.plan.observe.HostObserver;
@@ -16,7 +17,6 @@ import dev.rappel.engine.plan.resolve.RegisteredResultBuilder;
 import dev.rappel.engine.plan.resolve.ResultJudge;
 import dev.rappel.engine.plan.resolve.Resumption;
 import dev.rappel.engine.playbook.model.Task;
-import dev.rappel.engine.registry.Modules;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
 import java.util.ArrayList;
@@ -103,7 +103,7 @@ record PlannedCallResult(
             CallResolution.Ready<A, S> ready,
             ResultJudge judge,
             HostObserver.Host host,
-            Modules modules,
+            List<ServiceGuard> guards,
             Before planned,
             boolean elsewhere)
             throws Failure, InterruptedException {
@@ -133,7 +133,7 @@ record PlannedCallResult(
             }
             ObservationMethod<S> observation = module.observe(ready.call());
             state = module.predict(HostObserver.at(host, observation), ready.call(), here);
-            change = ImpliedDisruptions.addTo(ready.withHiddenContent(module.diff(state, ready.call())), modules, host);
+            change = ImpliedDisruptions.addTo(ready.withHiddenContent(module.diff(state, ready.call())), guards, host);
             if (observation instanceof ObservationMethod.Known
                     && change instanceof Change.Some<S> some
                     && changes(some.acts())) {

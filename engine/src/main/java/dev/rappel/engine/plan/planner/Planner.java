@@ -131,8 +131,7 @@ public final class Planner {
         this.lockstep = new LockstepReview(parallel);
         this.machines = new Machines(hosts, parallel, unreachable);
         this.allowances = new AllowancePlanner(machines::of);
-        this.disruptions =
-                new DisruptionPlanner(parallel, new ReservationOutlook(new MemberHosts(inventory, hosts), hosts));
+        this.disruptions = new DisruptionPlanner(parallel, new ReservationOutlook(new MemberHosts(hosts), hosts));
         this.turns = new TurnPlanner(parallel);
     }
 
@@ -581,7 +580,7 @@ public final class Planner {
                 ready,
                 new ResultJudge(evaluation),
                 on,
-                calls.modules(),
+                calls.guards(evaluation.play(), ready.on()),
                 before,
                 task.runOnce() || !ready.on().equals(host.name()));
         if (call.outcome() instanceof PlannedOutcome.Acts(var acts, var _, var _)) {

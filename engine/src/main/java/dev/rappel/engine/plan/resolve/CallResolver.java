@@ -11,6 +11,7 @@ import dev.rappel.engine.ledger.Place;
 import dev.rappel.engine.module.Module;
 import dev.rappel.engine.module.ModuleSpec;
 import dev.rappel.engine.module.ServiceClient;
+import dev.rappel.engine.module.ServiceGuard;
 import dev.rappel.engine.plan.PlannedOutcome;
 import dev.rappel.engine.plan.PlayPlan;
 import dev.rappel.engine.playbook.model.BecomeSettings;
@@ -43,6 +44,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Resolves tasks into module calls without contacting any host. Thread-safe. */
 public final class CallResolver {
@@ -237,6 +239,12 @@ public final class CallResolver {
     /** The modules and service guards that tasks are resolved against. */
     public Modules modules() {
         return modules;
+    }
+
+    /** Returns the guards that apply to a host in a play: those that always do, and the enabled files. */
+    public List<ServiceGuard> guards(Play play, String host) {
+        return Stream.<ServiceGuard>concat(modules.guards().stream(), play.guards().on(host).stream())
+                .toList();
     }
 
     /** The registry of values to mask. */

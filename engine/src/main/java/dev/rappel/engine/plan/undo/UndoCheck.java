@@ -1,6 +1,7 @@
 package dev.rappel.engine.plan.undo;
 
 import dev.rappel.engine.host.Hosts;
+import dev.rappel.engine.host.RunAs;
 import dev.rappel.engine.inventory.Inventory;
 import dev.rappel.engine.ledger.Entry;
 import dev.rappel.engine.ledger.Interruption;
@@ -14,6 +15,7 @@ import dev.rappel.engine.module.ServiceMember;
 import dev.rappel.engine.plan.GuardedCluster;
 import dev.rappel.engine.plan.PlannedOutcome;
 import dev.rappel.engine.plan.observe.AffectedMember;
+import dev.rappel.engine.plan.observe.HostAccessWithPeers;
 import dev.rappel.engine.plan.observe.MemberFinder;
 import dev.rappel.engine.plan.resolve.CallResolution;
 import dev.rappel.engine.plan.resolve.CallResolver;
@@ -40,7 +42,8 @@ record UndoCheck(List<String> hosts, Map<Entry, PlannedOutcome.Blocked> blockers
     /** What is needed to query the hosts. */
     record Environment(List<Play> plays, Inventory inventory, CallResolver calls, Hosts hosts, LearnedValues values) {
         HostAccess access(Entry entry) throws Failure, InterruptedException {
-            return hosts.to(entry.on(), entry.invocation().user());
+            RunAs user = entry.invocation().user();
+            return HostAccessWithPeers.alone(hosts.to(entry.on(), user), hosts, user);
         }
 
         Optional<CallResolution.Ready<?, ?>> call(Entry entry) {

@@ -3,6 +3,7 @@ package dev.rappel.engine.playbook.model;
 import dev.rappel.engine.inventory.InventoryVariable;
 import dev.rappel.engine.inventory.VariableLayers;
 import dev.rappel.engine.inventory.VariableOrigin;
+import dev.rappel.engine.text.Diagnostic;
 import dev.rappel.engine.text.SecretSink;
 import dev.rappel.engine.value.EvaluationResult;
 import dev.rappel.engine.value.NameBindings;
@@ -26,6 +27,7 @@ final class HostBindings implements NameBindings {
     private final TemplatedVariables definitions;
     private final SecretSink mask;
     private final Map<String, Bound> cache = new HashMap<>();
+    private final Map<String, Diagnostic> errors = new HashMap<>();
     private final Set<String> resolving = new HashSet<>();
 
     HostBindings(
@@ -57,6 +59,18 @@ final class HostBindings implements NameBindings {
         resolving.remove(name);
         cache.put(name, answer);
         return answer;
+    }
+
+    @Override
+    public Optional<Diagnostic> error(String name) {
+        if (!(find(name) instanceof Unknown)) {
+            return Optional.empty();
+        }
+        return Optional.ofNullable(errors.get(name))
+                .or(() -> vars.with(extra).find(name).stream()
+                        .flatMap(found -> definitions.compile(found.variable()).problems().sorted().stream())
+                        .filter(problem -> problem.severity() == Diagnostic.Severity.ERROR)
+                        .findFirst());
     }
 
     private Bound resolve(String name) {
@@ -91,7 +105,11 @@ final class HostBindings implements NameBindings {
                 definitions.registerSecrets(variable, value, mask);
                 yield new Known(value);
             }
-            case EvaluationResult.Unknown _, EvaluationResult.Failed _ -> new Unknown();
+            case EvaluationResult.Unknown _ -> new Unknown();
+            case EvaluationResult.Failed(Diagnostic error) -> {
+                errors.put(variable.name(), error);
+                yield new Unknown();
+            }
         };
     }
 }

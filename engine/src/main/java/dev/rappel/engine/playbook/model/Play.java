@@ -27,6 +27,7 @@ import java.util.Set;
  * @param importConditions the conditions on {@code import_playbook}, which each task inherits
  * @param tasks the tasks selected by tags, in order, with the handlers at each flush
  * @param listeners the {@link Notification#variable}s of the handlers, by topic
+ * @param guards the guard files that apply to its hosts
  * @param span the source location
  */
 public record Play(
@@ -43,6 +44,7 @@ public record Play(
         List<Expression> importConditions,
         List<Task> tasks,
         Map<String, List<String>> listeners,
+        EnabledGuards guards,
         SourceSpan span) {
 
     public Play {
@@ -69,6 +71,7 @@ public record Play(
                 importConditions,
                 tasks,
                 listeners,
+                guards,
                 span);
     }
 
@@ -88,6 +91,27 @@ public record Play(
                 importConditions,
                 tasks,
                 listeners,
+                guards,
+                span);
+    }
+
+    /** Returns a copy with these guard files. */
+    public Play with(EnabledGuards enabled) {
+        return new Play(
+                name,
+                pattern,
+                hosts,
+                names,
+                become,
+                strategy,
+                tags,
+                ignoreUnreachable,
+                allowOutage,
+                ifStopped,
+                importConditions,
+                tasks,
+                listeners,
+                enabled,
                 span);
     }
 

@@ -2,6 +2,7 @@ package dev.rappel.engine.playbook.model;
 
 import dev.rappel.engine.inventory.Host;
 import dev.rappel.engine.inventory.Inventory;
+import dev.rappel.engine.inventory.InventoryVariable;
 import dev.rappel.engine.inventory.TextPositions;
 import dev.rappel.engine.inventory.VariableLayers;
 import dev.rappel.engine.inventory.VariableOrigin;
@@ -36,6 +37,7 @@ public final class PlayNames {
     private final VariableLayers.Layer extra;
     private final TemplatedVariables definitions;
     private final Optional<Value> groups;
+    private final Optional<TaskScope> foreignScope;
     private final Map<String, VariableLayers> ofHosts = new ConcurrentHashMap<>();
 
     public PlayNames(
@@ -45,6 +47,18 @@ public final class PlayNames {
             List<VariableLayers.Layer> play,
             VariableLayers.Layer extra,
             TemplatedVariables definitions) {
+        this(scope, inventory, defaults, play, extra, definitions, Optional.empty());
+    }
+
+    private PlayNames(
+            NameScope scope,
+            Optional<Inventory> inventory,
+            VariableLayers.Layer defaults,
+            List<VariableLayers.Layer> play,
+            VariableLayers.Layer extra,
+            TemplatedVariables definitions,
+            Optional<TaskScope> foreignScope) {
+        this.foreignScope = foreignScope;
         this.scope = scope;
         this.inventory = inventory;
         this.defaults = defaults;
@@ -54,16 +68,21 @@ public final class PlayNames {
         this.groups = inventory.map(Inventory::groupsValue);
     }
 
-    /** Creates the variables of a play whose tasks have their own {@link TaskScope}. Templates are not rendered. */
+    /**
+     * Creates the variables of a play whose tasks have their own {@link TaskScope}. Templates are not rendered.
+     *
+     * @param playScope evaluates the variables outside any task
+     */
     public static PlayNames untyped(
-            Optional<Inventory> inventory, VariableLayers.Layer play, VariableLayers.Layer extra) {
+            Optional<Inventory> inventory, VariableLayers.Layer play, VariableLayers.Layer extra, TaskScope playScope) {
         return new PlayNames(
                 NameScope.empty(),
                 inventory,
                 VariableLayers.Layer.of(new VariableOrigin(VariableOrigin.Kind.DEFAULTS, ""), List.of()),
                 List.of(play),
                 extra,
-                new TemplatedVariables(NameScope.empty(), Map.of(), Set.of()));
+                new TemplatedVariables(NameScope.empty(), Map.of(), Set.of()),
+                Optional.of(playScope));
     }
 
     /** Returns the names and types of all variables that the play's tasks may use. */
@@ -76,7 +95,21 @@ public final class PlayNames {
         ScopeBuilder builder = new ScopeBuilder(secrets());
         builder.inventory(vars(other));
         NameScope wider = scope.with(builder.scope());
-        return new PlayNames(wider, inventory, defaults, play, extra, definitions.in(wider));
+        return new PlayNames(wider, inventory, defaults, play, extra, definitions.in(wider), foreignScope);
+    }
+
+    public Optional<Inventory> inventory() {
+        return inventory;
+    }
+
+    /** Returns the scope outside any task, in the play's language. */
+    public TaskScope playScope() {
+        return foreignScope.orElseGet(() -> scopeWith(List.of()));
+    }
+
+    /** Returns the definition of a variable that takes effect on a host outside any task. */
+    public Optional<InventoryVariable> definition(String name, Host host) {
+        return vars(host).with(extra).find(name).map(VariableLayers.Definition::variable);
     }
 
     /** Looks up an inventory host by name. */

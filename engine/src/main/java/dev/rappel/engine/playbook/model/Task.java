@@ -116,6 +116,17 @@ public record Task(
         return names;
     }
 
+    /** Returns every name that may get a value during the run because of this task. */
+    public Set<String> runtimeNames() {
+        Set<String> names = new HashSet<>(assignedNames());
+        register.ifPresent(names::add);
+        if (isRescue()) {
+            names.addAll(BlockSection.FAILURE_VARIABLES);
+        }
+        includes.forEach(include -> include.notification().ifPresent(n -> names.add(n.variable())));
+        return names;
+    }
+
     /** Returns all conditions, starting with those of the includes. */
     public List<Expression> conditions() {
         return Stream.concat(includes.stream().flatMap(i -> i.when().stream()), when.stream())

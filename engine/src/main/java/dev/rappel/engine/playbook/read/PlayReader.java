@@ -15,6 +15,7 @@ import dev.rappel.engine.playbook.check.VariablesSetByTasks;
 import dev.rappel.engine.playbook.model.BecomeSettings;
 import dev.rappel.engine.playbook.model.BuiltInNames;
 import dev.rappel.engine.playbook.model.DiagnosticPhrases;
+import dev.rappel.engine.playbook.model.EnabledGuards;
 import dev.rappel.engine.playbook.model.Play;
 import dev.rappel.engine.playbook.model.PlayNames;
 import dev.rappel.engine.playbook.model.PlaybookErrorCode;
@@ -219,6 +220,7 @@ final class PlayReader {
                         reader.importConditions(),
                         built.tasks(),
                         built.listeners(),
+                        EnabledGuards.NONE,
                         DiagnosticPhrases.begin(node)));
     }
 

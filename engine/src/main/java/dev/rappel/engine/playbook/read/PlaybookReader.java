@@ -1,9 +1,11 @@
 package dev.rappel.engine.playbook.read;
 
 import dev.rappel.engine.inventory.ConnectionVariables;
+import dev.rappel.engine.inventory.Inventory;
 import dev.rappel.engine.inventory.InventoryVariable;
 import dev.rappel.engine.playbook.check.KnownTagsAndVariables;
 import dev.rappel.engine.playbook.model.DiagnosticPhrases;
+import dev.rappel.engine.playbook.model.EnabledGuards;
 import dev.rappel.engine.playbook.model.Play;
 import dev.rappel.engine.playbook.model.Playbook;
 import dev.rappel.engine.playbook.model.PlaybookErrorCode;
@@ -32,6 +34,7 @@ public final class PlaybookReader {
     private final PlaybookContext request;
     private final Supplier<String> ansibleRemedy;
     private final DiagnosticCollector problems;
+    private final EnabledGuardsReader guards;
     private @Nullable AnsibleFrontEnd ansible;
 
     /**
@@ -46,6 +49,7 @@ public final class PlaybookReader {
         this.ansibleRemedy = ansibleRemedy;
         this.request = request;
         this.problems = problems;
+        this.guards = new EnabledGuardsReader(new GuardEntryReader(request.modules()));
     }
 
     /**
@@ -66,7 +70,7 @@ public final class PlaybookReader {
             Set<String> tags = new HashSet<>();
             Playbook playbook = ansible().read(source, file, request, tags::add, problems);
             checkTags(tags, problems);
-            return playbook;
+            return new Playbook(playbook.name(), guards.read(playbook.plays(), problems));
         }
         return readNative(source, file);
     }
@@ -89,12 +93,21 @@ public final class PlaybookReader {
             found.add(Diagnostic.warning(
                     PlaybookErrorCode.NOTHING_TO_DO, "this playbook has no plays", source.span(0, 0)));
         }
+        List<Play> guarded = guards.read(plays, found);
+        known.variables().add(EnabledGuards.VARIABLE);
+        guarded.forEach(
+                play -> play.guards().all().forEach(guard -> known.variables().addAll(guard.variables())));
         checkTags(known.tags(), found);
         checkExtra(known.variables(), found);
         new AnsiblePlaybookDetector(drafts, request.modules())
                 .summarize(found.sorted(), source.name(), ansibleRemedy)
                 .forEach(problems::add);
-        return new Playbook(source.name(), plays);
+        return new Playbook(source.name(), guarded);
+    }
+
+    /** Checks the guards that an inventory enables, for a command that has no playbook. */
+    public void checkGuards(Inventory inventory) {
+        guards.check(inventory, problems);
     }
 
     private AnsibleFrontEnd ansible() {

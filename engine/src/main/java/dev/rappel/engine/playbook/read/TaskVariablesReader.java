@@ -6,6 +6,7 @@ import dev.rappel.engine.inventory.VariableLayers;
 import dev.rappel.engine.inventory.VariableOrigin;
 import dev.rappel.engine.playbook.check.NameUses;
 import dev.rappel.engine.playbook.check.VariableNameRules;
+import dev.rappel.engine.playbook.model.EnabledGuards;
 import dev.rappel.engine.playbook.model.TemplatedValue;
 import dev.rappel.engine.playbook.model.TemplatedValueReader;
 import dev.rappel.engine.playbook.model.TemplatedVariables;
@@ -81,6 +82,7 @@ final class TaskVariablesReader {
             }
         }
         List<InventoryVariable> variables = List.copyOf(written.keySet());
+        EnabledGuards.findMisplaced(variables).ifPresent(problems::add);
         found.layers().add(VariableLayers.Layer.of(new VariableOrigin(kind, ""), variables));
         // Compile after declaring them all, because a task's variables may reference each other.
         TemplatedValueReader reader = new TemplatedValueReader(scope(found.names()), problems);

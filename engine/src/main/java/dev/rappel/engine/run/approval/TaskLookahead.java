@@ -104,7 +104,7 @@ record TaskLookahead(
             HostObserver.Host host = () -> runHosts.open(partitions, place, ready.on(), ready.privileges());
             S state = HostObserver.at(host, module.observe(ready.call()));
             Change<S> change = module.diff(module.predict(state, ready.call(), earlier), ready.call());
-            return switch (ImpliedDisruptions.addTo(change, inputs.calls().modules(), host)) {
+            return switch (ImpliedDisruptions.addTo(change, inputs.calls().guards(play, ready.on()), host)) {
                 case Change.None<S> _ -> Optional.of(List.of());
                 case Change.Some<S> some ->
                     Optional.of(some.acts().stream()

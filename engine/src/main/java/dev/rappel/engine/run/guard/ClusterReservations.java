@@ -3,7 +3,6 @@ package dev.rappel.engine.run.guard;
 import dev.rappel.engine.event.Event;
 import dev.rappel.engine.host.HostClaim;
 import dev.rappel.engine.host.Hosts;
-import dev.rappel.engine.inventory.Inventory;
 import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.ServiceCluster;
 import dev.rappel.engine.plan.observe.AffectedMember;
@@ -60,11 +59,11 @@ public final class ClusterReservations {
         }
     }
 
-    public ClusterReservations(RunControl control, Inventory inventory, Hosts hosts) {
+    public ClusterReservations(RunControl control, Hosts hosts) {
         this.control = control;
         this.hosts = hosts;
 
-        this.memberHosts = new MemberHosts(inventory, hosts);
+        this.memberHosts = new MemberHosts(hosts);
         this.owner = new HostClaim.Owner(
                 UUID.randomUUID().toString(), control.settings().holder());
     }

@@ -60,7 +60,6 @@ final class ModuleCallRun<A extends Record, S> {
 
     private final RunLog log;
     private final RunControl control;
-    private final TaskInputs inputs;
     private final RunGuards runGuards;
     private final Event.TaskPlace place;
     private final CallResolution.Ready<A, S> ready;
@@ -97,7 +96,6 @@ final class ModuleCallRun<A extends Record, S> {
         this.services = services;
         this.log = log;
         this.control = control;
-        this.inputs = inputs;
         this.runGuards = runGuards;
         this.place = place;
         this.ready = ready;
@@ -126,7 +124,7 @@ final class ModuleCallRun<A extends Record, S> {
             state = observeInterruptibly();
             needed = ImpliedDisruptions.addTo(
                     ready.withHiddenContent(module.diff(state, call)),
-                    inputs.calls().modules(),
+                    services.play().finder().guardsOn(ready.on()),
                     this::host);
         } catch (Failure failure) {
             return new AttemptResult.Failed(

@@ -1,0 +1,141 @@
+package dev.rappel.engine.run;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.rappel.engine.module.GuardSettings;
+import dev.rappel.engine.plan.GuardedCluster;
+import dev.rappel.engine.plan.PlayPlan;
+import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.value.Value;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Where a guard file applies. */
+final class EnabledGuardsTest {
+    private static final String RESTART = "  - keep: {key: pid, value: new, mode: restarts}\n";
+    private static final String FAIL = "  - keep: {key: last, value: x, mode: fails}\n";
+    private static final String ENABLED = "  vars: {rappel_guards: [db]}\n";
+
+    private final Path directory;
+    private final Trial trial;
+    private final MemoryGuard guard;
+    private final MemoryGuardFormat format;
+
+    EnabledGuardsTest(@TempDir Path directory) {
+        this.directory = directory;
+        trial = new Trial(directory);
+        guard = new MemoryGuard(trial.hosts);
+        format = new MemoryGuardFormat(guard);
+        trial.modules = KeepModule.ALL.with(format);
+        trial.putEverywhere("member", "a");
+        trial.hosts.of("h1").put("leader", "yes");
+        trial.afterPlan = guard.calls::clear;
+    }
+
+    private static String play(String hosts, String keywords, String tasks) {
+        return "- hosts: " + hosts + "\n" + keywords + "  tasks:\n" + tasks;
+    }
+
+    private PlayPlan plan() {
+        return trial.plans.getFirst().plays().getFirst();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"[db]", "db", "'empty, db'", "[db, db]", "'{{ wanted }}'"})
+    void an_enabled_guard_rolls_the_play(String value) throws Exception {
+        String vars = "  vars: {wanted: [db], rappel_guards: " + value + "}\n";
+
+        assertThat(trial.run(play("all", vars, RESTART)).failure()).isEmpty();
+
+        assertThat(guard.calls)
+                .containsExactly(
+                        "h2 ACT", "h2 back", "h3 ACT", "h3 back", "h1 ACT", "h1 transfer", "h1 ACT", "h1 back");
+        assertThat(plan().warnings()).isEmpty();
+    }
+
+    @Test
+    void no_file_is_read_without_the_variable() throws Exception {
+        assertThat(trial.run(play("all", "", RESTART)).failure()).isEmpty();
+
+        assertThat(format.reads).hasValue(0);
+        assertThat(guard.calls).isEmpty();
+    }
+
+    @Test
+    void a_file_is_read_once_for_all_hosts_and_plays() throws Exception {
+        Path file = Files.writeString(directory.resolve("mine.yml"), "db");
+        String play = play("all", "  vars: {rappel_guards: ['" + file + "']}\n", RESTART);
+
+        trial.run(play + play);
+
+        assertThat(format.reads).hasValue(1);
+        assertThat(guard.calls).contains("h1 transfer");
+    }
+
+    @Test
+    void it_applies_only_to_the_hosts_that_enable_it() throws Exception {
+        trial.inventoryText = "h1\nh2 rappel_guards=db\nh3 rappel_guards=db\n";
+
+        trial.run(play("all", "", RESTART));
+
+        assertThat(plan().clusters()).flatExtracting(GuardedCluster::hosts).containsExactly("h2", "h3");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"h1\nh2 rappel_guards=db\nh3\n", "h1\nh2\nh3 rappel_guards=db\n"})
+    void a_delegated_task_has_the_guards_of_both_hosts(String inventory) throws Exception {
+        trial.inventoryText = inventory;
+
+        trial.run(play("h2", "", RESTART + "    delegate_to: h3\n"));
+
+        assertThat(guard.calls).containsExactly("h3 ACT", "h3 back");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"h1\nh2 rappel_guards=db\nh3\n", "h1\nh2\nh3 rappel_guards=db\n"})
+    void so_has_one_whose_delegate_is_a_loop_item(String inventory) throws Exception {
+        trial.inventoryText = inventory;
+
+        trial.run(play("h2", "", RESTART + "    delegate_to: '{{ item }}'\n    loop: [h3]\n"));
+
+        assertThat(guard.calls).containsExactly("h3 ACT", "h3 back");
+    }
+
+    @Test
+    void a_rollback_is_guarded() throws Exception {
+        trial.run(play("all", ENABLED + "  serial: 1\n", RESTART + FAIL));
+
+        assertThat(guard.calls).contains("h2 ROLLBACK");
+    }
+
+    @Test
+    void a_guard_reads_the_variables_of_peers_outside_the_play() throws Exception {
+        trial.inventoryText = """
+            far
+            [db]
+            h1 ansible_host=10.0.0.1 base=7400 db_port="{{ base }}" db_key=open-sesame
+            h2 db_port="{{ missing }}"
+            h3
+            """;
+        trial.run(play("h2", ENABLED, RESTART));
+        GuardSettings settings = Objects.requireNonNull(guard.lastSettings);
+
+        assertThat(settings.likelyPeers("h2", Set.of("10.0.0.1", "unknown")))
+                .containsExactly(List.of("h1"), List.of("h3"), List.of("far"));
+        assertThat(settings.variable("db_port", "h1", false)).containsInstanceOf(Value.Int.class);
+        assertThat(settings.variable("db_port", "h3", false)).isEmpty();
+        assertThatThrownBy(() -> settings.variable("db_port", "h2", false))
+                .isInstanceOfSatisfying(
+                        Failure.class, failure -> assertThat(failure.why()).contains("missing"));
+        assertThat(settings.variable("db_key", "h1", true)).isPresent();
+        assertThat(trial.secrets.mask("open-sesame")).doesNotContain("sesame");
+    }
+}
