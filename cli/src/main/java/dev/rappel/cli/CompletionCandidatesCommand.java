@@ -139,6 +139,8 @@ final class CompletionCandidatesCommand implements Callable<Integer> {
                 words.contains("--ansible")
                         ? InstalledModules.get().ansibleModules().keySet().stream()
                         : InstalledModules.get().names().stream();
+            case "guards NAME|PATH" ->
+                Stream.concat(InstalledModules.get().guardFiles().bundledNames().stream(), Stream.of(FILES));
             case "exec MODULE" -> InstalledModules.get().ansibleModules().keySet().stream();
             case "inventory NAME" -> names(inventory().hosts(), Host::name);
             case "inventory GROUP" -> names(inventory().groups(), HostGroup::name);

@@ -2,6 +2,7 @@ package dev.rappel.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rappel.engine.registry.Modules;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
@@ -56,6 +57,9 @@ final class CompletionCandidatesCommandTest {
     void each_argument_has_its_own_candidates() {
         assertThat(offered("lab", "fault", "etcd1", "cut-p")).contains("cut-peers", "cut-ports");
         assertThat(offered("run", "--forks", "")).isEmpty();
+        assertThat(offered("guards", ""))
+                .containsAll(Modules.installed().guardFiles().bundledNames())
+                .contains(":");
     }
 
     @Test

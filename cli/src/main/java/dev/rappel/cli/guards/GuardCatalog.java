@@ -7,11 +7,14 @@ import dev.rappel.cli.terminal.CommandOutput;
 import dev.rappel.cli.terminal.OutputCapabilities;
 import dev.rappel.engine.module.ServiceGuard;
 import dev.rappel.engine.registry.DeclaredGuard;
+import dev.rappel.engine.registry.GuardFile;
 import dev.rappel.engine.registry.Modules;
 import dev.rappel.engine.report.OutputSanitizer;
+import dev.rappel.engine.text.DiagnosticCollector;
 import dev.rappel.engine.text.syntax.ShellWords;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
@@ -42,8 +45,8 @@ final class GuardCatalog {
         return ShippedFiles.installed().playbook(name).map(_ -> name);
     }
 
-    /** @param bundled the guards of each bundled file */
-    void list(SequencedMap<String, List<DeclaredGuard>> bundled) {
+    void list() {
+        SequencedMap<String, List<DeclaredGuard>> bundled = bundledGuards();
         List<ServiceGuard> active = modules.guards().stream()
                 .sorted(Comparator.comparing(ServiceGuard::service, String.CASE_INSENSITIVE_ORDER))
                 .toList();
@@ -77,18 +80,28 @@ final class GuardCatalog {
         output.text(lines);
     }
 
+    private SequencedMap<String, List<DeclaredGuard>> bundledGuards() {
+        SequencedMap<String, List<DeclaredGuard>> byName = new LinkedHashMap<>();
+        modules.guardFiles()
+                .format()
+                .ifPresent(format -> format.bundledNames()
+                        .forEach(name -> byName.put(
+                                name, format.read(format.bundled(name).orElseThrow(), new DiagnosticCollector()))));
+        return byName;
+    }
+
     void describe(ServiceGuard guard) {
         if (output.json()) {
             output.line(json(guard));
         } else {
-            output.text(row(guard.service(), 0, "always enabled; " + origin(guard)).stream()
-                    .map(String::strip)
-                    .toList());
+            output.text(style.wrap(0, "", style.line(guard.service() + ": always enabled; " + origin(guard))));
         }
     }
 
     /** @param name the name or path by which the file is enabled */
-    void describe(String name, boolean bundled, List<DeclaredGuard> guards) {
+    void describe(String name, GuardFile file) {
+        List<DeclaredGuard> guards = file.guards();
+        boolean bundled = file.bundledName().isPresent();
         if (output.json()) {
             guards.forEach(guard -> output.line(json(name, bundled ? "bundled" : "file", guard)));
             return;

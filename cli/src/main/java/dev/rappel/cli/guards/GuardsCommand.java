@@ -15,18 +15,15 @@ import dev.rappel.cli.terminal.ExitCode;
 import dev.rappel.cli.terminal.OutputCapabilities;
 import dev.rappel.engine.module.ServiceGuard;
 import dev.rappel.engine.registry.DeclaredGuard;
-import dev.rappel.engine.registry.GuardFileFormat;
+import dev.rappel.engine.registry.GuardFile;
+import dev.rappel.engine.registry.Modules;
 import dev.rappel.engine.text.DiagnosticCollector;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.text.KnownSecrets;
 import dev.rappel.engine.text.SourceText;
-import dev.rappel.engine.text.SourceTextReader;
 import java.nio.file.Path;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
-import java.util.SequencedMap;
-import java.util.ServiceLoader;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -53,7 +50,7 @@ import picocli.CommandLine.Spec;
             "4:a member is unhealthy, stopped or cannot be queried, the members' views differ, or no member was found",
             "7:a host is unreachable or refused the login",
             "64:usage error",
-            "65:invalid guard file or inventory"
+            "65:unknown guard, or invalid guard file or inventory"
         })
 @Examples("""
     rappel guards
@@ -110,9 +107,10 @@ public final class GuardsCommand implements Callable<Integer> {
 
     private ExitCode call(CommandOutput output) throws Failure, InterruptedException {
         checkOptions();
-        GuardCatalog catalog = new GuardCatalog(InstalledModules.get(), output);
+        Modules modules = InstalledModules.get();
+        GuardCatalog catalog = new GuardCatalog(modules, output);
         if (name == null) {
-            catalog.list(bundledGuards());
+            catalog.list();
             return ExitCode.DONE;
         }
         Optional<ServiceGuard> javaGuard = catalog.javaGuard(name);
@@ -124,36 +122,21 @@ public final class GuardsCommand implements Callable<Integer> {
             return ExitCode.DONE;
         }
         DiagnosticCollector problems = new DiagnosticCollector();
-        GuardFileFormat format =
-                ServiceLoader.load(GuardFileFormat.class).findFirst().orElseThrow();
-        String path = name;
-        Optional<SourceText> source =
-                format.bundled(name).or(() -> new SourceTextReader().read(Path.of(path), problems));
-        List<DeclaredGuard> guards =
-                source.map(file -> format.read(file, problems)).orElse(List.of());
+        Optional<GuardFile> file = modules.guardFiles()
+                .find(name, List.of(Path.of("")), new SourceText("the command line", name).all(), problems);
         output.problems(problems);
-        if (problems.hasErrors()) {
+        if (file.isEmpty()) {
             return ExitCode.INVALID;
         }
         if (hasInventory()) {
-            return inspect(guards, output);
+            return inspect(file.get().guards(), output);
         }
         if (print) {
-            output.text(source.orElseThrow().text().lines().toList());
+            output.text(file.get().source().text().lines().toList());
         } else {
-            catalog.describe(name, format.bundledNames().contains(name), guards);
+            catalog.describe(name, file.get());
         }
         return ExitCode.DONE;
-    }
-
-    private static SequencedMap<String, List<DeclaredGuard>> bundledGuards() {
-        SequencedMap<String, List<DeclaredGuard>> bundled = new LinkedHashMap<>();
-        for (GuardFileFormat format : ServiceLoader.load(GuardFileFormat.class)) {
-            format.bundledNames()
-                    .forEach(name -> bundled.put(
-                            name, format.read(format.bundled(name).orElseThrow(), new DiagnosticCollector())));
-        }
-        return bundled;
     }
 
     private boolean hasInventory() {

@@ -77,10 +77,15 @@ record Inspection(List<String> hosts, List<Finding> findings, SequencedMap<Strin
                                             + " server"
                                     : "a standalone server needs no guard"));
         }
-        return causes.isEmpty()
-                ? Optional.empty()
-                : Optional.of(Failure.of(
-                        unreachable > 0 ? Failure.Kind.UNREACHABLE : Failure.Kind.REFUSED, String.join(", ", causes)));
+        if (causes.isEmpty()) {
+            return Optional.empty();
+        }
+        Failure.Kind kind = unreachable > 0 ? Failure.Kind.UNREACHABLE : Failure.Kind.REFUSED;
+        return Optional.of(Failure.of(kind, String.join(", ", causes))
+                .help(
+                        findings(GuardReport.Unknown.class).isEmpty()
+                                ? ""
+                                : "check the guard's variables; -v shows the probe's output"));
     }
 
     private static void count(long number, String noun, String state, List<String> causes) {

@@ -47,6 +47,21 @@ final class InspectionText {
         }
     }
 
+    /** Why a query has failed, in a form that can be compared. */
+    private record Cause(String subject, String what, String why, List<String> evidence, String help) {
+        static Cause of(String subject, Failure failure) {
+            return new Cause(subject, failure.what(), failure.why(), failure.evidence(), failure.help());
+        }
+
+        Failure failure() {
+            // A script's failure gives its last line of stderr as the reason.
+            return Failure.of(Failure.Kind.FAILED, what)
+                    .why(evidence.contains(why) ? "" : why)
+                    .evidence(evidence)
+                    .help(help);
+        }
+    }
+
     private InspectionText(OutputSanitizer style) {
         this.style = style;
     }
@@ -92,6 +107,10 @@ final class InspectionText {
         }
         for (MemberStatus member : members) {
             notes.addAll(disagreement(member));
+            if (member.hosts().size() > 1) {
+                notes.addAll(
+                        wrap("warning: ", String.join(", ", member.hosts()) + " each claim to be " + member.name()));
+            }
         }
         notes.addAll(verdicts(members));
         paragraph(notes);
@@ -247,8 +266,7 @@ final class InspectionText {
             others.addAll(wrap("no such process: ", HostNameRanges.brief(without)));
         }
         paragraph(others);
-        unqueryable(inspection);
-        paragraph(new FailureText(style).renderGrouped(inspection.failures()));
+        failures(inspection);
     }
 
     private List<String> units(String prefix, List<Inspection.Finding> findings) {
@@ -262,16 +280,30 @@ final class InspectionText {
                 .toList();
     }
 
-    private void unqueryable(Inspection inspection) {
-        SequencedMap<String, SequencedMap<String, Failure>> byUnit = new LinkedHashMap<>();
+    /** Adds each cause once, with all the hosts that have it. */
+    private void failures(Inspection inspection) {
+        SequencedMap<Cause, List<String>> hostsByCause = new LinkedHashMap<>();
+        SequencedMap<String, Failure> unreachable = new LinkedHashMap<>();
         for (Inspection.Finding finding : inspection.findings()) {
             if (finding.report().state() instanceof GuardReport.Unknown(Failure failure)) {
-                byUnit.computeIfAbsent(
-                                finding.service() + " " + finding.report().unit(), _ -> new LinkedHashMap<>())
-                        .put(finding.host(), failure);
+                hostsByCause
+                        .computeIfAbsent(Cause.of(finding.report().unit() + " on ", failure), _ -> new ArrayList<>())
+                        .add(finding.host());
             }
         }
-        byUnit.values().forEach(byHost -> paragraph(new FailureText(style).renderGrouped(byHost)));
+        inspection.failures().forEach((host, failure) -> {
+            if (failure.kind() == Failure.Kind.UNREACHABLE) {
+                unreachable.put(host, failure);
+            } else {
+                hostsByCause
+                        .computeIfAbsent(Cause.of("", failure), _ -> new ArrayList<>())
+                        .add(host);
+            }
+        });
+        FailureText text = new FailureText(style);
+        hostsByCause.forEach((cause, hosts) -> paragraph(
+                text.lines("cannot query " + cause.subject() + HostNameRanges.brief(hosts) + ": ", cause.failure())));
+        paragraph(text.renderGrouped(unreachable));
     }
 
     private List<String> wrap(String prefix, String text) {

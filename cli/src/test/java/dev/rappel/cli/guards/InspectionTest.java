@@ -169,6 +169,12 @@ final class InspectionTest {
     }
 
     @Test
+    void hosts_that_claim_the_same_member_are_pointed_out() {
+        assertThat(text(inspection(view("h1", "a", A, B), view("h2", "a", A, B)), false))
+                .contains("warning: h1, h2 each claim to be a");
+    }
+
+    @Test
     void finding_no_member_fails_the_check() {
         assertFails(inspection(), Failure.Kind.REFUSED, "no cluster member was found on 3 hosts");
         assertFails(
@@ -187,8 +193,7 @@ final class InspectionTest {
 
     @Test
     void a_host_that_cannot_be_queried_or_reached_fails_the_check() {
-        Failure denied =
-                Failure.of(Failure.Kind.FAILED, "the probe failed on h2").evidence(List.of("access denied"));
+        Failure denied = Failure.of(Failure.Kind.FAILED, "the probe failed").evidence(List.of("access denied"));
         Finding[] findings = {view("h1", "a", A, B, C), finding("h2", new GuardReport.Unknown(denied))};
 
         assertFails(inspection(findings), Failure.Kind.REFUSED, "1 server is not queryable");
@@ -196,7 +201,11 @@ final class InspectionTest {
         failures.put("h3", Failure.of(Failure.Kind.UNREACHABLE, "cannot connect to h3"));
 
         assertFails(inspection(findings), Failure.Kind.UNREACHABLE, "1 server is not queryable, 1 host is unreachable");
-        assertThat(text(inspection(findings), false)).contains("| access denied", "cannot connect to h3");
+        assertThat(text(inspection(findings), false))
+                .contains(
+                        "cannot query ledgerd.service on h2: the probe failed\n",
+                        "| access denied",
+                        "cannot connect to h3");
         assertThat(json(inspection(findings))).contains("\"state\":\"unqueryable\"", "\"state\":\"unreachable\"");
     }
 
