@@ -141,6 +141,12 @@ public final class BundleWriter implements AutoCloseable {
         } catch (IOException e) {
             throw unwritable(target, e);
         }
+        try (FileChannel directory = FileChannel.open(target.resolveSibling("."))) {
+            // The rename survives a power loss only once the directory is synced.
+            directory.force(true);
+        } catch (IOException _) {
+            // The bundle is complete. Some file systems cannot sync a directory, and a drop box cannot be opened.
+        }
     }
 
     /** Deletes the bundle unless it was finished. */
