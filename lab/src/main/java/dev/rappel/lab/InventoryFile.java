@@ -18,20 +18,10 @@ import org.yaml.snakeyaml.Yaml;
  *
  * <p>Connection settings (port, jump host, host keys) are in the lab's {@code ssh_config}, which is
  * passed through {@code ansible_ssh_common_args}.
+ *
+ * @param targetVariables the variables that select the release to upgrade or downgrade to
  */
-final class InventoryFile {
-    private final RunningLab lab;
-    private final Map<String, String> targetVariables;
-
-    /**
-     * Creates the inventory writer for a lab.
-     *
-     * @param targetVariables the variables that select the release to upgrade or downgrade to
-     */
-    InventoryFile(RunningLab lab, Map<String, String> targetVariables) {
-        this.lab = lab;
-        this.targetVariables = targetVariables;
-    }
+record InventoryFile(RunningLab lab, Map<String, String> targetVariables) {
 
     void write() throws Failure {
         AtomicFile.writePublic(lab.inventory(), text());

@@ -14,15 +14,9 @@ import java.util.List;
 import java.util.Map;
 
 /** Injects, lists and undoes the faults of a lab. Active faults are read from the hosts. */
-public final class LabFaults {
+public record LabFaults(RunningLab lab) {
     /** How long to wait for a member to respond after its fault is undone. */
     private static final Duration RECOVERY_TIMEOUT = Duration.ofSeconds(60);
-
-    private final RunningLab lab;
-
-    public LabFaults(RunningLab lab) {
-        this.lab = lab;
-    }
 
     /**
      * Injects a fault on a host.
@@ -59,9 +53,7 @@ public final class LabFaults {
      */
     public Map<String, List<LabFault>> active() throws Failure, InterruptedException {
         List<LabHost> hosts = lab.hosts().all();
-        List<List<LabFault>> found = Parallel.untilFailure(hosts.stream()
-                .<Parallel.Piece<List<LabFault>>>map(host -> () -> activeOn(host))
-                .toList());
+        List<List<LabFault>> found = Parallel.untilFailure(hosts, this::activeOn);
         Map<String, List<LabFault>> active = new LinkedHashMap<>();
         for (int i = 0; i < hosts.size(); i++) {
             if (!found.get(i).isEmpty()) {

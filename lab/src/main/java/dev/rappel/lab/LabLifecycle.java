@@ -14,14 +14,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Creates, opens and removes the current user's labs. */
-public final class LabLifecycle {
-    private final CacheDirectory cache;
-    private final ReleaseStore releases;
-
-    public LabLifecycle(CacheDirectory cache, ReleaseStore releases) {
-        this.cache = cache;
-        this.releases = releases;
-    }
+public record LabLifecycle(CacheDirectory cache, ReleaseStore releases) {
 
     public static LabLifecycle ofThisUser() {
         return new LabLifecycle(CacheDirectory.ofThisUser(), ReleaseStore.ofThisUser());

@@ -34,11 +34,11 @@ final class PackageBoundariesTest {
     static final ArchRule file = boundary(
             "modules.file",
             "AnsibleCopyModule AnsibleEditModule AnsibleFileModule AnsibleGetUrlModule AnsibleStatModule"
-                    + " AnsibleTemplateModule AnsibleUnarchiveModule BackupScripts BlockinfileModule CopyModule"
-                    + " DownloadTarget"
+                    + " AnsibleTemplateModule AnsibleUnarchiveModule BackupScripts CopyModule"
+                    + " DownloadTarget EditModule"
                     + " FetchModule FileEffect FileModule FileOwnership FilePlacement FileSpecs FindModule"
-                    + " GetUrlModule HostPath LineinfileModule NearestParent NewContent PathChangeSteps PathEntry"
-                    + " PathPrediction PathQuery PathState PathUndo PlannedAccount PlannedLink PythonPattern ReplaceModule"
+                    + " GetUrlModule HostPath NearestParent NewContent PathChangeSteps PathEntry"
+                    + " PathPrediction PathQuery PathState PathUndo PlannedAccount PlannedLink PythonPattern"
                     + " RequestedPermissions SlurpModule StatModule TempfileModule TemplateModule UnarchiveModule"
                     + " UploadedContent");
 

@@ -31,13 +31,10 @@ final class ClientToolSettings {
     static Map<String, String> etcdctl(TlsMode tls, List<String> clientUrls) {
         Map<String, String> variables = new LinkedHashMap<>();
         variables.put("ETCDCTL_ENDPOINTS", String.join(",", clientUrls));
-        switch (tls) {
-            case TlsMode.Off() -> {}
-            case TlsMode.Mutual(KeyFormat _) -> {
-                variables.put("ETCDCTL_CACERT", MemberFileLayout.PKI + "/ca.pem");
-                variables.put("ETCDCTL_CERT", MemberFileLayout.PKI + "/server.pem");
-                variables.put("ETCDCTL_KEY", MemberFileLayout.PKI + "/server-key.pem");
-            }
+        if (tls instanceof TlsMode.Mutual) {
+            variables.put("ETCDCTL_CACERT", MemberFileLayout.PKI + "/ca.pem");
+            variables.put("ETCDCTL_CERT", MemberFileLayout.PKI + "/server.pem");
+            variables.put("ETCDCTL_KEY", MemberFileLayout.PKI + "/server-key.pem");
         }
         return variables;
     }

@@ -1,6 +1,5 @@
 package dev.rappel.lab.cluster;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
@@ -83,9 +82,7 @@ final class ClusterMetadataFile {
                     Optional.of(CertificateAuthority.open(directory.resolve("pki"), form, Clock.systemUTC()));
             };
             return Optional.of(new LabCluster(spec, root.path("token").asText(), placedMembers, directory, pki));
-        } catch (JsonProcessingException | IllegalArgumentException e) {
-            throw unreadable(file, String.valueOf(e.getMessage())).cause(e);
-        } catch (IOException e) {
+        } catch (IOException | IllegalArgumentException e) {
             throw unreadable(file, String.valueOf(e.getMessage())).cause(e);
         }
     }

@@ -14,19 +14,13 @@ import java.util.Set;
  * Injects and undoes etcd faults on a cluster's members. Active faults are read from the hosts, so
  * another process can list and undo them.
  */
-public final class EtcdFaults {
+public record EtcdFaults(LabCluster cluster) {
     private static final String START_IF_DOWN = """
         systemctl is-active --quiet etcd || {
           systemctl reset-failed etcd
           systemctl restart --no-block etcd
         }
         """;
-
-    private final LabCluster cluster;
-
-    public EtcdFaults(LabCluster cluster) {
-        this.cluster = cluster;
-    }
 
     /** Injects a fault. Does nothing if it is already active. */
     public void inject(String member, EtcdFault fault) throws Failure, InterruptedException {

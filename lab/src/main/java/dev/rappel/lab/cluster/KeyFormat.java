@@ -1,31 +1,26 @@
 package dev.rappel.lab.cluster;
 
 import dev.rappel.engine.text.Failure;
+import java.util.Locale;
 
 /** The algorithm and PEM encoding of a private key. */
 public enum KeyFormat {
     /** An EC P-256 key with the PEM label {@code PRIVATE KEY}, as written by newer openssl commands. */
-    PKCS8("pkcs8"),
+    PKCS8,
     /**
      * A 2048-bit RSA key with the PEM label {@code RSA PRIVATE KEY}, as written by cfssl with {@code "algo": "rsa"}
      * and by openssl before version 3.
      */
-    PKCS1("pkcs1"),
+    PKCS1,
     /**
      * A P-256 key with the PEM label {@code EC PRIVATE KEY}, as written by cfssl with {@code "algo": "ecdsa"} and by
      * {@code openssl ec}.
      */
-    SEC1("sec1");
-
-    private final String word;
-
-    KeyFormat(String word) {
-        this.word = word;
-    }
+    SEC1;
 
     /** Returns the command-line name. */
     public String word() {
-        return word;
+        return name().toLowerCase(Locale.ROOT);
     }
 
     /**
@@ -35,7 +30,7 @@ public enum KeyFormat {
      */
     public static KeyFormat of(String word) throws Failure {
         for (KeyFormat form : values()) {
-            if (form.word.equals(word)) {
+            if (form.word().equals(word)) {
                 return form;
             }
         }

@@ -23,17 +23,12 @@ public final class KeyPem {
 
     public static KeyPair newKeyFor(KeyFormat format) {
         try {
-            KeyPairGenerator generator;
-            switch (format) {
-                case PKCS1 -> {
-                    generator = KeyPairGenerator.getInstance("RSA");
-                    generator.initialize(2048);
-                }
-                case PKCS8, SEC1 -> {
-                    generator = KeyPairGenerator.getInstance("EC");
-                    generator.initialize(new ECGenParameterSpec("secp256r1"));
-                }
-                default -> throw new AssertionError(format);
+            boolean rsa = format == KeyFormat.PKCS1;
+            KeyPairGenerator generator = KeyPairGenerator.getInstance(rsa ? "RSA" : "EC");
+            if (rsa) {
+                generator.initialize(2048);
+            } else {
+                generator.initialize(new ECGenParameterSpec("secp256r1"));
             }
             return generator.generateKeyPair();
         } catch (GeneralSecurityException e) {

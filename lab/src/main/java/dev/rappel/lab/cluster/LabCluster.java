@@ -18,27 +18,19 @@ import java.util.Optional;
 /**
  * An etcd cluster running on lab hosts. Holds only the membership; member status is queried on each
  * call.
+ *
+ * @param pki the CA and this machine's client certificate; empty without TLS
  */
-public final class LabCluster {
+public record LabCluster(
+        ClusterSpec spec,
+        String token,
+        List<PlacedMember> placedMembers,
+        Path directory,
+        Optional<CertificateAuthority> pki) {
     private static final Duration STARTUP_TIMEOUT = Duration.ofSeconds(60);
 
-    private final ClusterSpec spec;
-    private final String token;
-    private final List<PlacedMember> placedMembers;
-    private final Path directory;
-    private final Optional<CertificateAuthority> pki;
-
-    LabCluster(
-            ClusterSpec spec,
-            String token,
-            List<PlacedMember> seats,
-            Path directory,
-            Optional<CertificateAuthority> pki) {
-        this.spec = spec;
-        this.token = token;
-        this.placedMembers = List.copyOf(seats);
-        this.directory = directory;
-        this.pki = pki;
+    public LabCluster {
+        placedMembers = List.copyOf(placedMembers);
     }
 
     /** Starts a cluster with a startup timeout of one minute. */
@@ -79,10 +71,6 @@ public final class LabCluster {
         return ClusterMetadataFile.load(directory, hosts);
     }
 
-    public ClusterSpec spec() {
-        return spec;
-    }
-
     /** Returns the members in host order, voters first. */
     public List<LabMember> members() {
         return placedMembers.stream().map(PlacedMember::member).toList();
@@ -91,11 +79,6 @@ public final class LabCluster {
     /** Returns the members' client URLs, in host order. */
     public List<URI> clientUrls() {
         return members().stream().map(LabMember::clientUrl).map(URI::create).toList();
-    }
-
-    /** Returns the CA and this machine's client certificate; empty without TLS. */
-    public Optional<CertificateAuthority> pki() {
-        return pki;
     }
 
     /**
@@ -194,18 +177,6 @@ public final class LabCluster {
         return placedMembers.stream()
                 .map(placed -> MemberVariables.of(placed.member(), spec))
                 .toList();
-    }
-
-    String token() {
-        return token;
-    }
-
-    Path directory() {
-        return directory;
-    }
-
-    List<PlacedMember> placedMembers() {
-        return placedMembers;
     }
 
     PlacedMember placedMember(String name) throws Failure {

@@ -65,7 +65,7 @@ record MemberInstallation(
                 LocalCommand.of(args).within(Duration.ofMinutes(2)).run();
         if (!result.ok()) {
             throw Failure.of(Failure.Kind.FAILED, "cannot copy etcd to host " + host.name())
-                    .why(String.join(" ", result.lastLines(1)));
+                    .why(result.lastLine());
         }
     }
 

@@ -47,18 +47,15 @@ record MemberOptions(Map<String, String> byFlag) {
                         .collect(Collectors.joining(",")));
         flags.put("initial-cluster-state", state.word);
         flags.put("initial-cluster-token", token);
-        switch (spec.tls()) {
-            case TlsMode.Off() -> {}
-            case TlsMode.Mutual(KeyFormat _) -> {
-                flags.put("cert-file", MemberFileLayout.PKI + "/server.pem");
-                flags.put("key-file", MemberFileLayout.PKI + "/server-key.pem");
-                flags.put("client-cert-auth", "true");
-                flags.put("trusted-ca-file", MemberFileLayout.PKI + "/ca.pem");
-                flags.put("peer-cert-file", MemberFileLayout.PKI + "/peer.pem");
-                flags.put("peer-key-file", MemberFileLayout.PKI + "/peer-key.pem");
-                flags.put("peer-client-cert-auth", "true");
-                flags.put("peer-trusted-ca-file", MemberFileLayout.PKI + "/ca.pem");
-            }
+        if (spec.tls() instanceof TlsMode.Mutual) {
+            flags.put("cert-file", MemberFileLayout.PKI + "/server.pem");
+            flags.put("key-file", MemberFileLayout.PKI + "/server-key.pem");
+            flags.put("client-cert-auth", "true");
+            flags.put("trusted-ca-file", MemberFileLayout.PKI + "/ca.pem");
+            flags.put("peer-cert-file", MemberFileLayout.PKI + "/peer.pem");
+            flags.put("peer-key-file", MemberFileLayout.PKI + "/peer-key.pem");
+            flags.put("peer-client-cert-auth", "true");
+            flags.put("peer-trusted-ca-file", MemberFileLayout.PKI + "/ca.pem");
         }
         if (spec.version().major() == 3 && spec.version().minor() == 4) {
             // The default logger of 3.4 writes plain text, and some 3.4 code assumes zap.

@@ -26,13 +26,10 @@ public record MemberVariables(String host, Map<String, String> vars) {
         vars.put("etcd_data_dir", layout.dataDir());
         MemberFileLayout.walDir(spec).ifPresent(dir -> vars.put("etcd_wal_dir", dir));
         vars.put("etcd_config_style", spec.style().word());
-        switch (spec.tls()) {
-            case TlsMode.Off() -> {}
-            case TlsMode.Mutual(KeyFormat _) -> {
-                vars.put("etcd_cacert", MemberFileLayout.PKI + "/ca.pem");
-                vars.put("etcd_cert", MemberFileLayout.PKI + "/server.pem");
-                vars.put("etcd_key", MemberFileLayout.PKI + "/server-key.pem");
-            }
+        if (spec.tls() instanceof TlsMode.Mutual) {
+            vars.put("etcd_cacert", MemberFileLayout.PKI + "/ca.pem");
+            vars.put("etcd_cert", MemberFileLayout.PKI + "/server.pem");
+            vars.put("etcd_key", MemberFileLayout.PKI + "/server-key.pem");
         }
         return new MemberVariables(member.name(), vars);
     }

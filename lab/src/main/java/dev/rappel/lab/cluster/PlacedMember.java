@@ -33,12 +33,7 @@ record PlacedMember(LabMember member, LabHost host) {
 
     /** Requires that a command on the host has succeeded. */
     LocalCommand.Result check(String what, LocalCommand.Result result) throws Failure {
-        if (!result.ok()) {
-            throw Failure.of(Failure.Kind.FAILED, host.name() + ": " + what + " failed")
-                    .why("exit status " + result.status())
-                    .evidence(result.lastLines(20));
-        }
-        return result;
+        return result.orFail(host.name() + ": " + what + " failed", 20);
     }
 
     /** Returns the journal lines that explain why etcd is down. */

@@ -51,7 +51,7 @@ record ReadinessCheck(Optional<EtcdVersion> version, TlsMode tls, Duration timeo
                                                     version.map(v -> " with version " + v)
                                                             .orElse(""),
                                                     timeout.toSeconds(),
-                                                    String.join(" ", result.lastLines(1))))
+                                                    result.lastLine()))
                     .evidence(placed.journal());
         }
     }

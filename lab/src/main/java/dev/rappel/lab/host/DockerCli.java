@@ -13,15 +13,9 @@ import java.util.Optional;
  * Drives Docker through its CLI, so that each step can be repeated by hand and contexts and {@code
  * DOCKER_HOST} work as usual.
  */
-public final class DockerCli {
+public record DockerCli(CacheDirectory cache) {
     /** The timeout for docker commands, chosen to tolerate a busy daemon but still detect a hung one. */
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
-
-    private final CacheDirectory cache;
-
-    DockerCli(CacheDirectory cache) {
-        this.cache = cache;
-    }
 
     /** Ensures that Docker is running, using the current user's cache. */
     public static DockerCli ready(ProgressListener progress) throws Failure, InterruptedException {

@@ -1,5 +1,6 @@
 package dev.rappel.lab.host;
 
+import dev.rappel.engine.module.Parallel;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.lab.process.CacheDirectory;
 import dev.rappel.lab.process.InterprocessLock;
@@ -47,7 +48,7 @@ final class DockerSetup {
             if (result.ok()) {
                 return;
             }
-            reason = String.join(" ", result.lastLines(1));
+            reason = result.lastLine();
             refuseIfUserManaged(reason);
         }
         if (!machine.root()) {
@@ -70,18 +71,12 @@ final class DockerSetup {
      *
      * @param unused checks that no containers remain, and is called while holding the start/stop lock
      */
-    void stopIfOurs(Unused unused) throws Failure, InterruptedException {
+    void stopIfOurs(Parallel.Piece<Boolean> unused) throws Failure, InterruptedException {
         try (var _ = InterprocessLock.hold(lockFile)) {
-            if (unused.now()) {
+            if (unused.run()) {
                 daemon.stop();
             }
         }
-    }
-
-    /** Checks whether no containers remain. */
-    @FunctionalInterface
-    interface Unused {
-        boolean now() throws Failure, InterruptedException;
     }
 
     /** Whether Docker is currently responding. */

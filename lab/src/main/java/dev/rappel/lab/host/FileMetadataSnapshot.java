@@ -3,6 +3,7 @@ package dev.rappel.lab.host;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
@@ -113,11 +114,7 @@ record FileMetadataSnapshot(Map<String, Entry> entries) {
     }
 
     private Entry get(String path) {
-        Entry entry = entries.get(path);
-        if (entry == null) {
-            throw new IllegalArgumentException(path);
-        }
-        return entry;
+        return Objects.requireNonNull(entries.get(path), path);
     }
 
     private Difference compare(FileMetadataSnapshot earlier, Predicate<String> same) {

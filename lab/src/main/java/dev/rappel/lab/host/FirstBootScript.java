@@ -36,7 +36,7 @@ final class FirstBootScript {
             """);
         sudo(s, options);
         ssh(s, options);
-        if (options.chattyBashrc()) {
+        if (options.has(HostOptions.Quirk.CHATTY_BASHRC)) {
             s.append("""
                 # First line, before the one that leaves where nobody types.
                 { echo 'echo "Welcome to $(hostname), mind the gap."'; cat "$home/.bashrc"; } >bashrc
@@ -45,13 +45,13 @@ final class FirstBootScript {
                 echo 'echo "Welcome to "(hostname)", mind the gap."' >"$home/.config/fish/config.fish"
                 """);
         }
-        if (options.germanLocale()) {
+        if (options.has(HostOptions.Quirk.GERMAN_LOCALE)) {
             s.append("echo 'LANG=de_DE.UTF-8' >/etc/default/locale\n");
         }
-        if (options.hardened()) {
+        if (options.has(HostOptions.Quirk.HARDENED)) {
             s.append(HardenedHostScript.SCRIPT);
         }
-        if (options.behindJump()) {
+        if (options.has(HostOptions.Quirk.BEHIND_JUMP)) {
             s.append("gateway=").append(ShellWords.singleQuote(gateway)).append('\n');
             s.append("""
                 cat >/etc/nftables.conf <<EOF
@@ -76,7 +76,7 @@ final class FirstBootScript {
         Optional<String> password = options.sudoPassword();
         String right = password.isPresent() ? "ALL" : "NOPASSWD: ALL";
         s.append("echo \"$user ALL=(ALL:ALL) ").append(right).append("\" >sudoers\n");
-        if (options.sudoLecture()) {
+        if (options.has(HostOptions.Quirk.SUDO_LECTURE)) {
             s.append("echo 'Defaults lecture=always' >>sudoers\n");
         }
         s.append("install -m 440 sudoers /etc/sudoers.d/lab\n");
@@ -94,11 +94,11 @@ final class FirstBootScript {
         s.append("echo 'Port ").append(options.sshPort()).append("'\n");
         s.append("echo 'HostKey /etc/ssh/ssh_host_ed25519_key'\n");
         s.append("echo 'HostKey /etc/ssh/ssh_host_ecdsa_key'\n");
-        if (options.rootLogin()) {
+        if (options.has(HostOptions.Quirk.ROOT_LOGIN)) {
             s.append("echo 'PermitRootLogin prohibit-password'\n");
         }
         s.append("} >/etc/ssh/sshd_config.d/40-host.conf\n");
-        if (options.rootLogin()) {
+        if (options.has(HostOptions.Quirk.ROOT_LOGIN)) {
             s.append("install -d -m 700 /root/.ssh\n");
             s.append("install -m 600 authorized_keys /root/.ssh/authorized_keys\n");
         }

@@ -64,7 +64,6 @@ final class HostCleanState {
         host.directory().write(stateFile, state);
     }
 
-    /** Restores the clean state. */
     LabHost.Reset restore() throws Failure, InterruptedException {
         HostFaults.revive(host);
         List<String> remaining = Files.exists(stateFile) ? restoreInPlace() : List.of("no clean state was recorded");

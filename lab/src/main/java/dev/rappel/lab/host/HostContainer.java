@@ -41,8 +41,8 @@ final class HostContainer {
         args.addAll(List.of("--cgroupns", "private", "--env", "container=docker"));
         args.addAll(List.of("--tmpfs", "/run", "--tmpfs", "/run/lock"));
         // Docker defaults to noexec, unlike /tmp on a typical host.
-        String exec = options.noexecTmp() ? "noexec" : "exec";
-        String size = options.hardened() ? ",size=1m" : "";
+        String exec = options.has(HostOptions.Quirk.NOEXEC_TMP) ? "noexec" : "exec";
+        String size = options.has(HostOptions.Quirk.HARDENED) ? ",size=1m" : "";
         args.addAll(List.of("--tmpfs", "/tmp:mode=1777," + exec + size));
         for (HostOptions.SmallDisk disk : options.smallDisks()) {
             args.addAll(List.of("--tmpfs", disk.path() + ":exec,mode=0755,size=" + disk.bytes()));
@@ -63,7 +63,7 @@ final class HostContainer {
         LocalCommand.Result result = host.docker().command(args).run();
         if (!result.ok()) {
             throw Failure.of(Failure.Kind.FAILED, "cannot create host " + host.name())
-                    .why(String.join(" ", result.lastLines(1)));
+                    .why(result.lastLine());
         }
         // Saved so that the same container can be recreated.
         host.directory()

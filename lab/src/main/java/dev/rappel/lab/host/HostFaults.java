@@ -40,7 +40,7 @@ public final class HostFaults {
             }
             default -> {
                 requireSupported(host, fault);
-                requireSuccess(host, fault, run(host, "make", words(fault)));
+                apply(host, "make", fault);
             }
         }
     }
@@ -60,7 +60,7 @@ public final class HostFaults {
                 }
             }
             case HostFault.Reboot() -> host.awaitBoot(BOOT_TIMEOUT);
-            default -> requireSuccess(host, fault, run(host, "undo", words(fault)));
+            default -> apply(host, "undo", fault);
         }
     }
 
@@ -114,7 +114,7 @@ public final class HostFaults {
             case HostFault.Pause(), HostFault.Kill(), HostFault.Reboot() -> Optional.empty();
             default -> {
                 LocalCommand.Result check = run(host, "can", words(fault));
-                yield check.ok() ? Optional.empty() : Optional.of(String.join(" ", check.lastLines(1)));
+                yield check.ok() ? Optional.empty() : Optional.of(check.lastLine());
             }
         };
     }
@@ -126,14 +126,6 @@ public final class HostFaults {
                             Failure.Kind.REFUSED,
                             "host %s does not support this fault: %s".formatted(host.name(), fault.shown()))
                     .why(reason.get());
-        }
-    }
-
-    private static void requireSuccess(LabHost host, HostFault fault, LocalCommand.Result result) throws Failure {
-        if (!result.ok()) {
-            throw Failure.of(Failure.Kind.FAILED, "host " + host.name() + ": " + fault.shown())
-                    .why("exit status " + result.status())
-                    .evidence(result.lastLines(5));
         }
     }
 
@@ -191,5 +183,9 @@ public final class HostFaults {
             case "slow-disk" -> Optional.of(new HostFault.SlowDisk(Long.parseLong(fields[1])));
             default -> Optional.empty();
         };
+    }
+
+    private static void apply(LabHost host, String verb, HostFault fault) throws Failure, InterruptedException {
+        run(host, verb, words(fault)).orFail("host " + host.name() + ": " + fault.shown(), 5);
     }
 }

@@ -17,18 +17,8 @@ import java.util.stream.Stream;
  * The Docker image that all hosts boot, tagged with the hash of its build files. If the image is removed from Docker,
  * it is reloaded from the cache in seconds.
  */
-public final class HostImage {
+public record HostImage(DockerCli docker, CacheDirectory cache, ProgressListener progress) {
     private static final Duration TIMEOUT = Duration.ofMinutes(5);
-
-    private final DockerCli docker;
-    private final CacheDirectory cache;
-    private final ProgressListener progress;
-
-    HostImage(DockerCli docker, CacheDirectory cache, ProgressListener progress) {
-        this.docker = docker;
-        this.cache = cache;
-        this.progress = progress;
-    }
 
     /** Returns the image name, which is {@code rappel-lab-host:} followed by a hash of the build files. */
     public static String name() {
@@ -137,7 +127,6 @@ public final class HostImage {
             Files.deleteIfExists(file);
         } catch (IOException e) {
             // A leftover cache file is harmless.
-            return;
         }
     }
 

@@ -46,17 +46,12 @@ final class HostImageBuild {
         this(docker, cache, progress, REQUIRED_BYTES);
     }
 
-    private HostImageBuild(DockerCli docker, CacheDirectory cache, ProgressListener progress, long requiredBytes) {
+    HostImageBuild(DockerCli docker, CacheDirectory cache, ProgressListener progress, long requiredBytes) {
         this.requiredBytes = requiredBytes;
         this.docker = docker;
         this.cache = cache;
         this.progress = progress;
         this.machine = LocalMachine.real();
-    }
-
-    /** Returns a copy with a different free-space requirement. */
-    HostImageBuild withRequiredBytes(long bytes) {
-        return new HostImageBuild(docker, cache, progress, bytes);
     }
 
     /** Builds and tags the image. Leaves nothing behind on failure. */
@@ -155,7 +150,7 @@ final class HostImageBuild {
                     .run();
             if (!result.ok()) {
                 step.done("not available");
-                return String.join(" ", result.lastLines(1));
+                return result.lastLine();
             }
             step.done();
             return "";

@@ -1,43 +1,49 @@
 package dev.rappel.lab.host;
 
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Consumer;
+import java.util.Set;
 
 /**
  * The configuration of one host. {@link #standard()} is a typical host; each {@code with…} method
  * adds a quirk found in production.
  *
- * @param user the login user, authenticated by the lab's key; never root (see {@link #rootLogin})
+ * @param user the login user, authenticated by the lab's key; never root (see {@link Quirk#ROOT_LOGIN})
  * @param sudoPassword the sudo password; empty for passwordless sudo
- * @param rootLogin whether root may also log in with the lab's key
  * @param sshPort the port of sshd
  * @param shell the login shell: /bin/bash, /bin/sh or /usr/bin/fish
- * @param chattyBashrc whether the shell's startup file prints to standard output, even for SSH
- *     commands
- * @param germanLocale whether every login, and sudo, uses {@code LANG=de_DE.UTF-8}
- * @param noexecTmp whether /tmp is mounted noexec
- * @param sudoLecture whether sudo prints its lecture before every password prompt
- * @param behindJump whether the host is reachable only through the lab's {@code jump} host
- * @param hardened whether to imitate a hardened RHEL 8: /bin/sh is bash and writes here-documents
- *     to a full /tmp, and {@code TMOUT} is exported and read-only in every login
  * @param smallDisks size-limited file systems that can be filled; they are in memory, so a reboot
  *     empties them
  */
 public record HostOptions(
         String user,
         Optional<String> sudoPassword,
-        boolean rootLogin,
         int sshPort,
         String shell,
-        boolean chattyBashrc,
-        boolean germanLocale,
-        boolean noexecTmp,
-        boolean sudoLecture,
-        boolean behindJump,
-        boolean hardened,
+        Set<Quirk> quirks,
         List<SmallDisk> smallDisks) {
+    /** A deviation from the standard host. */
+    public enum Quirk {
+        /** Root may also log in with the lab's key. */
+        ROOT_LOGIN,
+        /** The shell's startup file prints to standard output, even for SSH commands. */
+        CHATTY_BASHRC,
+        /** Every login, and sudo, uses {@code LANG=de_DE.UTF-8}. */
+        GERMAN_LOCALE,
+        /** /tmp is mounted noexec. */
+        NOEXEC_TMP,
+        /** sudo prints its lecture before every password prompt. */
+        SUDO_LECTURE,
+        /** The host is reachable only through the lab's {@code jump} host. */
+        BEHIND_JUMP,
+        /**
+         * Like a hardened RHEL 8: /bin/sh is bash and writes here-documents to a full /tmp, and {@code TMOUT} is
+         * exported and read-only in every login.
+         */
+        HARDENED
+    }
 
     /**
      * A size-limited file system.
@@ -48,115 +54,74 @@ public record HostOptions(
     public record SmallDisk(String path, long bytes) {}
 
     public HostOptions {
+        quirks = Set.copyOf(quirks);
         smallDisks = List.copyOf(smallDisks);
     }
 
     /** Returns the default options: user {@code ops} with key-based login, passwordless sudo, port 22 and bash. */
     public static HostOptions standard() {
-        return new HostOptions(
-                "ops", Optional.empty(), false, 22, "/bin/bash", false, false, false, false, false, false, List.of());
+        return new HostOptions("ops", Optional.empty(), 22, "/bin/bash", Set.of(), List.of());
     }
 
     public HostOptions withUser(String name) {
-        return with(draft -> draft.user = name);
+        return new HostOptions(name, sudoPassword, sshPort, shell, quirks, smallDisks);
     }
 
     public HostOptions withSudoPassword(String password) {
-        return with(draft -> draft.sudoPassword = Optional.of(password));
+        return new HostOptions(user, Optional.of(password), sshPort, shell, quirks, smallDisks);
     }
 
     public HostOptions withRootLogin() {
-        return with(draft -> draft.rootLogin = true);
+        return with(Quirk.ROOT_LOGIN);
     }
 
     public HostOptions withSshPort(int port) {
-        return with(draft -> draft.sshPort = port);
+        return new HostOptions(user, sudoPassword, port, shell, quirks, smallDisks);
     }
 
     public HostOptions withShell(String path) {
-        return with(draft -> draft.shell = path);
+        return new HostOptions(user, sudoPassword, sshPort, path, quirks, smallDisks);
     }
 
     public HostOptions withChattyBashrc() {
-        return with(draft -> draft.chattyBashrc = true);
+        return with(Quirk.CHATTY_BASHRC);
     }
 
     public HostOptions withGermanLocale() {
-        return with(draft -> draft.germanLocale = true);
+        return with(Quirk.GERMAN_LOCALE);
     }
 
     public HostOptions withNoexecTmp() {
-        return with(draft -> draft.noexecTmp = true);
+        return with(Quirk.NOEXEC_TMP);
     }
 
     public HostOptions withSudoLecture() {
-        return with(draft -> draft.sudoLecture = true);
+        return with(Quirk.SUDO_LECTURE);
     }
 
     public HostOptions withBehindJump() {
-        return with(draft -> draft.behindJump = true);
+        return with(Quirk.BEHIND_JUMP);
     }
 
     public HostOptions withHardened() {
-        return with(draft -> draft.hardened = true);
+        return with(Quirk.HARDENED);
     }
 
     /** Returns a copy with a size-limited file system of {@code bytes} mounted at {@code path}. */
     public HostOptions withSmallDisk(String path, long bytes) {
-        return with(draft -> draft.smallDisks.add(new SmallDisk(path, bytes)));
+        List<SmallDisk> extended = new ArrayList<>(smallDisks);
+        extended.add(new SmallDisk(path, bytes));
+        return new HostOptions(user, sudoPassword, sshPort, shell, quirks, extended);
     }
 
-    private HostOptions with(Consumer<Draft> change) {
-        Draft draft = new Draft(this);
-        change.accept(draft);
-        return draft.options();
+    private HostOptions with(Quirk quirk) {
+        Set<Quirk> extended = EnumSet.of(quirk);
+        extended.addAll(quirks);
+        return new HostOptions(user, sudoPassword, sshPort, shell, extended, smallDisks);
     }
 
-    /** A mutable copy used by the {@code with…} methods. */
-    private static final class Draft {
-        private String user;
-        private Optional<String> sudoPassword;
-        private boolean rootLogin;
-        private int sshPort;
-        private String shell;
-        private boolean chattyBashrc;
-        private boolean germanLocale;
-        private boolean noexecTmp;
-        private boolean sudoLecture;
-        private boolean behindJump;
-        private boolean hardened;
-        private final List<SmallDisk> smallDisks;
-
-        Draft(HostOptions from) {
-            user = from.user;
-            sudoPassword = from.sudoPassword;
-            rootLogin = from.rootLogin;
-            sshPort = from.sshPort;
-            shell = from.shell;
-            chattyBashrc = from.chattyBashrc;
-            germanLocale = from.germanLocale;
-            noexecTmp = from.noexecTmp;
-            sudoLecture = from.sudoLecture;
-            behindJump = from.behindJump;
-            hardened = from.hardened;
-            smallDisks = new ArrayList<>(from.smallDisks);
-        }
-
-        HostOptions options() {
-            return new HostOptions(
-                    user,
-                    sudoPassword,
-                    rootLogin,
-                    sshPort,
-                    shell,
-                    chattyBashrc,
-                    germanLocale,
-                    noexecTmp,
-                    sudoLecture,
-                    behindJump,
-                    hardened,
-                    smallDisks);
-        }
+    boolean has(Quirk quirk) {
+        return quirks.contains(quirk);
     }
 
     /** Returns a description that omits the sudo password. */

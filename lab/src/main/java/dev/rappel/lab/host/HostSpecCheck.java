@@ -46,7 +46,7 @@ final class HostSpecCheck {
             }
             check(spec.name(), spec.options());
         }
-        boolean jump = specs.stream().anyMatch(spec -> spec.options().behindJump());
+        boolean jump = specs.stream().anyMatch(spec -> spec.options().has(HostOptions.Quirk.BEHIND_JUMP));
         if (jump && seen.contains(LabHosts.JUMP)) {
             throw usage("the name " + LabHosts.JUMP + " is reserved for the jump host");
         }

@@ -46,7 +46,7 @@ final class HostStartup {
         this.progress = progress;
         this.directory = LabDirectory.of(cache, lab);
         List<HostSpec> all = new ArrayList<>();
-        if (specs.stream().anyMatch(spec -> spec.options().behindJump())) {
+        if (specs.stream().anyMatch(spec -> spec.options().has(HostOptions.Quirk.BEHIND_JUMP))) {
             all.add(HostSpec.standard(LabHosts.JUMP));
         }
         all.addAll(specs);
@@ -114,12 +114,15 @@ final class HostStartup {
                     address,
                     spec.options().sshPort(),
                     spec.options().user(),
-                    spec.options().behindJump());
+                    spec.options().has(HostOptions.Quirk.BEHIND_JUMP));
             hosts.add(host);
             planned.add(new Planned(host, spec.options()));
         }
         directory.write(directory.sshConfig(), SshClientFiles.config(directory, hosts));
-        each(planned, p -> seed(p, network, hosts));
+        Parallel.untilFailure(planned, p -> {
+            seed(p, network, hosts);
+            return p;
+        });
         StringBuilder known = new StringBuilder();
         for (LabHost host : hosts) {
             for (String type : FirstBootFiles.KEY_TYPES) {
@@ -128,35 +131,21 @@ final class HostStartup {
             }
         }
         directory.write(directory.knownHosts(), known.toString());
-        each(planned, p -> {
+        Parallel.untilFailure(planned, p -> {
             HostContainer.create(p.host(), container(image, network, p, hosts));
             HostContainer.start(p.host());
             p.host().awaitBoot(BOOT_TIMEOUT);
-            if (!p.host().behindJump()) {
-                ready(p.host());
-            }
+            return p.host().behindJump() ? p.host() : ready(p.host());
         });
         // Hosts behind the jump host are reachable only once it is up.
-        each(hosts.stream().filter(LabHost::behindJump).toList(), HostStartup::ready);
+        Parallel.untilFailure(hosts.stream().filter(LabHost::behindJump).toList(), HostStartup::ready);
         return new LabHosts(docker, directory, hosts);
     }
 
-    private static void ready(LabHost host) throws Failure, InterruptedException {
+    private static LabHost ready(LabHost host) throws Failure, InterruptedException {
         host.awaitSsh(BOOT_TIMEOUT);
         new HostCleanState(host).capture();
-    }
-
-    private static <T> void each(List<T> all, Step<T> step) throws Failure, InterruptedException {
-        Parallel.untilFailure(all.stream()
-                .<Parallel.Piece<T>>map(one -> () -> {
-                    step.on(one);
-                    return one;
-                })
-                .toList());
-    }
-
-    private interface Step<T> {
-        void on(T one) throws Failure, InterruptedException;
+        return host;
     }
 
     private record Planned(LabHost host, HostOptions options) {}

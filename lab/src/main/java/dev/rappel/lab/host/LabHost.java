@@ -13,61 +13,24 @@ import java.util.concurrent.TimeUnit;
 /**
  * A running lab host. The lab controls the host through Docker, which works even when the host's network or sshd is
  * broken. Tests should use SSH instead.
+ *
+ * @param address the IPv4 address, which is stable for the lifetime of the lab
+ * @param port the port that sshd listens on
+ * @param user the login user
+ * @param behindJump whether the host is reachable only through the lab's jump host
  */
-public final class LabHost {
+public record LabHost(
+        DockerCli docker,
+        LabDirectory directory,
+        String name,
+        String address,
+        int port,
+        String user,
+        boolean behindJump) {
     private static final Duration EXEC_TIMEOUT = Duration.ofSeconds(60);
-
-    private final DockerCli docker;
-    private final LabDirectory directory;
-    private final String name;
-    private final String address;
-    private final int port;
-    private final String user;
-    private final boolean behindJump;
-
-    LabHost(
-            DockerCli docker,
-            LabDirectory directory,
-            String name,
-            String address,
-            int port,
-            String user,
-            boolean behindJump) {
-        this.docker = docker;
-        this.directory = directory;
-        this.name = name;
-        this.address = address;
-        this.port = port;
-        this.user = user;
-        this.behindJump = behindJump;
-    }
 
     static String containerFor(String lab, String host) {
         return "rappel-" + lab + "-" + host;
-    }
-
-    public String name() {
-        return name;
-    }
-
-    /** Returns the host's IPv4 address, which is stable for the lifetime of the lab. */
-    public String address() {
-        return address;
-    }
-
-    /** Returns the port that sshd listens on. */
-    public int port() {
-        return port;
-    }
-
-    /** Returns the login user. */
-    public String user() {
-        return user;
-    }
-
-    /** Whether this host is reachable only through the lab's jump host. */
-    public boolean behindJump() {
-        return behindJump;
     }
 
     /**
@@ -75,15 +38,6 @@ public final class LabHost {
      */
     public String container() {
         return containerFor(directory.lab(), name);
-    }
-
-    /** Returns the directory of this host's lab. */
-    public LabDirectory directory() {
-        return directory;
-    }
-
-    DockerCli docker() {
-        return docker;
     }
 
     /**
@@ -106,13 +60,7 @@ public final class LabHost {
 
     /** Runs a script as root and requires it to succeed. */
     LocalCommand.Result execChecked(String script, String... args) throws Failure, InterruptedException {
-        LocalCommand.Result result = exec(script, args);
-        if (!result.ok()) {
-            throw Failure.of(Failure.Kind.FAILED, "a command on host " + name + " failed")
-                    .why("exit status " + result.status())
-                    .evidence(result.lastLines(15));
-        }
-        return result;
+        return exec(script, args).orFail("a command on host " + name + " failed", 15);
     }
 
     /**
@@ -155,7 +103,7 @@ public final class LabHost {
     private void check(String remote, LocalCommand.Result result) throws Failure {
         if (!result.ok()) {
             throw Failure.of(Failure.Kind.FAILED, "cannot write " + remote + " on host " + name)
-                    .why(String.join(" ", result.lastLines(1)));
+                    .why(result.lastLine());
         }
     }
 
@@ -186,7 +134,7 @@ public final class LabHost {
             TimeUnit.MILLISECONDS.sleep(80);
         } while (System.nanoTime() < end);
         throw Failure.of(Failure.Kind.UNREACHABLE, "host " + name + " does not accept SSH logins")
-                .why(String.join(" ", last.lastLines(1)) + " (for " + limit.toSeconds() + " s)")
+                .why(last.lastLine() + " (for " + limit.toSeconds() + " s)")
                 .help("docker logs " + container() + "; docker exec -it " + container() + " bash")
                 .evidence(evidence());
     }

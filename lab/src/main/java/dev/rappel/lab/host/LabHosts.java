@@ -14,19 +14,15 @@ import java.util.TreeSet;
 /**
  * The hosts of one lab, on their own network. Every Docker resource is labelled with the lab's name, so Docker is the
  * source of truth.
+ *
+ * @param all the hosts in spec order, with the jump host first
  */
-public final class LabHosts {
+public record LabHosts(DockerCli docker, LabDirectory directory, List<LabHost> all) {
     /** The name of the jump host. */
     public static final String JUMP = "jump";
 
-    private final DockerCli docker;
-    private final LabDirectory directory;
-    private final List<LabHost> all;
-
-    LabHosts(DockerCli docker, LabDirectory directory, List<LabHost> all) {
-        this.docker = docker;
-        this.directory = directory;
-        this.all = List.copyOf(all);
+    public LabHosts {
+        all = List.copyOf(all);
     }
 
     /**
@@ -154,14 +150,9 @@ public final class LabHosts {
         // Another process may have removed it concurrently, which is fine.
         if (!result.ok() && !result.err().contains("No such") && !result.err().contains("not found")) {
             throw Failure.of(Failure.Kind.STUCK, "cannot remove the lab completely")
-                    .why(String.join(" ", result.lastLines(1)))
+                    .why(result.lastLine())
                     .help("fix the cause, then run rappel lab down again");
         }
-    }
-
-    /** Returns all hosts in spec order, with the jump host first. */
-    public List<LabHost> all() {
-        return all;
     }
 
     /** Returns all hosts except the jump host. */
@@ -196,9 +187,5 @@ public final class LabHosts {
         return docker.text("network", "inspect", "--format", "{{.Internal}}", network)
                         .equals("true")
                 && docker.lines(inspect.toArray(String[]::new)).equals(Collections.nCopies(all.size(), network));
-    }
-
-    public LabDirectory directory() {
-        return directory;
     }
 }

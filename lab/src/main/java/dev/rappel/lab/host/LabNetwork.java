@@ -59,7 +59,7 @@ record LabNetwork(String name, Ipv4Subnet subnet) {
             if (result.ok()) {
                 return new LabNetwork(nameFor(lab), candidate);
             }
-            last = String.join(" ", result.lastLines(1));
+            last = result.lastLine();
             if (last.contains("already exists")) {
                 throw Failure.of(Failure.Kind.REFUSED, "a lab named " + lab + " already exists")
                         .why(last)

@@ -14,18 +14,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Installs the Debian packages that the lab needs on this machine, if permitted. */
-final class LocalAptInstaller {
+record LocalAptInstaller(LocalMachine machine, CacheDirectory cache, ProgressListener progress) {
     private static final Duration TIMEOUT = Duration.ofMinutes(10);
-
-    private final LocalMachine machine;
-    private final CacheDirectory cache;
-    private final ProgressListener progress;
-
-    LocalAptInstaller(LocalMachine machine, CacheDirectory cache, ProgressListener progress) {
-        this.machine = machine;
-        this.cache = cache;
-        this.progress = progress;
-    }
 
     /** Whether the current user can install packages on this machine. */
     boolean possible() {
@@ -81,7 +71,6 @@ final class LocalAptInstaller {
                     StandardOpenOption.APPEND);
         } catch (IOException e) {
             // The log is a convenience; the failure itself carries the last lines.
-            return;
         }
     }
 }

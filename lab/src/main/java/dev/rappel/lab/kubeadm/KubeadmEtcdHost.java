@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Map;
 
 /** A host on which a kubelet runs an etcd member. */
-public final class KubeadmEtcdHost {
+public record KubeadmEtcdHost(LabHost host) {
     private static final Duration TIMEOUT = Duration.ofMinutes(5);
 
     /** The staging directory on the host for installation files. */
@@ -26,12 +26,6 @@ public final class KubeadmEtcdHost {
         shift 3
         tar -c -C "$folder" "$@" | docker exec -i "$container" sh -c 'mkdir -p "$1" && tar -x -C "$1"' sh "$to"
         """;
-
-    private final LabHost host;
-
-    public KubeadmEtcdHost(LabHost host) {
-        this.host = host;
-    }
 
     /** Returns the release's image under the name that kubeadm gives it. */
     public static ReleaseImage image(Release release) {
@@ -95,12 +89,9 @@ public final class KubeadmEtcdHost {
     }
 
     private String runChecked(String what, LocalCommand command) throws Failure, InterruptedException {
-        LocalCommand.Result result = command.within(TIMEOUT).run();
-        if (!result.ok()) {
-            throw Failure.of(Failure.Kind.FAILED, host.name() + ": " + what + " failed")
-                    .why("exit status " + result.status())
-                    .evidence(result.lastLines(20));
-        }
-        return result.out();
+        return command.within(TIMEOUT)
+                .run()
+                .orFail(host.name() + ": " + what + " failed", 20)
+                .out();
     }
 }

@@ -16,17 +16,11 @@ import java.util.stream.Stream;
  * Caches the binaries and images of a Kubernetes node. Everything is fetched from package registries, so no image
  * registry is contacted.
  */
-public final class NodePackageCache {
+public record NodePackageCache(Path directory) {
     /** The last version that supports containerd 1.6 and cgroup v1 without extra configuration. */
     private static final String KUBERNETES_VERSION = "1.34.3";
 
     private static final Duration TIMEOUT = Duration.ofMinutes(10);
-
-    private final Path directory;
-
-    private NodePackageCache(Path directory) {
-        this.directory = directory;
-    }
 
     /**
      * Downloads everything that a node needs except the etcd images.
@@ -80,10 +74,6 @@ public final class NodePackageCache {
         return directory.resolve("control-plane");
     }
 
-    Path directory() {
-        return directory;
-    }
-
     private void run(String script, String... arguments) throws Failure, InterruptedException {
         try {
             Files.createDirectories(directory);
@@ -98,7 +88,7 @@ public final class NodePackageCache {
                 .run();
         if (!result.ok()) {
             throw Failure.of(Failure.Kind.FAILED, "cannot download the Kubernetes node packages")
-                    .why(String.join(" ", result.lastLines(1)))
+                    .why(result.lastLine())
                     .help("this requires micromamba, go and docker on this machine, and access to their registries")
                     .evidence(result.lastLines(15));
         }

@@ -24,7 +24,6 @@ final class OpenCalls {
         this.waitTimeout = waitTimeout;
     }
 
-    /** The state of a call. */
     enum State {
         ANSWERED,
         FAILED,

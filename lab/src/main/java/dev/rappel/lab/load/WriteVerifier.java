@@ -1,6 +1,7 @@
 package dev.rappel.lab.load;
 
 import com.google.protobuf.ByteString;
+import dev.rappel.engine.module.Parallel;
 import io.etcd.jetcd.api.KeyValue;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
@@ -13,9 +14,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
@@ -62,23 +60,9 @@ final class WriteVerifier {
         long began = clock.now();
         List<VerificationCoverage.Member> members = new ArrayList<>();
         Map<String, LostWrite> lost = new TreeMap<>();
-        try (var threads =
-                Executors.newThreadPerTaskExecutor(Thread.ofPlatform().daemon().factory())) {
-            List<Future<Seen>> all = new ArrayList<>();
-            for (EndpointChannel channel : channels) {
-                all.add(threads.submit(() -> readBack(channel, promises)));
-            }
-            try {
-                for (Future<Seen> one : all) {
-                    Seen seen = one.get();
-                    members.add(new VerificationCoverage.Member(seen.endpoint(), seen.problem()));
-                    seen.missing().forEach(missing -> add(lost, missing, seen.endpoint()));
-                }
-            } catch (ExecutionException e) {
-                throw new IllegalStateException("verification failed unexpectedly", e.getCause());
-            } finally {
-                threads.shutdownNow();
-            }
+        for (Seen seen : new Parallel(channels.size()).each(channels, channel -> readBack(channel, promises))) {
+            members.add(new VerificationCoverage.Member(seen.endpoint(), seen.problem()));
+            seen.missing().forEach(missing -> add(lost, missing, seen.endpoint()));
         }
         Duration took = Duration.ofNanos(clock.now() - began);
         return new Outcome(new VerificationCoverage(promises.size(), members, took), List.copyOf(lost.values()));

@@ -1,5 +1,6 @@
 package dev.rappel.lab.process;
 
+import dev.rappel.engine.platform.Threads;
 import dev.rappel.engine.text.Failure;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -16,7 +17,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
@@ -51,14 +51,6 @@ public final class LocalCommand {
 
     /** The source of standard input. */
     private sealed interface Input {
-        /** Bytes written to the process through a pipe. */
-        final class Bytes implements Input {
-            private final byte[] bytes;
-
-            Bytes(byte[] bytes) {
-                this.bytes = bytes.clone();
-            }
-        }
 
         /** A file redirected to standard input. */
         record File(Path path) implements Input {}
@@ -77,6 +69,21 @@ public final class LocalCommand {
     public record Result(List<String> words, int status, String out, String err) {
         public boolean ok() {
             return status == 0;
+        }
+
+        /** Returns this result if the command succeeded, and otherwise fails with its exit status and last lines. */
+        public Result orFail(String what, int evidenceLines) throws Failure {
+            if (!ok()) {
+                throw Failure.of(Failure.Kind.FAILED, what)
+                        .why("exit status " + status)
+                        .evidence(lastLines(evidenceLines));
+            }
+            return this;
+        }
+
+        /** Returns the last of {@link #lastLines}, or "" if there is no output. */
+        public String lastLine() {
+            return String.join(" ", lastLines(1));
         }
 
         /**
@@ -99,7 +106,7 @@ public final class LocalCommand {
 
     public static LocalCommand of(List<String> words) {
         return new LocalCommand(
-                words, Map.of(), Optional.empty(), Duration.ofMinutes(1), new Input.Bytes(new byte[0]), line -> {});
+                words, Map.of(), Optional.empty(), Duration.ofMinutes(1), new Input.Streamed(_ -> {}), line -> {});
     }
 
     public LocalCommand within(Duration limit) {
@@ -118,7 +125,8 @@ public final class LocalCommand {
     }
 
     public LocalCommand input(byte[] bytes) {
-        return new LocalCommand(words, environment, directory, deadline, new Input.Bytes(bytes), onLine);
+        byte[] copy = bytes.clone();
+        return input(out -> out.write(copy));
     }
 
     /** Redirects standard input from a file of any size. */
@@ -164,8 +172,7 @@ public final class LocalCommand {
                     .why(String.valueOf(e.getMessage()))
                     .cause(e);
         }
-        try (var readers =
-                Executors.newThreadPerTaskExecutor(Thread.ofPlatform().daemon().factory())) {
+        try (var readers = Threads.perTask("command")) {
             CompletableFuture<String> out =
                     CompletableFuture.supplyAsync(() -> read(process.getInputStream()), readers);
             CompletableFuture<String> err =
@@ -200,13 +207,7 @@ public final class LocalCommand {
      * @throws Failure on any other exit status, with the last lines of output
      */
     public Result expect() throws Failure, InterruptedException {
-        Result result = run();
-        if (!result.ok()) {
-            throw Failure.of(Failure.Kind.FAILED, "`" + commandLine() + "` failed")
-                    .why("exit status " + result.status())
-                    .evidence(result.lastLines(20));
-        }
-        return result;
+        return run().orFail("`" + commandLine() + "` failed", 20);
     }
 
     private String read(InputStream stream) {
@@ -219,16 +220,13 @@ public final class LocalCommand {
             }
         } catch (IOException e) {
             // The process was killed; return the output read so far.
-            return text.toString();
         }
         return text.toString();
     }
 
     private Optional<Failure> write(OutputStream stream) {
         try (stream) {
-            if (input instanceof Input.Bytes bytesInput) {
-                stream.write(bytesInput.bytes);
-            } else if (input instanceof Input.Streamed(InputWriter writer)) {
+            if (input instanceof Input.Streamed(InputWriter writer)) {
                 writer.writeTo(stream);
             }
             return Optional.empty();

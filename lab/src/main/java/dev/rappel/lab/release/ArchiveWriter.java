@@ -38,7 +38,8 @@ final class ArchiveWriter {
         try (OutputStream file = new BufferedOutputStream(Files.newOutputStream(archive));
                 OutputStream packed = new GzipCompressorOutputStream(file, gzip);
                 TarArchiveOutputStream tar = new TarArchiveOutputStream(packed)) {
-            put(tar, entry(id.topDirectory() + "/", 0755));
+            tar.putArchiveEntry(entry(id.topDirectory() + "/", 0755));
+            tar.closeArchiveEntry();
             TarArchiveEntry text = entry(id.topDirectory() + "/README.md", 0644);
             byte[] bytes = readme.getBytes(StandardCharsets.UTF_8);
             text.setSize(bytes.length);
@@ -62,10 +63,5 @@ final class ArchiveWriter {
         entry.setNames("root", "root");
         entry.setModTime(FileTime.from(FIXED_MTIME));
         return entry;
-    }
-
-    private static void put(TarArchiveOutputStream tar, TarArchiveEntry directory) throws IOException {
-        tar.putArchiveEntry(directory);
-        tar.closeArchiveEntry();
     }
 }

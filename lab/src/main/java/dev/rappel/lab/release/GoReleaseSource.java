@@ -48,6 +48,19 @@ record GoReleaseSource(Duration deadline, GoBuildCache sharedCache) implements R
         if (!PINNED.contains(id.version())) {
             return new Outcome.Absent("only %s are pinned".formatted(pinned()));
         }
+        LocalCommand.Result env;
+        try {
+            env = LocalCommand.of("go", "env", "GOVERSION", "GOPROXY", "GOMODCACHE")
+                    .in(work)
+                    .run();
+        } catch (Failure notInstalled) {
+            return new Outcome.Absent("`go` was not found on the PATH");
+        }
+        List<String> values = env.out().lines().toList();
+        if (!env.ok() || values.size() < 3) {
+            return new Outcome.Absent("`go env` failed: " + env.lastLine());
+        }
+        Toolchain toolchain = new Toolchain(values.get(0), values.get(1), values.get(2));
         Path caches = work.resolve("go");
         Path project = work.resolve("project");
         Path out = work.resolve("out");
@@ -56,7 +69,7 @@ record GoReleaseSource(Duration deadline, GoBuildCache sharedCache) implements R
             Files.createDirectories(out);
             copyResource(id, "go.mod", project);
             copyResource(id, "go.sum", project);
-            Toolchain toolchain = toolchain(work);
+
             LocalCommand build = go(caches, build(out))
                     .in(project)
                     .within(deadline)
@@ -80,8 +93,6 @@ record GoReleaseSource(Duration deadline, GoBuildCache sharedCache) implements R
             ArchiveWriter.write(id, binaries(out), readme(id, toolchain), archive);
             return new Outcome.Found(
                     archive, Sha256.of(archive), new ArchiveOrigin(ArchiveOrigin.Kind.BUILT, toolchain.version()));
-        } catch (NoGo e) {
-            return new Outcome.Absent(e.reason);
         } catch (IOException e) {
             throw DiskErrorExplainer.of("building " + id, work, e);
         }
@@ -145,33 +156,6 @@ record GoReleaseSource(Duration deadline, GoBuildCache sharedCache) implements R
             Path downloads = Path.of(cache, "cache", "download");
             return Files.isDirectory(downloads) ? downloads.toUri() + "," + proxy : proxy;
         }
-    }
-
-    private static final class NoGo extends Exception {
-        private static final long serialVersionUID = 1L;
-        private final String reason;
-
-        NoGo(String reason) {
-            super(reason);
-            this.reason = reason;
-        }
-    }
-
-    private static Toolchain toolchain(Path work) throws NoGo, InterruptedException {
-        LocalCommand.Result result;
-        try {
-            result = LocalCommand.of("go", "env", "GOVERSION", "GOPROXY", "GOMODCACHE")
-                    .in(work)
-                    .within(Duration.ofMinutes(1))
-                    .run();
-        } catch (Failure notInstalled) {
-            throw new NoGo("`go` was not found on the PATH");
-        }
-        List<String> lines = result.out().lines().toList();
-        if (!result.ok() || lines.size() < 3) {
-            throw new NoGo("`go env` failed: " + String.join(" ", result.lastLines(1)));
-        }
-        return new Toolchain(lines.get(0), lines.get(1), lines.get(2));
     }
 
     private static void copyResource(ReleaseId id, String name, Path into) throws IOException {

@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -26,6 +27,7 @@ import javax.net.ssl.SSLException;
  */
 final class HttpDownload implements AutoCloseable {
     private static final int MAX_REDIRECTS = 5;
+    private static final Set<Integer> REDIRECT_STATUSES = Set.of(301, 302, 303, 307, 308);
     private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
 
     private final HttpClient client;
@@ -39,7 +41,6 @@ final class HttpDownload implements AutoCloseable {
                 .build();
     }
 
-    /** The result of the download. */
     sealed interface Result {
         /** The download completed at the HTTP level. */
         record Done() implements Result {}
@@ -47,7 +48,6 @@ final class HttpDownload implements AutoCloseable {
         /** The server reported that the file does not exist. */
         record NotThere() implements Result {}
 
-        /** The download failed. */
         record Failed(String reason) implements Result {}
     }
 
@@ -65,65 +65,50 @@ final class HttpDownload implements AutoCloseable {
             if (isSameServer(uri, from)) {
                 authorization.ifPresent(a -> request.header("Authorization", a));
             }
-            Answer answer = send(request.build(), to, maxBytes, step);
-            switch (answer) {
-                case Answer.Ended ended -> {
-                    return ended.result();
-                }
-                case Answer.Elsewhere redirect -> {
-                    Optional<URI> next = next(uri, redirect.location());
-                    if (next.isEmpty()) {
-                        return new Result.Failed(shown(uri) + " redirects to an invalid URL");
-                    }
-                    if (!mayFollow(uri, next.get())) {
-                        return new Result.Failed("%s redirects from https to plain http (%s); not followed"
-                                .formatted(shown(uri), shown(next.get())));
-                    }
-                    uri = next.get();
-                }
+            HttpResponse<Void> response;
+            try {
+                response = send(request.build(), to, maxBytes, step);
+            } catch (TransferException e) {
+                return new Result.Failed(e.reason);
             }
+            if (!REDIRECT_STATUSES.contains(response.statusCode())) {
+                return result(response.statusCode(), shown(uri));
+            }
+            Optional<URI> next =
+                    next(uri, response.headers().firstValue("Location").orElse(""));
+            if (next.isEmpty()) {
+                return new Result.Failed(shown(uri) + " redirects to an invalid URL");
+            }
+            if (!mayFollow(uri, next.get())) {
+                return new Result.Failed("%s redirects from https to plain http (%s); not followed"
+                        .formatted(shown(uri), shown(next.get())));
+            }
+            uri = next.get();
         }
         return new Result.Failed(shown(from) + " redirects more than " + MAX_REDIRECTS + " times");
     }
 
-    private sealed interface Answer {
-        record Ended(Result result) implements Answer {}
-
-        record Elsewhere(String location) implements Answer {}
-    }
-
-    private Answer send(HttpRequest request, Path to, long maxBytes, ProgressListener.Step step)
-            throws Failure, InterruptedException {
-        String host = shown(request.uri());
+    private HttpResponse<Void> send(HttpRequest request, Path to, long maxBytes, ProgressListener.Step step)
+            throws TransferException, Failure, InterruptedException {
         try (OngoingDownload file = new OngoingDownload(to, maxBytes)) {
             CompletableFuture<HttpResponse<Void>> answer = client.sendAsync(request, file::handler);
             try {
-                HttpResponse<Void> response = awaitResponse(answer, file, host, step);
-                return answer(response, host);
+                return awaitResponse(answer, file, shown(request.uri()), step);
             } finally {
                 answer.cancel(true);
             }
-        } catch (TransferException e) {
-            return failed(e.reason);
         } catch (IOException e) {
             throw DiskErrorExplainer.of("downloading " + to.getFileName(), to, e);
         }
     }
 
-    private static Answer answer(HttpResponse<Void> response, String host) {
-        int status = response.statusCode();
+    private static Result result(int status, String host) {
         return switch (status) {
-            case 200 -> new Answer.Ended(new Result.Done());
-            case 301, 302, 303, 307, 308 ->
-                new Answer.Elsewhere(response.headers().firstValue("Location").orElse(""));
-            case 404, 410 -> new Answer.Ended(new Result.NotThere());
-            case 401, 403 -> failed(host + " denied access (HTTP " + status + ")");
-            default -> failed(host + " returned HTTP " + status);
+            case 200 -> new Result.Done();
+            case 404, 410 -> new Result.NotThere();
+            case 401, 403 -> new Result.Failed(host + " denied access (HTTP " + status + ")");
+            default -> new Result.Failed(host + " returned HTTP " + status);
         };
-    }
-
-    private static Answer failed(String reason) {
-        return new Answer.Ended(new Result.Failed(reason));
     }
 
     /** A server or network failure. */

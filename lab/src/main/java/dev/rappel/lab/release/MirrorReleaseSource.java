@@ -94,7 +94,6 @@ record MirrorReleaseSource(String name, URI base, ArchiveOrigin.Kind kind, Relea
         return download.get(URI.create(urlWithoutCredentials(path)), authorization(), to, maxBytes, step);
     }
 
-    /** Returns the URL of a path on this mirror, without credentials. */
     private String urlWithoutCredentials(String path) {
         String authority = HttpDownload.shown(base);
         String root = base.getRawPath() == null ? "" : base.getRawPath().replaceFirst("/+$", "");

@@ -16,19 +16,9 @@ import java.util.Map;
  * The etcdctl and etcdutl with which the twin restores and queries its members. They are installed apart from
  * production's files, so that a playbook finds exactly what it would find in production.
  */
-final class EtcdTools {
+record EtcdTools(Bundle bundle, Map<String, Blob> captured, Map<String, Path> released) {
     /** From this minor version on, only etcdutl restores snapshots. */
     private static final int FIRST_MINOR_WITHOUT_ETCDCTL_RESTORE = 6;
-
-    private final Bundle bundle;
-    private final Map<String, Blob> captured;
-    private final Map<String, Path> released;
-
-    private EtcdTools(Bundle bundle, Map<String, Blob> captured, Map<String, Path> released) {
-        this.bundle = bundle;
-        this.captured = captured;
-        this.released = released;
-    }
 
     /** Takes production's tools if they run and have the lowest member's minor version, and otherwise a release's. */
     static EtcdTools choose(Bundle bundle, MachineProbe machine, ReleaseStore releases, ProgressListener progress)

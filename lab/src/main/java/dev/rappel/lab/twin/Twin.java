@@ -19,16 +19,7 @@ import java.util.SequencedMap;
 import java.util.stream.Stream;
 
 /** A running copy of a production cluster. It is a lab, and is removed like one. */
-public final class Twin {
-    private final LabDirectory directory;
-    private final List<TwinMember> members;
-    private final TwinMetadata metadata;
-
-    Twin(LabDirectory directory, List<TwinMember> members, TwinMetadata metadata) {
-        this.directory = directory;
-        this.members = members;
-        this.metadata = metadata;
-    }
+public record Twin(LabDirectory directory, List<TwinMember> members, TwinMetadata metadata) {
 
     /** Opens the twin on these hosts; empty if they are an ordinary lab's. */
     public static Optional<Twin> open(LabHosts hosts) throws Failure {

@@ -17,19 +17,9 @@ import java.util.List;
 import java.util.Optional;
 
 /** Checks bundles and builds twins from them. */
-public final class TwinBuilder {
+public record TwinBuilder(CacheDirectory cache, ReleaseStore releases, Duration timeout) {
     /** The default timeout of each step, such as restoring the snapshot or starting a member. */
     public static final Duration DEFAULT_TIMEOUT = Duration.ofMinutes(10);
-
-    private final CacheDirectory cache;
-    private final ReleaseStore releases;
-    private final Duration timeout;
-
-    public TwinBuilder(CacheDirectory cache, ReleaseStore releases, Duration timeout) {
-        this.cache = cache;
-        this.releases = releases;
-        this.timeout = timeout;
-    }
 
     public static TwinBuilder ofThisUser() {
         return new TwinBuilder(CacheDirectory.ofThisUser(), ReleaseStore.ofThisUser(), DEFAULT_TIMEOUT);

@@ -77,7 +77,7 @@ final class TwinIsolation implements Isolation {
                         "verify-isolation", List.of(canary, words(addresses.map(InetAddress::getHostAddress))))
                 .run();
         if (!result.ok() || !result.out().strip().equals("isolated")) {
-            throw unverified(member.name() + ": " + String.join(" ", result.lastLines(1)));
+            throw unverified(member.name() + ": " + result.lastLine());
         }
         return member;
     }

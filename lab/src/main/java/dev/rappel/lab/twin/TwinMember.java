@@ -52,7 +52,7 @@ record TwinMember(CapturedMember captured, LabHost host, TwinTopology.ClientEndp
     }
 
     LocalCommand script(String name, List<String> arguments) {
-        return TwinScripts.command(host, name, arguments);
+        return host.script(TwinScripts.load(name), arguments.toArray(String[]::new));
     }
 
     /** Builds an etcdctl command on this member's host. */

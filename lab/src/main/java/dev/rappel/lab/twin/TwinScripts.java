@@ -2,7 +2,6 @@ package dev.rappel.lab.twin;
 
 import dev.rappel.engine.module.ShellResource;
 import dev.rappel.engine.text.Failure;
-import dev.rappel.lab.host.LabHost;
 import dev.rappel.lab.process.LocalCommand;
 import java.util.List;
 
@@ -17,18 +16,8 @@ final class TwinScripts {
         return ShellResource.text(TwinScripts.class, name + ".sh");
     }
 
-    static LocalCommand command(LabHost host, String name, List<String> arguments) {
-        return host.script(load(name), arguments.toArray(String[]::new));
-    }
-
     /** Runs a command and returns its output lines. If it fails, throws a failure that says {@code what}. */
     static List<String> expect(LocalCommand command, String what) throws Failure, InterruptedException {
-        LocalCommand.Result result = command.run();
-        if (!result.ok()) {
-            throw Failure.of(Failure.Kind.FAILED, what)
-                    .why("exit status " + result.status())
-                    .evidence(result.lastLines(10));
-        }
-        return result.out().lines().toList();
+        return command.run().orFail(what, 10).out().lines().toList();
     }
 }

@@ -72,7 +72,8 @@ final class HostImageIT {
             });
             // It says there is room enough, and then there is not.
             assumeTrue(!HostImage.exists(docker, "debian:bookworm-slim"), "the base need not be made here");
-            assertThatThrownBy(() -> build.withRequiredBytes(0).make("rappel-host-it:never"))
+            assertThatThrownBy(() ->
+                            new HostImageBuild(docker, cache, ProgressListener.NO_OP, 0).make("rappel-host-it:never"))
                     .isInstanceOfSatisfying(
                             Failure.class, f -> assertThat(f.why()).isEqualTo("the disk is full"));
 

@@ -5,9 +5,8 @@ import dev.rappel.engine.module.ModuleSource;
 import dev.rappel.modules.account.AuthorizedKeyModule;
 import dev.rappel.modules.account.GroupModule;
 import dev.rappel.modules.account.UserModule;
-import dev.rappel.modules.command.CommandModule;
+import dev.rappel.modules.command.CommandOrShellModule;
 import dev.rappel.modules.command.CommandSpec;
-import dev.rappel.modules.command.ShellModule;
 import dev.rappel.modules.control.AssertModule;
 import dev.rappel.modules.control.ControlSpecs;
 import dev.rappel.modules.control.DebugModule;
@@ -24,9 +23,7 @@ import dev.rappel.modules.file.ansible.FetchModule;
 import dev.rappel.modules.file.ansible.TempfileModule;
 import dev.rappel.modules.file.archive.UnarchiveModule;
 import dev.rappel.modules.file.download.GetUrlModule;
-import dev.rappel.modules.file.edit.BlockinfileModule;
-import dev.rappel.modules.file.edit.LineinfileModule;
-import dev.rappel.modules.file.edit.ReplaceModule;
+import dev.rappel.modules.file.edit.EditModule;
 import dev.rappel.modules.file.find.FindModule;
 import dev.rappel.modules.host.FactsModule;
 import dev.rappel.modules.host.FactsModuleSpec;
@@ -60,14 +57,14 @@ public final class GenericModules implements ModuleSource {
     @Override
     public List<ModuleRegistration> modules() {
         return List.of(
-                new ModuleRegistration(CommandSpec.COMMAND, CommandModule::new),
-                new ModuleRegistration(ShellModule.SPEC, ShellModule::new),
+                new ModuleRegistration(CommandSpec.COMMAND, () -> new CommandOrShellModule<>(CommandSpec.COMMAND)),
+                new ModuleRegistration(CommandSpec.SHELL, () -> new CommandOrShellModule<>(CommandSpec.SHELL)),
                 new ModuleRegistration(FileSpecs.COPY, CopyModule::new),
                 new ModuleRegistration(FileSpecs.FILE, FileModule::new),
                 new ModuleRegistration(FileSpecs.TEMPLATE, TemplateModule::new),
-                new ModuleRegistration(LineinfileModule.SPEC, LineinfileModule::new),
-                new ModuleRegistration(BlockinfileModule.SPEC, BlockinfileModule::new),
-                new ModuleRegistration(ReplaceModule.SPEC, ReplaceModule::new),
+                new ModuleRegistration(EditModule.LINEINFILE, () -> new EditModule<>(EditModule.LINEINFILE)),
+                new ModuleRegistration(EditModule.BLOCKINFILE, () -> new EditModule<>(EditModule.BLOCKINFILE)),
+                new ModuleRegistration(EditModule.REPLACE, () -> new EditModule<>(EditModule.REPLACE)),
                 new ModuleRegistration(SlurpModule.SPEC, SlurpModule::new),
                 new ModuleRegistration(FindModule.SPEC, FindModule::new),
                 new ModuleRegistration(TempfileModule.SPEC, TempfileModule::new),

@@ -1,5 +1,7 @@
 package dev.rappel.modules;
 
+import dev.rappel.engine.module.ScriptResult;
+import dev.rappel.engine.text.Failure;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -21,5 +23,13 @@ public record KeywordLines(Map<String, List<String>> values) {
 
     public Optional<String> first(String keyword) {
         return all(keyword).stream().findFirst();
+    }
+
+    /** Parses the output of a script, or fails with the message {@code what} if the script has failed. */
+    public static KeywordLines read(ScriptResult reply, String what) throws Failure {
+        if (!reply.ok()) {
+            throw Failure.of(Failure.Kind.FAILED, what).evidence(reply.lastLines());
+        }
+        return parse(reply.out());
     }
 }

@@ -28,4 +28,12 @@ public final class NameValueParser {
         }
         return pairs;
     }
+
+    /** Returns the value of every line with this name, in order. */
+    public static List<String> values(List<String> lines, String name) {
+        return lines.stream()
+                .filter(line -> line.startsWith(name + "="))
+                .map(line -> line.substring(name.length() + 1))
+                .toList();
+    }
 }

@@ -1,6 +1,5 @@
 package dev.rappel.modules;
 
-import dev.rappel.engine.module.Change;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.ScriptResult;
 import dev.rappel.engine.text.Failure;
@@ -14,11 +13,6 @@ public interface QueryModule<A extends Record> extends ReadOnlyModule<A, Value.M
     @Override
     default boolean seesAnything(ModuleCall<A> call) {
         return true;
-    }
-
-    @Override
-    default Change<Value.MapValue> diff(Value.MapValue state, ModuleCall<A> call) {
-        return new Change.None<>();
     }
 
     @Override

@@ -19,16 +19,22 @@ public final class ScriptFactory {
 
     /** Creates a read-only script. */
     public static Script reading(String text, String... parameters) {
-        return script(text, parameters).withImpact(Script.Impact.NONE);
+        return reading(text, DEFAULT_TIMEOUT, parameters);
     }
 
     /** Creates a step that modifies the host. */
     public static Step step(String text, String... parameters) {
-        return new Step.Run(script(text, parameters));
+        return step(text, DEFAULT_TIMEOUT, parameters);
     }
 
-    private static Script script(String text, String... parameters) {
-        return Script.of(text, DEFAULT_TIMEOUT, values(Stream.of(parameters)));
+    /** Like {@link #reading(String, String...)}, with another timeout. */
+    public static Script reading(String text, Duration timeout, String... parameters) {
+        return Script.of(text, timeout, values(Stream.of(parameters))).withImpact(Script.Impact.NONE);
+    }
+
+    /** Like {@link #step(String, String...)}, with another timeout. */
+    public static Step step(String text, Duration timeout, String... parameters) {
+        return new Step.Run(Script.of(text, timeout, values(Stream.of(parameters))));
     }
 
     /** Converts strings to script parameters. */

@@ -2,7 +2,6 @@ package dev.rappel.modules.account;
 
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Change;
-import dev.rappel.engine.module.DeclaredOutput;
 import dev.rappel.engine.module.Effect;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.ModuleSpec;
@@ -13,7 +12,7 @@ import dev.rappel.engine.module.Step;
 import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
-import dev.rappel.engine.value.ValueType;
+import dev.rappel.modules.Outputs;
 import dev.rappel.modules.ResultBuilder;
 import dev.rappel.modules.ScriptFactory;
 import dev.rappel.modules.file.path.PlannedAccount;
@@ -23,7 +22,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /** Creates, changes or removes a group. */
-public final class GroupModule implements Remover<GroupArguments, GroupModule.Group> {
+public sealed class GroupModule implements Remover<GroupArguments, GroupModule.Group> permits AnsibleGroupModule {
     /** The operation named in the error message "only root may …". */
     static final String ROOT = "change users and groups";
 
@@ -50,8 +49,8 @@ public final class GroupModule implements Remover<GroupArguments, GroupModule.Gr
           become: true
         """)
             .results(
-                    new DeclaredOutput("name", ValueType.Simple.TEXT, "The group's name."),
-                    new DeclaredOutput("gid", ValueType.Simple.WHOLE, "The GID; -1 if the group does not exist."));
+                    Outputs.text("name", "The group's name."),
+                    Outputs.integer("gid", "The GID; -1 if the group does not exist."));
 
     @Override
     public ModuleSpec<GroupArguments> spec() {

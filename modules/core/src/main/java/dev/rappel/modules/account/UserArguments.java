@@ -93,7 +93,6 @@ public record UserArguments(
         }
     }
 
-    /** Strips trailing slashes from a path. */
     static String stripTrailingSlashes(String path) {
         return path.replaceFirst("(?<=.)/+$", "");
     }

@@ -2,7 +2,6 @@ package dev.rappel.modules.account;
 
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Change;
-import dev.rappel.engine.module.DeclaredOutput;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.ModuleSpec;
 import dev.rappel.engine.module.ObservationMethod;
@@ -13,7 +12,7 @@ import dev.rappel.engine.module.Step;
 import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
-import dev.rappel.engine.value.ValueType;
+import dev.rappel.modules.Outputs;
 import dev.rappel.modules.ResultBuilder;
 import dev.rappel.modules.ScriptFactory;
 import dev.rappel.modules.file.path.BackupScripts;
@@ -78,22 +77,13 @@ public final class UserModule implements Remover<UserArguments, UserModule.User>
           become: true
         """)
             .results(
-                    new DeclaredOutput("name", ValueType.Simple.TEXT, "The user's name."),
-                    new DeclaredOutput("uid", ValueType.Simple.WHOLE, "The UID; -1 if the user does not exist."),
-                    new DeclaredOutput(
-                            "group",
-                            ValueType.Simple.WHOLE,
-                            "The GID of the primary group; -1 if the user does not exist."),
-                    new DeclaredOutput("home", ValueType.Simple.TEXT, "The user's home directory."),
-                    new DeclaredOutput("shell", ValueType.Simple.TEXT, "The user's login shell."),
-                    new DeclaredOutput(
-                            "ssh_key_file",
-                            ValueType.Simple.TEXT,
-                            "The path of the key; empty without `generate_ssh_key`."),
-                    new DeclaredOutput(
-                            SSH_PUBLIC_KEY,
-                            ValueType.Simple.TEXT,
-                            "The public key; empty without `generate_ssh_key`."));
+                    Outputs.text("name", "The user's name."),
+                    Outputs.integer("uid", "The UID; -1 if the user does not exist."),
+                    Outputs.integer("group", "The GID of the primary group; -1 if the user does not exist."),
+                    Outputs.text("home", "The user's home directory."),
+                    Outputs.text("shell", "The user's login shell."),
+                    Outputs.text("ssh_key_file", "The path of the key; empty without `generate_ssh_key`."),
+                    Outputs.text(SSH_PUBLIC_KEY, "The public key; empty without `generate_ssh_key`."));
 
     private static final String SCRIPT = ScriptFactory.text(UserModule.class, "user.sh");
     private static final String GENERATE_KEY =

@@ -6,6 +6,7 @@ import dev.rappel.engine.module.Change;
 import dev.rappel.engine.module.Effect;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.ModuleCall;
+import dev.rappel.engine.module.ModuleSpec;
 import dev.rappel.engine.module.ObservationMethod;
 import dev.rappel.engine.module.Remover;
 import dev.rappel.engine.module.Script;
@@ -23,11 +24,22 @@ import java.util.Optional;
 import java.util.Set;
 
 /** The common base of {@code command} and {@code shell}. */
-abstract class CommandOrShellModule<A extends Record & CommandOrShellArguments>
+public final class CommandOrShellModule<A extends Record & CommandOrShellArguments>
         implements Remover<A, CommandState>, UnitController<A, CommandState> {
     private static final Set<String> RESULT =
             Set.of("rc", "stdout", "stderr", "stdout_lines", "stderr_lines", "start", "seconds");
     private static final int MAX_OUTPUT_LINES = 20;
+
+    private final ModuleSpec<A> spec;
+
+    public CommandOrShellModule(ModuleSpec<A> spec) {
+        this.spec = spec;
+    }
+
+    @Override
+    public ModuleSpec<A> spec() {
+        return spec;
+    }
 
     @Override
     public ObservationMethod<CommandState> observe(ModuleCall<A> call) {
@@ -70,14 +82,14 @@ abstract class CommandOrShellModule<A extends Record & CommandOrShellArguments>
             Optional<Boolean> made =
                     PlannedPathCheck.willExist(path(args, args.creates().get()), earlier);
             if (made.isPresent()) {
-                need = made.get() ? new Need.No("the `creates` path exists") : new Need.Yes();
+                need = made.get() ? new Need.No() : new Need.Yes();
             }
         }
         if (args.removes().isPresent()) {
             Optional<Boolean> made =
                     PlannedPathCheck.mayExist(path(args, args.removes().get()), earlier);
             if (made.isPresent()) {
-                need = made.get() ? new Need.Yes() : new Need.No("the `removes` path does not exist");
+                need = made.get() ? new Need.Yes() : new Need.No();
             }
         }
         return new CommandState(need, observed.ran());
@@ -151,7 +163,7 @@ abstract class CommandOrShellModule<A extends Record & CommandOrShellArguments>
                 yield new Change.Some<>(
                         List.of(act.withAddedEffects(args.disruption().stream().toList())
                                 .withAddedEffects(textEffects(call.args()))),
-                        new CommandState(new Need.No("it ran"), state.ran()),
+                        new CommandState(new Need.No(), state.ran()),
                         RESULT);
             }
         };

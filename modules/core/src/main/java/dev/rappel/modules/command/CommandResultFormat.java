@@ -3,6 +3,7 @@ package dev.rappel.modules.command;
 import dev.rappel.engine.module.FailedResult;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
+import dev.rappel.modules.ResultBuilder;
 import dev.rappel.modules.command.CommandState.Ran;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -28,13 +29,13 @@ final class CommandResultFormat {
     }
 
     static Value.MapValue write(Ran ran) {
-        SequencedMap<String, Value> fields = new LinkedHashMap<>();
-        fields.put("rc", new Value.Int(ran.status()));
-        fields.put("stdout", new Value.Text(ran.out()));
-        fields.put("stderr", new Value.Text(ran.err()));
-        fields.put("start", new Value.Text(ran.start()));
-        fields.put("seconds", new Value.Decimal(ran.seconds()));
-        return new Value.MapValue(fields);
+        return new ResultBuilder()
+                .put("rc", ran.status())
+                .put("stdout", ran.out())
+                .put("stderr", ran.err())
+                .put("start", ran.start())
+                .put("seconds", new Value.Decimal(ran.seconds()))
+                .fields();
     }
 
     static Ran read(Value.MapValue given) {

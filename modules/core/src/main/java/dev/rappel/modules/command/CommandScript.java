@@ -107,9 +107,7 @@ final class CommandScript {
         return switch (word) {
             case "needed" -> new CommandState.Need.Yes();
             case "folder" -> new CommandState.Need.MissingDirectory(args.chdir().orElse(""));
-            case "creates" -> new CommandState.Need.No("the `creates` path exists");
-            case "removes" -> new CommandState.Need.No("the `removes` path does not exist");
-            case "unless" -> new CommandState.Need.No("`unless` exits with status 0");
+            case "creates", "removes", "unless" -> new CommandState.Need.No();
             case "denied" ->
                 throw Failure.of(Failure.Kind.REFUSED, "cannot determine whether the command is needed")
                         .why("permission denied on the path in `creates` or `removes`")

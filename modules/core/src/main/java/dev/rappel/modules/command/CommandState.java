@@ -15,7 +15,7 @@ public record CommandState(Need need, Optional<Ran> ran) {
         record Yes() implements Need {}
 
         /** The command is skipped because of {@code creates}, {@code removes} or {@code unless}. */
-        record No(String why) implements Need {}
+        record No() implements Need {}
 
         /** The working directory does not exist. */
         record MissingDirectory(String directory) implements Need {}

@@ -29,18 +29,10 @@ final class PlannedPathCheck {
     static Optional<Boolean> willExist(String path, List<Act> earlier) {
         Optional<Boolean> made = Optional.empty();
         for (Act act : earlier) {
-            switch (act.kind()) {
-                case CREATE -> {
-                    if (isIn(act.subject(), path)) {
-                        made = Optional.of(true);
-                    }
-                }
-                case REMOVE -> {
-                    if (isIn(path, act.subject())) {
-                        made = Optional.of(false);
-                    }
-                }
-                case CHANGE, INTERRUPT, CHECK, ASK -> {}
+            if (act.kind() == Act.Kind.CREATE && isIn(act.subject(), path)) {
+                made = Optional.of(true);
+            } else if (act.kind() == Act.Kind.REMOVE && isIn(path, act.subject())) {
+                made = Optional.of(false);
             }
         }
         return made;

@@ -25,7 +25,6 @@ public final class AnsibleAssertModule implements ReadOnlyModule<AnsibleAssertMo
                     that: port > 1024
                 """);
 
-    /** The arguments. */
     public record Arguments(
             @InterpretedAs(ArgumentTextKind.CONDITION)
             @Doc("Conditions that must all be true.")

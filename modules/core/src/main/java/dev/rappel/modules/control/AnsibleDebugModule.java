@@ -1,7 +1,6 @@
 package dev.rappel.modules.control;
 
 import dev.rappel.engine.module.ArgumentTextKind;
-import dev.rappel.engine.module.Change;
 import dev.rappel.engine.module.InterpretedAs;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.ModuleSpec;
@@ -23,7 +22,6 @@ public final class AnsibleDebugModule implements ReadOnlyModule<AnsibleDebugModu
                     var: version
                 """);
 
-    /** The arguments. */
     @MutuallyExclusive({"msg", "var"})
     public record Arguments(
             @Doc("The message or value to print.") @ExampleValue("done")
@@ -49,11 +47,6 @@ public final class AnsibleDebugModule implements ReadOnlyModule<AnsibleDebugModu
                 .orElse(new Value.Text("Hello world!"));
         return new ObservationMethod.Known<>(
                 new ResultBuilder().put(call.args().var().orElse("msg"), value).fields());
-    }
-
-    @Override
-    public Change<Value.MapValue> diff(Value.MapValue state, ModuleCall<Arguments> call) {
-        return new Change.None<>();
     }
 
     @Override

@@ -1,6 +1,5 @@
 package dev.rappel.modules.control;
 
-import dev.rappel.engine.module.Change;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.ModuleSpec;
 import dev.rappel.engine.module.ObservationMethod;
@@ -19,7 +18,6 @@ public final class AnsibleFailModule implements ReadOnlyModule<AnsibleFailModule
                     msg: this role needs systemd
                 """);
 
-    /** The arguments. */
     public record Arguments(
             @Doc("The failure message.") @ExampleValue("this role needs systemd")
             Optional<Value> msg) {}
@@ -33,11 +31,6 @@ public final class AnsibleFailModule implements ReadOnlyModule<AnsibleFailModule
     public ObservationMethod<Value> observe(ModuleCall<Arguments> call) {
         return new ObservationMethod.Known<>(
                 call.value("msg", call.args().msg().orElse(new Value.Text("Failed as requested from task"))));
-    }
-
-    @Override
-    public Change<Value> diff(Value message, ModuleCall<Arguments> call) {
-        return new Change.None<>();
     }
 
     @Override

@@ -1,6 +1,5 @@
 package dev.rappel.modules.control;
 
-import dev.rappel.engine.module.Change;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.ModuleSpec;
 import dev.rappel.engine.module.ObservationMethod;
@@ -33,11 +32,6 @@ public final class AnsibleSetFactModule implements ReadOnlyModule<SetFactArgumen
             }
         });
         return new ObservationMethod.Known<>(variables.fields());
-    }
-
-    @Override
-    public Change<Value.MapValue> diff(Value.MapValue variables, ModuleCall<SetFactArguments> call) {
-        return new Change.None<>();
     }
 
     @Override

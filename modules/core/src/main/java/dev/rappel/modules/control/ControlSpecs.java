@@ -3,12 +3,13 @@ package dev.rappel.modules.control;
 import dev.rappel.engine.module.DeclaredOutput;
 import dev.rappel.engine.module.ModuleSpec;
 import dev.rappel.engine.value.ValueType;
+import dev.rappel.modules.Outputs;
 
 /** The declarations of the modules that control the run rather than a host. */
 public final class ControlSpecs {
     private ControlSpecs() {}
 
-    private static final DeclaredOutput MSG = new DeclaredOutput("msg", ValueType.Simple.TEXT, "The message.");
+    private static final DeclaredOutput MSG = Outputs.text("msg", "The message.");
 
     public static final ModuleSpec<AssertArguments> ASSERT =
             ModuleSpec.of("assert", AssertArguments.class, """
@@ -56,6 +57,6 @@ public final class ControlSpecs {
             prompt: Has the load moved away?
         """)
             .results(
-                    new DeclaredOutput("user_input", ValueType.Simple.TEXT, "The text that the user entered."),
-                    new DeclaredOutput("seconds", ValueType.Simple.DECIMAL, "The length of the pause in seconds."));
+                    Outputs.text("user_input", "The text that the user entered."),
+                    Outputs.decimal("seconds", "The length of the pause in seconds."));
 }

@@ -1,6 +1,5 @@
 package dev.rappel.modules.control;
 
-import dev.rappel.engine.module.Change;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.ModuleSpec;
 import dev.rappel.engine.module.ObservationMethod;
@@ -10,9 +9,7 @@ import dev.rappel.modules.ResultBuilder;
 import java.util.Optional;
 
 /** Prints a message or a value, and has no other effect. */
-public final class DebugModule implements ReadOnlyModule<DebugArguments, DebugModule.Showing> {
-    /** The value to print. */
-    public record Showing(Value value) {}
+public final class DebugModule implements ReadOnlyModule<DebugArguments, Value> {
 
     @Override
     public ModuleSpec<DebugArguments> spec() {
@@ -20,25 +17,20 @@ public final class DebugModule implements ReadOnlyModule<DebugArguments, DebugMo
     }
 
     @Override
-    public ObservationMethod<Showing> observe(ModuleCall<DebugArguments> call) {
+    public ObservationMethod<Value> observe(ModuleCall<DebugArguments> call) {
         Value value = Optional.ofNullable(call.values().get("var"))
                 .or(() -> call.args().msg())
                 .orElse(new Value.Nothing());
-        return new ObservationMethod.Known<>(new Showing(value));
+        return new ObservationMethod.Known<>(value);
     }
 
     @Override
-    public Change<Showing> diff(Showing state, ModuleCall<DebugArguments> call) {
-        return new Change.None<>();
+    public Optional<Message> message(Value value, ModuleCall<DebugArguments> call) {
+        return Optional.of(new Message(value, call.args().verbosity()));
     }
 
     @Override
-    public Optional<Message> message(Showing state, ModuleCall<DebugArguments> call) {
-        return Optional.of(new Message(state.value(), call.args().verbosity()));
-    }
-
-    @Override
-    public Value.MapValue result(Showing state, ModuleCall<DebugArguments> call) {
-        return new ResultBuilder().put("msg", state.value()).fields();
+    public Value.MapValue result(Value value, ModuleCall<DebugArguments> call) {
+        return new ResultBuilder().put("msg", value).fields();
     }
 }

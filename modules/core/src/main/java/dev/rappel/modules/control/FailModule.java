@@ -9,9 +9,7 @@ import dev.rappel.modules.ReadOnlyModule;
 import dev.rappel.modules.ResultBuilder;
 
 /** Always fails, which lets a playbook abort with its own message. */
-public final class FailModule implements ReadOnlyModule<FailArguments, FailModule.FailureMessage> {
-    /** The failure message from the playbook. */
-    public record FailureMessage(String text) {}
+public final class FailModule implements ReadOnlyModule<FailArguments, String> {
 
     @Override
     public ModuleSpec<FailArguments> spec() {
@@ -19,20 +17,20 @@ public final class FailModule implements ReadOnlyModule<FailArguments, FailModul
     }
 
     @Override
-    public ObservationMethod<FailureMessage> observe(ModuleCall<FailArguments> call) {
-        return new ObservationMethod.Known<>(new FailureMessage(call.args().msg()));
+    public ObservationMethod<String> observe(ModuleCall<FailArguments> call) {
+        return new ObservationMethod.Known<>(call.args().msg());
     }
 
     @Override
-    public Change<FailureMessage> diff(FailureMessage state, ModuleCall<FailArguments> call) {
+    public Change<String> diff(String text, ModuleCall<FailArguments> call) {
         return new Change.Blocked<>(
-                state.text(),
+                text,
                 call.args().help().orElse("see the `fail` task in the playbook, which raised this error"),
                 Change.Lifted.BY_RESULTS);
     }
 
     @Override
-    public Value.MapValue result(FailureMessage state, ModuleCall<FailArguments> call) {
-        return new ResultBuilder().put("msg", call.text("msg", state.text())).fields();
+    public Value.MapValue result(String text, ModuleCall<FailArguments> call) {
+        return new ResultBuilder().put("msg", call.text("msg", text)).fields();
     }
 }

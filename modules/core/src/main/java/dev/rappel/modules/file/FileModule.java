@@ -8,16 +8,15 @@ import dev.rappel.engine.module.ObservationMethod;
 import dev.rappel.engine.module.Remover;
 import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.value.Value;
+import dev.rappel.modules.ResultBuilder;
 import dev.rappel.modules.file.path.HostPath;
 import dev.rappel.modules.file.path.PathChangeSteps;
 import dev.rappel.modules.file.path.PathEntry;
 import dev.rappel.modules.file.path.PathPrediction;
 import dev.rappel.modules.file.path.PathQuery;
 import dev.rappel.modules.file.path.PathState;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
-import java.util.SequencedMap;
 
 /** Creates, changes or removes a file, directory or link. */
 public final class FileModule implements Remover<FileArguments, PathState> {
@@ -84,22 +83,21 @@ public final class FileModule implements Remover<FileArguments, PathState> {
 
     @Override
     public Value.MapValue result(PathState state, ModuleCall<FileArguments> call) {
-        SequencedMap<String, Value> fields = new LinkedHashMap<>();
-        fields.put("path", new Value.Text(path(call).text()));
-        fields.put(
-                "state",
-                new Value.Text(
+        ResultBuilder fields = new ResultBuilder()
+                .put("path", path(call).text())
+                .put(
+                        "state",
                         switch (state.at()) {
                             case PathEntry.Absent _ -> "absent";
                             case PathEntry.Directory _ -> "directory";
                             case PathEntry.Link _ -> "link";
                             case PathEntry.RegularFile _, PathEntry.Other _ -> "file";
-                        }));
+                        });
         state.at().permissions().ifPresent(owned -> {
-            fields.put("owner", new Value.Text(owned.user()));
-            fields.put("group", new Value.Text(owned.group()));
-            fields.put("mode", new Value.Text(PathChangeSteps.octal(owned).substring(1)));
+            fields.put("owner", owned.user())
+                    .put("group", owned.group())
+                    .put("mode", PathChangeSteps.octal(owned).substring(1));
         });
-        return new Value.MapValue(fields);
+        return fields.fields();
     }
 }

@@ -2,21 +2,18 @@ package dev.rappel.modules.file;
 
 import dev.rappel.engine.module.DeclaredOutput;
 import dev.rappel.engine.module.ModuleSpec;
-import dev.rappel.engine.value.ValueType;
+import dev.rappel.modules.Outputs;
 
 /** The declarations of {@code copy}, {@code template} and {@code file}. */
 public final class FileSpecs {
     private FileSpecs() {}
 
-    private static final DeclaredOutput DEST =
-            new DeclaredOutput("dest", ValueType.Simple.TEXT, "The path on the host.");
-    private static final DeclaredOutput SHA256 =
-            new DeclaredOutput("sha256", ValueType.Simple.TEXT, "The SHA-256 of the content, in hexadecimal.");
-    private static final DeclaredOutput SIZE = new DeclaredOutput("size", ValueType.Simple.WHOLE, "The size in bytes.");
-    private static final DeclaredOutput OWNER = new DeclaredOutput("owner", ValueType.Simple.TEXT, "The owner's name.");
-    private static final DeclaredOutput GROUP = new DeclaredOutput("group", ValueType.Simple.TEXT, "The group's name.");
-    private static final DeclaredOutput MODE =
-            new DeclaredOutput("mode", ValueType.Simple.TEXT, "The permission bits, in octal.");
+    private static final DeclaredOutput DEST = Outputs.text("dest", "The path on the host.");
+    private static final DeclaredOutput SHA256 = Outputs.text("sha256", "The SHA-256 of the content, in hexadecimal.");
+    private static final DeclaredOutput SIZE = Outputs.integer("size", "The size in bytes.");
+    private static final DeclaredOutput OWNER = Outputs.text("owner", "The owner's name.");
+    private static final DeclaredOutput GROUP = Outputs.text("group", "The group's name.");
+    private static final DeclaredOutput MODE = Outputs.text("mode", "The permission bits, in octal.");
 
     /** The result fields of modules that install a file. */
     public static DeclaredOutput[] placedFileResults() {
@@ -64,8 +61,8 @@ public final class FileSpecs {
           become: true
         """)
             .results(
-                    new DeclaredOutput("path", ValueType.Simple.TEXT, "The path on the host."),
-                    new DeclaredOutput("state", ValueType.Simple.TEXT, "The resulting state of the path."),
+                    Outputs.text("path", "The path on the host."),
+                    Outputs.text("state", "The resulting state of the path."),
                     OWNER,
                     GROUP,
                     MODE);

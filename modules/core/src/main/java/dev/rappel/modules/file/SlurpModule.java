@@ -8,6 +8,7 @@ import dev.rappel.engine.module.ScriptResult;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
 import dev.rappel.engine.value.ValueType;
+import dev.rappel.modules.Outputs;
 import dev.rappel.modules.QueryModule;
 import dev.rappel.modules.ResultBuilder;
 import dev.rappel.modules.ScriptFactory;
@@ -29,8 +30,8 @@ public final class SlurpModule implements QueryModule<SlurpArguments> {
             .results(
                     new DeclaredOutput(
                             "content", new ValueType.Secret(ValueType.Simple.TEXT), "The content, in base64."),
-                    new DeclaredOutput("encoding", ValueType.Simple.TEXT, "Always `base64`."),
-                    new DeclaredOutput("source", ValueType.Simple.TEXT, "The value of `src`."));
+                    Outputs.text("encoding", "Always `base64`."),
+                    Outputs.text("source", "The value of `src`."));
 
     private static final int MAX_BYTES = 8 << 20;
     private static final String SCRIPT = ScriptFactory.text(SlurpModule.class, "slurp.sh");

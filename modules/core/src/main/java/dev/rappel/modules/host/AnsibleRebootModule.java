@@ -3,7 +3,6 @@ package dev.rappel.modules.host;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Change;
 import dev.rappel.engine.module.HostAccess;
-import dev.rappel.engine.module.Module;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.ModuleSpec;
 import dev.rappel.engine.module.ObservationMethod;
@@ -13,14 +12,14 @@ import dev.rappel.engine.value.DefaultValue;
 import dev.rappel.engine.value.Doc;
 import dev.rappel.engine.value.ExampleValue;
 import dev.rappel.engine.value.Value;
+import dev.rappel.modules.DisruptingModule;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
-import java.util.Set;
 
 /** Ansible's {@code reboot}: {@link RebootModule} with Ansible's arguments and result. */
-public final class AnsibleRebootModule implements Module<AnsibleRebootModule.Arguments, BootState> {
+public final class AnsibleRebootModule implements DisruptingModule<AnsibleRebootModule.Arguments, BootState> {
     public static final ModuleSpec<Arguments> SPEC = ModuleSpec.of(
             "ansible.builtin.reboot", Arguments.class, "Reboots the host and waits until it is back.", """
                 - reboot:
@@ -29,7 +28,6 @@ public final class AnsibleRebootModule implements Module<AnsibleRebootModule.Arg
 
     private final RebootModule reboot = new RebootModule();
 
-    /** The arguments. */
     public record Arguments(
             @Doc("How long to wait for the host and its services, in seconds.") @DefaultValue("600")
             int rebootTimeout,
@@ -109,10 +107,5 @@ public final class AnsibleRebootModule implements Module<AnsibleRebootModule.Arg
                 (_, time) ->
                         time instanceof Value.Decimal(double seconds, var _) ? new Value.Int((long) seconds) : time);
         return new Value.MapValue(fields);
-    }
-
-    @Override
-    public boolean mayDisrupt(Set<String> argumentNames) {
-        return true;
     }
 }

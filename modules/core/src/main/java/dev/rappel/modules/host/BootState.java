@@ -101,10 +101,10 @@ public record BootState(String id, boolean root, String system, List<String> nee
             }
         }
         List<String> header = lines.subList(0, units);
-        List<String> needs = new ArrayList<>(values(header, "needs="));
+        List<String> needs = new ArrayList<>(NameValueParser.values(header, "needs"));
         String running = properties.getOrDefault("kernel", "");
         KernelRelease.parse(running)
-                .replacement(values(header, "installed="))
+                .replacement(NameValueParser.values(header, "installed"))
                 .ifPresent(newest -> needs.add("kernel " + newest + " is installed, but " + running + " is running"));
         return new BootState(
                 properties.get("boot"),
@@ -112,13 +112,6 @@ public record BootState(String id, boolean root, String system, List<String> nee
                 properties.getOrDefault("system", ""),
                 needs,
                 all);
-    }
-
-    private static List<String> values(List<String> lines, String prefix) {
-        return lines.stream()
-                .filter(line -> line.startsWith(prefix))
-                .map(line -> line.substring(prefix.length()))
-                .toList();
     }
 
     BootState withRebootReason(String why) {

@@ -1,6 +1,5 @@
 package dev.rappel.modules.host;
 
-import dev.rappel.engine.module.Change;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.ModuleSpec;
 import dev.rappel.engine.module.ObservationMethod;
@@ -116,11 +115,6 @@ public final class FactsModule implements ReadOnlyModule<FactsArguments, FactsMo
 
     private static Optional<Long> parseLong(String text) {
         return text.matches("[0-9]{1,15}") ? Optional.of(Long.parseLong(text)) : Optional.empty();
-    }
-
-    @Override
-    public Change<Facts> diff(Facts state, ModuleCall<FactsArguments> call) {
-        return new Change.None<>();
     }
 
     @Override

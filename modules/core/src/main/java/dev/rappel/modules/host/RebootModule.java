@@ -2,30 +2,27 @@ package dev.rappel.modules.host;
 
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Change;
-import dev.rappel.engine.module.DeclaredOutput;
 import dev.rappel.engine.module.Disruption;
 import dev.rappel.engine.module.HostAccess;
-import dev.rappel.engine.module.Module;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.ModuleSpec;
 import dev.rappel.engine.module.ObservationMethod;
-import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.StepRunner;
 import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
-import dev.rappel.engine.value.ValueType;
+import dev.rappel.modules.DisruptingModule;
+import dev.rappel.modules.Outputs;
 import dev.rappel.modules.ResultBuilder;
 import dev.rappel.modules.ScriptFactory;
 import dev.rappel.modules.packages.PlannedPackageChanges;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 
 /** Reboots a host and waits until its services are running again. */
-public final class RebootModule implements Module<RebootArguments, BootState> {
+public final class RebootModule implements DisruptingModule<RebootArguments, BootState> {
     /**
      * The rollback of a reboot. There is nothing to restore, but this no-op step fails on an unreachable host, so
      * that such a host is not reported as rolled back.
@@ -51,11 +48,8 @@ public final class RebootModule implements Module<RebootArguments, BootState> {
           become: true
         """)
             .results(
-                    new DeclaredOutput(REBOOTED, ValueType.Simple.BOOL, "Whether this task rebooted the host."),
-                    new DeclaredOutput(
-                            "elapsed",
-                            ValueType.Simple.DECIMAL,
-                            "The duration of the reboot in seconds; 0 if there was none."));
+                    Outputs.bool(REBOOTED, "Whether this task rebooted the host."),
+                    Outputs.decimal("elapsed", "The duration of the reboot in seconds; 0 if there was none."));
 
     @Override
     public ModuleSpec<RebootArguments> spec() {
@@ -75,11 +69,7 @@ public final class RebootModule implements Module<RebootArguments, BootState> {
                     .why("it has a local connection, so the reboot would kill this run")
                     .help("run Rappel on another machine, and connect over SSH");
         }
-        return BootState.read(host.run(query(needed)));
-    }
-
-    private static Script query(boolean needed) {
-        return ScriptFactory.reading(BootState.SCRIPT, Boolean.toString(needed));
+        return BootState.read(host.run(ScriptFactory.reading(BootState.SCRIPT, Boolean.toString(needed))));
     }
 
     /**
@@ -121,16 +111,14 @@ public final class RebootModule implements Module<RebootArguments, BootState> {
                     ScriptFactory.step("! command -v wall >/dev/null || printf '%s\\n' \"$1\" | wall", args.msg())));
         }
         List<String> manual = state.manual();
-        acts.add(new Act(
+        acts.add(Act.quiet(
                         Act.Kind.INTERRUPT,
                         "host",
                         manual.isEmpty()
                                 ? "reboot"
                                 : "reboot; these services are not enabled and will not start at boot: "
                                         + String.join(", ", manual),
-                        Optional.empty(),
-                        true,
-                        List.of(ScriptFactory.step("systemctl reboot --message=\"$1\"", args.msg())))
+                        ScriptFactory.step("systemctl reboot --message=\"$1\"", args.msg()))
                 .withAddedEffects(List.of(new Disruption(new Disruption.WholeHost(), Disruption.Extent.TEMPORARY))));
         return new Change.Some<>(acts, state, Set.of(REBOOTED, "elapsed"));
     }
@@ -177,10 +165,5 @@ public final class RebootModule implements Module<RebootArguments, BootState> {
                 .put(REBOOTED, ResultBuilder.field(given, REBOOTED, new Value.Bool(false)))
                 .put("elapsed", ResultBuilder.field(given, "elapsed", new Value.Decimal(0)))
                 .fields();
-    }
-
-    @Override
-    public boolean mayDisrupt(Set<String> argumentNames) {
-        return true;
     }
 }

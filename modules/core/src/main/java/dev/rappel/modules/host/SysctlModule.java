@@ -2,7 +2,6 @@ package dev.rappel.modules.host;
 
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Change;
-import dev.rappel.engine.module.DeclaredOutput;
 import dev.rappel.engine.module.Module;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.ModuleSpec;
@@ -13,7 +12,7 @@ import dev.rappel.engine.module.Step;
 import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
-import dev.rappel.engine.value.ValueType;
+import dev.rappel.modules.Outputs;
 import dev.rappel.modules.ResultBuilder;
 import dev.rappel.modules.ScriptFactory;
 import dev.rappel.modules.file.path.BackupScripts;
@@ -65,8 +64,7 @@ public final class SysctlModule implements Module<SysctlArguments, SysctlModule.
             value: 1
           become: true
         """)
-            .results(new DeclaredOutput(
-                    "value", ValueType.Simple.TEXT, "The running kernel's value; empty if it has no such parameter."));
+            .results(Outputs.text("value", "The running kernel's value; empty if it has no such parameter."));
 
     /**
      * Reads a kernel parameter. $1 name, $2 file or empty. Since version 207, systemd reads only sysctl.d, but Debian

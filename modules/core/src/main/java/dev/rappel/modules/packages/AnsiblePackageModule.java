@@ -12,13 +12,14 @@ import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
 import dev.rappel.modules.DelegatedCalls;
+import dev.rappel.modules.DisruptingModule;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 
 /** Ansible's {@code package}, which passes the task to the module for the host's package manager. */
 public final class AnsiblePackageModule
-        implements Remover<AnsiblePackageArguments, AnsiblePackageModule.Delegate<?, ?>> {
+        implements Remover<AnsiblePackageArguments, AnsiblePackageModule.Delegate<?, ?>>,
+                DisruptingModule<AnsiblePackageArguments, AnsiblePackageModule.Delegate<?, ?>> {
     public static final ModuleSpec<AnsiblePackageArguments> SPEC =
             ModuleSpec.of("ansible.builtin.package", AnsiblePackageArguments.class, """
         Installs, upgrades or removes packages with the host's package manager.\
@@ -96,11 +97,6 @@ public final class AnsiblePackageModule
 
     @Override
     public boolean changesAnything(ModuleCall<AnsiblePackageArguments> call, List<Act> acts) {
-        return true;
-    }
-
-    @Override
-    public boolean mayDisrupt(Set<String> argumentNames) {
         return true;
     }
 

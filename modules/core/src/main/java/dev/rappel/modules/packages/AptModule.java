@@ -14,6 +14,7 @@ import dev.rappel.engine.module.StepRunner;
 import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
+import dev.rappel.modules.DisruptingModule;
 import dev.rappel.modules.NameValueParser;
 import dev.rappel.modules.ResultBuilder;
 import dev.rappel.modules.ScriptFactory;
@@ -26,7 +27,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /** Ansible's {@code apt}. It starts apt only if dpkg's database cannot tell that nothing is left to do. */
-public final class AptModule implements Remover<AptArguments, AptState> {
+public final class AptModule implements Remover<AptArguments, AptState>, DisruptingModule<AptArguments, AptState> {
     private static final String CACHE_UPDATED = "cache_updated";
     private static final String STDOUT = "stdout";
     private static final String CLEANED = "cleaned";
@@ -78,11 +79,6 @@ public final class AptModule implements Remover<AptArguments, AptState> {
     @Override
     public boolean changesAnything(ModuleCall<AptArguments> call, List<Act> acts) {
         return AptEffect.COMMAND_RUN.isIn(acts) || AptEffect.LISTS_REFRESHED.isIn(acts);
-    }
-
-    @Override
-    public boolean mayDisrupt(Set<String> argumentNames) {
-        return true;
     }
 
     @Override

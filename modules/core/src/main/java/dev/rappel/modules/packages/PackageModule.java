@@ -15,6 +15,7 @@ import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
 import dev.rappel.engine.value.ValueType;
+import dev.rappel.modules.DisruptingModule;
 import dev.rappel.modules.ResultBuilder;
 import dev.rappel.modules.ScriptFactory;
 import java.time.Duration;
@@ -24,7 +25,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /** Installs, updates or removes packages. */
-public final class PackageModule implements Remover<PackageArguments, PackagePlan> {
+public final class PackageModule
+        implements Remover<PackageArguments, PackagePlan>, DisruptingModule<PackageArguments, PackagePlan> {
     private static final Duration QUERY_TIMEOUT = Duration.ofMinutes(1);
     private static final Duration SIMULATION_TIMEOUT = Duration.ofMinutes(10);
     private static final String CHANGES = "changes";
@@ -175,10 +177,5 @@ public final class PackageModule implements Remover<PackageArguments, PackagePla
                         ResultBuilder.field(
                                 call.done().orElseGet(ModuleCall::nothing), CHANGES, new Value.ListValue(List.of())))
                 .fields();
-    }
-
-    @Override
-    public boolean mayDisrupt(Set<String> argumentNames) {
-        return true;
     }
 }

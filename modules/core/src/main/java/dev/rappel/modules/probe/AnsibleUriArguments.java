@@ -116,8 +116,8 @@ public record AnsibleUriArguments(
             throw new IllegalArgumentException("`method` must be an HTTP method such as `GET`, not `" + method + "`");
         }
         RequestBody.of(body, bodyFormat);
-        headers.forEach(AnsibleUriArguments::checkHeader);
-        checkHeader("User-Agent", httpAgent);
+        headers.forEach((name, value) -> UriArguments.checkHeader(name, value, RESERVED_HEADERS));
+        UriArguments.checkHeader("User-Agent", httpAgent, RESERVED_HEADERS);
         if (timeout < 1) {
             throw new IllegalArgumentException("`timeout` must be greater than 0");
         }
@@ -129,15 +129,6 @@ public record AnsibleUriArguments(
                 });
         dest.ifPresent(DownloadTarget::check);
         EnvironmentNames.check(environment.keySet());
-    }
-
-    private static void checkHeader(String name, String value) {
-        if (!name.matches(UriArguments.TOKEN) || !value.matches("[^\\x00-\\x08\\x0a-\\x1f]*")) {
-            throw new IllegalArgumentException("`" + name + "` is not a valid header");
-        }
-        if (RESERVED_HEADERS.contains(name.toLowerCase(Locale.ROOT))) {
-            throw new IllegalArgumentException("the header `" + name + "` is managed by Rappel: remove it");
-        }
     }
 
     /** Whether the method is safe (read-only) as defined by HTTP. */

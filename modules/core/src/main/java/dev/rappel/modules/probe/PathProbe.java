@@ -3,6 +3,7 @@ package dev.rappel.modules.probe;
 import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.ScriptResult;
 import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.text.QuantityText;
 import dev.rappel.engine.value.Value;
 import dev.rappel.modules.NameValueParser;
 import java.nio.charset.StandardCharsets;
@@ -82,22 +83,16 @@ final class PathProbe {
                     .why(reply.lastLines().stream().reduce((_, last) -> last).orElse("no output"))
                     .evidence(reply.lastLines());
         }
-        if (stamp.equals("hidden")) {
+        if (stamp.equals("hidden") || stamp.equals("closed")) {
+            String verb = stamp.equals("hidden") ? "access " : "read ";
             throw Failure.of(
                             Failure.Kind.REFUSED,
-                            "the task's user is not permitted to access "
+                            "the task's user is not permitted to " + verb
                                     + condition.path().orElseThrow())
                     .why("permission denied")
                     .help("add `become: true` to the task");
         }
-        if (stamp.equals("closed")) {
-            throw Failure.of(
-                            Failure.Kind.REFUSED,
-                            "the task's user is not permitted to read "
-                                    + condition.path().orElseThrow())
-                    .why("permission denied")
-                    .help("add `become: true` to the task");
-        }
+
         boolean wanted = condition.wanted();
         Optional<Pattern> pattern = condition.pattern();
         if (stamp.equals("none")) {
@@ -111,7 +106,7 @@ final class PathProbe {
         boolean found = match.isPresent();
         String size = stamp.equals("folder")
                 ? "the path is a directory"
-                : "the file contains " + text.length() + (text.length() == 1 ? " character" : " characters");
+                : "the file contains " + QuantityText.count(text.length(), "character");
         return new ProbeResult(
                 found == wanted,
                 stamp.equals("folder")

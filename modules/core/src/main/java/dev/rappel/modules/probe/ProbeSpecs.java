@@ -3,6 +3,7 @@ package dev.rappel.modules.probe;
 import dev.rappel.engine.module.DeclaredOutput;
 import dev.rappel.engine.module.ModuleSpec;
 import dev.rappel.engine.value.ValueType;
+import dev.rappel.modules.Outputs;
 
 /** The declarations of {@code wait_for} and {@code uri}. */
 public final class ProbeSpecs {
@@ -19,8 +20,8 @@ public final class ProbeSpecs {
                         timeout: 30
                     """)
             .results(
-                    new DeclaredOutput("elapsed", ValueType.Simple.DECIMAL, "The time waited, in seconds."),
-                    new DeclaredOutput("state", ValueType.Simple.TEXT, "The state that was waited for."));
+                    Outputs.decimal("elapsed", "The time waited, in seconds."),
+                    Outputs.text("state", "The state that was waited for."));
 
     public static final ModuleSpec<UriArguments> URI = ModuleSpec.of("uri", UriArguments.class, """
         Sends an HTTP request and checks the response status. The request is tunneled \
@@ -36,9 +37,9 @@ public final class ProbeSpecs {
           delay: 1
         """)
             .results(
-                    new DeclaredOutput("status", ValueType.Simple.WHOLE, "The HTTP status."),
-                    new DeclaredOutput("content", ValueType.Simple.TEXT, "The response body, with `return_content`."),
+                    Outputs.integer("status", "The HTTP status."),
+                    Outputs.text("content", "The response body, with `return_content`."),
                     new DeclaredOutput("json", ValueType.Simple.ANY, "The parsed response body, if it is JSON."),
-                    new DeclaredOutput("url", ValueType.Simple.TEXT, "The final URL after redirects."),
-                    new DeclaredOutput("elapsed", ValueType.Simple.DECIMAL, "The duration of the request in seconds."));
+                    Outputs.text("url", "The final URL after redirects."),
+                    Outputs.decimal("elapsed", "The duration of the request in seconds."));
 }

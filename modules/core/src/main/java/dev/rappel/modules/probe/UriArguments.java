@@ -63,7 +63,7 @@ public record UriArguments(
         Optional<String> clientKey)
         implements Probe {
 
-    static final String TOKEN = "[A-Za-z0-9!#$%&'*+.^_`|~-]+";
+    private static final String TOKEN = "[A-Za-z0-9!#$%&'*+.^_`|~-]+";
     private static final Set<String> RESERVED_HEADERS =
             Set.of("content-length", "transfer-encoding", "connection", "expect", "upgrade");
 
@@ -80,15 +80,7 @@ public record UriArguments(
         if (statusCode.isEmpty() || statusCode.stream().anyMatch(s -> s < 200 || s > 599)) {
             throw new IllegalArgumentException("`status_code` must list one or more statuses from 200 to 599");
         }
-        for (var header : headers.entrySet()) {
-            String name = header.getKey();
-            if (!name.matches(TOKEN) || !header.getValue().matches("[^\\x00-\\x08\\x0a-\\x1f]*")) {
-                throw new IllegalArgumentException("`" + name + "` is not a valid header");
-            }
-            if (RESERVED_HEADERS.contains(name.toLowerCase(Locale.ROOT))) {
-                throw new IllegalArgumentException("the header `" + name + "` is managed by Rappel: remove it");
-            }
-        }
+        headers.forEach((name, value) -> checkHeader(name, value, RESERVED_HEADERS));
         if (timeout < 1 || timeout > 3600) {
             throw new IllegalArgumentException("`timeout` must be 1 to 3600 seconds");
         }
@@ -99,6 +91,15 @@ public record UriArguments(
                 && body.isPresent()
                 && !(body.get() instanceof Value.Scalar || body.get() instanceof Value.Secret)) {
             throw new IllegalArgumentException("a `body` that is a list or a map needs `body_format: json`");
+        }
+    }
+
+    static void checkHeader(String name, String value, Set<String> reserved) {
+        if (!name.matches(TOKEN) || !value.matches("[^\\x00-\\x08\\x0a-\\x1f]*")) {
+            throw new IllegalArgumentException("`" + name + "` is not a valid header");
+        }
+        if (reserved.contains(name.toLowerCase(Locale.ROOT))) {
+            throw new IllegalArgumentException("the header `" + name + "` is managed by Rappel: remove it");
         }
     }
 

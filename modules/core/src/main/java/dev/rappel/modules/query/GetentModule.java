@@ -1,15 +1,15 @@
 package dev.rappel.modules.query;
 
-import dev.rappel.engine.module.DeclaredOutput;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.ModuleSpec;
 import dev.rappel.engine.module.ObservationMethod;
 import dev.rappel.engine.module.ScriptResult;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
-import dev.rappel.engine.value.ValueType;
+import dev.rappel.modules.Outputs;
 import dev.rappel.modules.QueryModule;
 import dev.rappel.modules.ResultBuilder;
+import dev.rappel.modules.ScriptFactory;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -29,7 +29,7 @@ public final class GetentModule implements QueryModule<GetentArguments> {
                     AnsibleFacts.declare(
                             "`getent_DATABASE` maps the first field of each entry to a list of its other fields,"
                                     + " or to a list of such lists if several entries share it."),
-                    new DeclaredOutput("msg", ValueType.Simple.TEXT, "Set only if the key is missing."));
+                    Outputs.text("msg", "Set only if the key is missing."));
 
     private static final int KEY_NOT_FOUND = 2;
 
@@ -46,7 +46,8 @@ public final class GetentModule implements QueryModule<GetentArguments> {
         parameters.addAll(List.of("--", args.database()));
         args.key().ifPresent(parameters::add);
         return new ObservationMethod.Scripted<>(
-                QueryScripts.of("getent \"$@\"", args.deadline(), parameters), reply -> read(args, reply));
+                ScriptFactory.reading("getent \"$@\"", args.deadline(), parameters.toArray(String[]::new)),
+                reply -> read(args, reply));
     }
 
     static Value.MapValue read(GetentArguments args, ScriptResult reply) throws Failure {

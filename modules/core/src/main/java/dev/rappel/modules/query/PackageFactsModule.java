@@ -47,7 +47,8 @@ public final class PackageFactsModule implements QueryModule<PackageFactsArgumen
         List<String> parameters = new ArrayList<>(List.of(args.strategy().name().toLowerCase(Locale.ROOT)));
         parameters.addAll(PackageFactsArguments.resolve(args.manager()));
         return new ObservationMethod.Scripted<>(
-                QueryScripts.of(SCRIPT, args.deadline(), parameters), PackageFactsModule::read);
+                ScriptFactory.reading(SCRIPT, args.deadline(), parameters.toArray(String[]::new)),
+                PackageFactsModule::read);
     }
 
     static Value.MapValue read(ScriptResult reply) throws Failure {

@@ -1,24 +1,23 @@
 package dev.rappel.modules.query;
 
-import dev.rappel.engine.module.DeclaredOutput;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.ModuleSpec;
 import dev.rappel.engine.module.ObservationMethod;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
-import dev.rappel.engine.value.ValueType;
+import dev.rappel.modules.Outputs;
 import dev.rappel.modules.QueryModule;
 import dev.rappel.modules.ResultBuilder;
-import java.util.List;
+import dev.rappel.modules.ScriptFactory;
 
 /** Checks that a host can run a script. */
 public final class PingModule implements QueryModule<PingArguments> {
-    public static final ModuleSpec<PingArguments> SPEC = ModuleSpec.of("ping", PingArguments.class, """
+    public static final ModuleSpec<PingArguments> SPEC =
+            ModuleSpec.of("ping", PingArguments.class, """
         Checks that Rappel can log in to the host and run a script. It sends no ICMP packet.\
         """, """
         - ping:
-        """)
-            .results(new DeclaredOutput("ping", ValueType.Simple.TEXT, "The value of `data`."));
+        """).results(Outputs.text("ping", "The value of `data`."));
 
     @Override
     public ModuleSpec<PingArguments> spec() {
@@ -32,14 +31,15 @@ public final class PingModule implements QueryModule<PingArguments> {
 
     @Override
     public ObservationMethod<Value.MapValue> observe(ModuleCall<PingArguments> call) {
-        return new ObservationMethod.Scripted<>(QueryScripts.of(":", call.args().deadline(), List.of()), reply -> {
-            var _ = QueryModule.output(reply, "cannot run a script", "check the user's login shell");
-            if (call.args().data().equals("crash")) {
-                throw Failure.of(Failure.Kind.FAILED, "ping failed as requested by `data: crash`");
-            }
-            return new ResultBuilder()
-                    .put("ping", call.text("data", call.args().data()))
-                    .fields();
-        });
+        return new ObservationMethod.Scripted<>(
+                ScriptFactory.reading(":", call.args().deadline()), reply -> {
+                    var _ = QueryModule.output(reply, "cannot run a script", "check the user's login shell");
+                    if (call.args().data().equals("crash")) {
+                        throw Failure.of(Failure.Kind.FAILED, "ping failed as requested by `data: crash`");
+                    }
+                    return new ResultBuilder()
+                            .put("ping", call.text("data", call.args().data()))
+                            .fields();
+                });
     }
 }

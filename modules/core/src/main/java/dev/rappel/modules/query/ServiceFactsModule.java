@@ -10,7 +10,6 @@ import dev.rappel.modules.QueryModule;
 import dev.rappel.modules.ResultBuilder;
 import dev.rappel.modules.ScriptFactory;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Matcher;
@@ -49,7 +48,7 @@ public final class ServiceFactsModule implements QueryModule<ServiceFactsArgumen
     @Override
     public ObservationMethod<Value.MapValue> observe(ModuleCall<ServiceFactsArguments> call) {
         return new ObservationMethod.Scripted<>(
-                QueryScripts.of(SCRIPT, call.args().deadline(), List.of()), ServiceFactsModule::read);
+                ScriptFactory.reading(SCRIPT, call.args().deadline()), ServiceFactsModule::read);
     }
 
     static Value.MapValue read(ScriptResult reply) throws Failure {

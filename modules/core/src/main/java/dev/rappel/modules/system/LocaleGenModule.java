@@ -7,7 +7,6 @@ import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.ModuleSpec;
 import dev.rappel.engine.module.Remover;
-import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.ScriptResult;
 import dev.rappel.engine.module.Step;
 import dev.rappel.engine.module.StepRunner;
@@ -127,7 +126,7 @@ public final class LocaleGenModule extends ConfigModule<LocaleGenArguments, Loca
                         Change.Lifted.BY_PROGRAMS);
             }
         }
-        Step generate = new Step.Run(Script.of("locale-gen", args.deadline()));
+        Step generate = ScriptFactory.step("locale-gen", args.deadline());
         change.write(state.file(), new Value.Text(text));
         change.add(Act.quiet(
                         wanted ? Act.Kind.CREATE : Act.Kind.REMOVE, "locales", String.join(", ", args.name()), generate)

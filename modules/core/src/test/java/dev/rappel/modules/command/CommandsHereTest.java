@@ -31,7 +31,7 @@ class CommandsHereTest {
     Path directory;
 
     private final LocalHost host = new LocalHost();
-    private final CommandModule command = new CommandModule();
+    private final CommandOrShellModule<CommandArguments> command = new CommandOrShellModule<>(CommandSpec.COMMAND);
 
     private ModuleCall<CommandArguments> call(String yaml, String... secret) {
         return Arguments.call(CommandArguments.class, yaml.replace("HERE", directory.toString()), secret);
@@ -61,10 +61,11 @@ class CommandsHereTest {
             creates: a*b
             environment: {N: "it's"}
             """.replace("HERE", directory.toString()));
-        var round = Rounds.run(host, new ShellModule(), call);
+        var round = Rounds.run(host, new CommandOrShellModule<>(CommandSpec.SHELL), call);
         assertThat(text(round.result(), "stdout")).isEqualTo("3");
         assertThat(directory.resolve("a b")).hasContent("first\nit's 1\nit's 2\n");
-        assertThat(Rounds.diff(host, new ShellModule(), call)).isInstanceOf(Change.None.class);
+        assertThat(Rounds.diff(host, new CommandOrShellModule<>(CommandSpec.SHELL), call))
+                .isInstanceOf(Change.None.class);
     }
 
     @Test

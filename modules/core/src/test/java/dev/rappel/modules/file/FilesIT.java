@@ -24,8 +24,9 @@ import dev.rappel.lab.process.CacheDirectory;
 import dev.rappel.lab.process.ProgressListener;
 import dev.rappel.modules.LabAccess;
 import dev.rappel.modules.command.CommandArguments;
-import dev.rappel.modules.command.CommandModule;
 import dev.rappel.modules.command.CommandOptions;
+import dev.rappel.modules.command.CommandOrShellModule;
+import dev.rappel.modules.command.CommandSpec;
 import dev.rappel.modules.file.path.FileDestinationArguments;
 import dev.rappel.modules.file.path.PathState;
 import dev.rappel.testkit.LabTest;
@@ -70,7 +71,7 @@ class FilesIT {
     private final CopyModule copy = new CopyModule();
     private final FileModule file = new FileModule();
     private final TemplateModule template = new TemplateModule();
-    private final CommandModule command = new CommandModule();
+    private final CommandOrShellModule<CommandArguments> command = new CommandOrShellModule<>(CommandSpec.COMMAND);
 
     @BeforeAll
     static void up() throws Exception {

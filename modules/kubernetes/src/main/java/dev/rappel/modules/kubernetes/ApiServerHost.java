@@ -6,11 +6,11 @@ import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.ScriptResult;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.KeywordLines;
+import dev.rappel.modules.NameValueParser;
 import dev.rappel.modules.ScriptFactory;
 import dev.rappel.modules.systemd.ProcessFinder;
 import dev.rappel.modules.systemd.ProcessSupervisors;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -92,18 +92,11 @@ record ApiServerHost(
 
     /** Parses the result of {@link #script}. */
     static Optional<ApiServerHost> read(String host, ScriptResult reply) throws Failure {
-        if (!reply.ok()) {
-            throw Failure.of(Failure.Kind.FAILED, "cannot determine whether " + host + " runs a Kubernetes API server")
-                    .evidence(reply.lastLines());
-        }
-        return parse(KeywordLines.parse(reply.out()));
+        return parse(KeywordLines.read(reply, "cannot determine whether " + host + " runs a Kubernetes API server"));
     }
 
     static Optional<ApiServerHost> parse(KeywordLines lines) {
-        Map<String, String> flags = new HashMap<>();
-        lines.all("flag")
-                .forEach(
-                        flag -> flags.put(flag.substring(0, flag.indexOf('=')), flag.substring(flag.indexOf('=') + 1)));
+        Map<String, String> flags = NameValueParser.pairs(lines.all("flag"));
         return lines.first("server")
                 .map(server -> new ApiServerHost(
                         Component.parse(BINARY, server, lines.first("owner")),

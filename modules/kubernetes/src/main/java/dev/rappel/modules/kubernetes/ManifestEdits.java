@@ -3,7 +3,6 @@ package dev.rappel.modules.kubernetes;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Disruption;
 import dev.rappel.engine.module.Effect;
-import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.ServiceStart;
 import dev.rappel.engine.module.Step;
 import dev.rappel.modules.ScriptFactory;
@@ -137,13 +136,12 @@ final class ManifestEdits {
     }
 
     private static Step awaitStop(PodManifest manifest, Duration minimum) {
-        return new Step.Run(Script.of(
+        return ScriptFactory.step(
                 AWAIT,
                 STOP_TIMEOUT.multipliedBy(2),
-                ScriptFactory.values(Stream.of(
-                        manifest.container(),
-                        manifest.path().text(),
-                        Long.toString(minimum.toSeconds()),
-                        Long.toString(STOP_TIMEOUT.toSeconds())))));
+                manifest.container(),
+                manifest.path().text(),
+                Long.toString(minimum.toSeconds()),
+                Long.toString(STOP_TIMEOUT.toSeconds()));
     }
 }

@@ -2,21 +2,19 @@ package dev.rappel.modules.kubernetes;
 
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Change;
-import dev.rappel.engine.module.DeclaredOutput;
 import dev.rappel.engine.module.Disruption;
 import dev.rappel.engine.module.HostAccess;
-import dev.rappel.engine.module.Module;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.ModuleSpec;
 import dev.rappel.engine.module.ObservationMethod;
-import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.Step;
 import dev.rappel.engine.module.StepRunner;
 import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
-import dev.rappel.engine.value.ValueType;
+import dev.rappel.modules.DisruptingModule;
 import dev.rappel.modules.KeywordLines;
+import dev.rappel.modules.Outputs;
 import dev.rappel.modules.ResultBuilder;
 import dev.rappel.modules.ScriptFactory;
 import java.time.Duration;
@@ -27,7 +25,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /** Restarts a control plane component whose files have changed. */
-public final class RestartModule implements Module<RestartArguments, RestartModule.State> {
+public final class RestartModule implements DisruptingModule<RestartArguments, RestartModule.State> {
     public static final ModuleSpec<RestartArguments> SPEC = ModuleSpec.of(
                     "kubernetes.restart", RestartArguments.class, """
             Restarts a Kubernetes control plane component, run by the kubelet or by systemd, if a \
@@ -39,8 +37,7 @@ public final class RestartModule implements Module<RestartArguments, RestartModu
               kubernetes.restart:
               become: true
             """)
-            .results(new DeclaredOutput(
-                    "running", ValueType.Simple.BOOL, "Whether the component is running on the host."));
+            .results(Outputs.bool("running", "Whether the component is running on the host."));
 
     private static final String COMPONENT =
             ApiServerHost.FUNCTIONS + ScriptFactory.text(RestartModule.class, "component.sh");
@@ -71,13 +68,8 @@ public final class RestartModule implements Module<RestartArguments, RestartModu
         String[] parameters = Stream.concat(Stream.of(call.args().component()), call.args().watch().stream())
                 .toArray(String[]::new);
         return new ObservationMethod.Scripted<>(ScriptFactory.reading(COMPONENT, parameters), reply -> {
-            if (!reply.ok()) {
-                throw Failure.of(
-                                Failure.Kind.FAILED,
-                                "cannot query " + call.args().component())
-                        .evidence(reply.lastLines());
-            }
-            KeywordLines lines = KeywordLines.parse(reply.out());
+            KeywordLines lines =
+                    KeywordLines.read(reply, "cannot query " + call.args().component());
             return new State(
                     lines.first("pid"),
                     lines.first("supervisor").orElse(""),
@@ -114,27 +106,24 @@ public final class RestartModule implements Module<RestartArguments, RestartModu
                     args.component() + " needs a restart, but is run by neither the kubelet nor systemd",
                     "restart it yourself, then run the playbook again");
         }
-        Script script = Script.of(
+        Step restart = ScriptFactory.step(
                 RESTART,
                 args.timeout().plus(SCRIPT_MARGIN),
-                ScriptFactory.values(Stream.of(
-                        args.component(),
-                        state.supervisor(),
-                        Long.toString(Math.max(1, args.timeout().toSeconds())))));
+                args.component(),
+                state.supervisor(),
+                Long.toString(Math.max(1, args.timeout().toSeconds())));
         Disruption.Target target = state.supervisor().equals("pod")
                 ? new Disruption.Container(args.component())
                 : new Disruption.Unit(state.supervisor());
-        Act act = new Act(
+        Act act = Act.quiet(
                         Act.Kind.INTERRUPT,
                         args.component(),
                         "restart: "
                                 + (state.changed().isEmpty()
                                         ? "requested"
                                         : String.join(", ", state.changed()) + " changed"),
-                        Optional.empty(),
-                        true,
-                        List.of(new Step.Run(script)))
-                .withEffects(List.of(new Disruption(target, Disruption.Extent.TEMPORARY)));
+                        restart)
+                .withAddedEffects(List.of(new Disruption(target, Disruption.Extent.TEMPORARY)));
         return new Change.Some<>(List.of(act), state.withChanged(List.of()), Set.of());
     }
 
@@ -166,10 +155,5 @@ public final class RestartModule implements Module<RestartArguments, RestartModu
     @Override
     public Value.MapValue result(State state, ModuleCall<RestartArguments> call) {
         return new ResultBuilder().put("running", state.pid().isPresent()).fields();
-    }
-
-    @Override
-    public boolean mayDisrupt(Set<String> argumentNames) {
-        return true;
     }
 }

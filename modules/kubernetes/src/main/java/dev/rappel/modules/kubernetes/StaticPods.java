@@ -35,11 +35,7 @@ record StaticPods(boolean kubeletRuns, Set<HostPath> directories, List<Installed
 
     static StaticPods query(HostAccess host) throws Failure, InterruptedException {
         ScriptResult reply = host.run(ScriptFactory.reading(SCRIPT));
-        if (!reply.ok()) {
-            throw Failure.of(Failure.Kind.FAILED, "cannot list the static pods of " + host.name())
-                    .evidence(reply.lastLines());
-        }
-        KeywordLines lines = KeywordLines.parse(reply.out());
+        KeywordLines lines = KeywordLines.read(reply, "cannot list the static pods of " + host.name());
         List<Installed> manifests = new ArrayList<>();
         for (String line : lines.all("manifest")) {
             String[] fields = line.split("\t", -1);

@@ -6,8 +6,8 @@ import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.ModuleSpec;
 import dev.rappel.engine.module.ObservationMethod;
 import dev.rappel.engine.text.Failure;
-import dev.rappel.engine.value.Value;
 import dev.rappel.engine.value.VersionNumber;
+import dev.rappel.modules.Failures;
 import dev.rappel.modules.ReadOnlyModule;
 import dev.rappel.modules.patroni.cluster.PatroniApi;
 import dev.rappel.modules.patroni.host.HostInstances;
@@ -87,7 +87,7 @@ public final class EtcdCompatibilityModule
         try {
             return VersionNumber.parse(api.status().patroniVersion());
         } catch (Failure failure) {
-            PatroniApi.rethrowIfDisconnected(failure);
+            Failures.throwIfUnreachable(failure);
             return Optional.empty();
         }
     }
@@ -140,10 +140,5 @@ public final class EtcdCompatibilityModule
                         .anyMatch(first -> first.major() == release.major()
                                 && first.minor() == release.minor()
                                 && release.compareTo(first) >= 0);
-    }
-
-    @Override
-    public Value.MapValue result(List<Client> clients, ModuleCall<EtcdCompatibilityArguments> call) {
-        return ModuleCall.nothing();
     }
 }

@@ -1,13 +1,12 @@
 package dev.rappel.modules.patroni;
 
 import dev.rappel.engine.module.Change;
-import dev.rappel.engine.module.DeclaredOutput;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.ModuleSpec;
 import dev.rappel.engine.module.ObservationMethod;
 import dev.rappel.engine.text.QuantityText;
 import dev.rappel.engine.value.Value;
-import dev.rappel.engine.value.ValueType;
+import dev.rappel.modules.Outputs;
 import dev.rappel.modules.ReadOnlyModule;
 import dev.rappel.modules.ResultBuilder;
 import dev.rappel.modules.patroni.cluster.ClusterView;
@@ -26,11 +25,8 @@ public final class PatroniHealthModule implements ReadOnlyModule<PatroniHealthAr
           become: true
         """)
             .results(
-                    new DeclaredOutput("summary", ValueType.Simple.TEXT, "The role of each member on the host."),
-                    new DeclaredOutput(
-                            "restart_reasons",
-                            ValueType.Simple.TEXT,
-                            "Why PostgreSQL needs a restart; empty if it does not."));
+                    Outputs.text("summary", "The role of each member on the host."),
+                    Outputs.text("restart_reasons", "Why PostgreSQL needs a restart; empty if it does not."));
 
     @Override
     public ModuleSpec<PatroniHealthArguments> spec() {

@@ -5,7 +5,6 @@ import dev.rappel.engine.module.Change;
 import dev.rappel.engine.module.Disruption;
 import dev.rappel.engine.module.GuardVerdict;
 import dev.rappel.engine.module.HostAccess;
-import dev.rappel.engine.module.Module;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.ModuleSpec;
 import dev.rappel.engine.module.ObservationMethod;
@@ -14,6 +13,8 @@ import dev.rappel.engine.module.StepRunner;
 import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
+import dev.rappel.modules.DisruptingModule;
+import dev.rappel.modules.ResultlessModule;
 import dev.rappel.modules.ScriptFactory;
 import dev.rappel.modules.net.HttpReply;
 import dev.rappel.modules.patroni.cluster.ClusterView;
@@ -26,7 +27,9 @@ import java.util.Map;
 import java.util.Set;
 
 /** Restarts PostgreSQL through Patroni. The service guard orders the members and switches over. */
-public final class PostgresRestartModule implements Module<PostgresRestartArguments, List<LocalMember>> {
+public final class PostgresRestartModule
+        implements ResultlessModule<PostgresRestartArguments, List<LocalMember>>,
+                DisruptingModule<PostgresRestartArguments, List<LocalMember>> {
     private static final String CLUSTER = "cluster";
 
     /** Does nothing, but the engine lets the host refuse an act's first script if the guard's verdict has expired. */
@@ -145,15 +148,5 @@ public final class PostgresRestartModule implements Module<PostgresRestartArgume
             ModuleCall<PostgresRestartArguments> call,
             Change.Some<List<LocalMember>> change) {
         return new Undo.Nothing();
-    }
-
-    @Override
-    public Value.MapValue result(List<LocalMember> members, ModuleCall<PostgresRestartArguments> call) {
-        return ModuleCall.nothing();
-    }
-
-    @Override
-    public boolean mayDisrupt(Set<String> argumentNames) {
-        return true;
     }
 }

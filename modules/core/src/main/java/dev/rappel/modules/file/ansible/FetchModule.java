@@ -2,7 +2,6 @@ package dev.rappel.modules.file.ansible;
 
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Change;
-import dev.rappel.engine.module.DeclaredOutput;
 import dev.rappel.engine.module.FileContent;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.LocalFileWriter;
@@ -12,8 +11,8 @@ import dev.rappel.engine.module.ObservationMethod;
 import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
-import dev.rappel.engine.value.ValueType;
 import dev.rappel.modules.DelegatedCalls;
+import dev.rappel.modules.Outputs;
 import dev.rappel.modules.ResultBuilder;
 import dev.rappel.modules.file.path.ExpandedPath;
 import dev.rappel.modules.file.path.FileOwnership;
@@ -39,12 +38,12 @@ public final class FetchModule implements LocalFileWriter<FetchArguments, FetchM
         - fetch: {src: /etc/app/ca.crt, dest: /var/tmp/fetched}
         """)
             .results(
-                    new DeclaredOutput("dest", ValueType.Simple.TEXT, "The local file."),
-                    new DeclaredOutput("file", ValueType.Simple.TEXT, "The file on the host."),
-                    new DeclaredOutput("checksum", ValueType.Simple.TEXT, "The SHA-1 of the local file."),
-                    new DeclaredOutput("remote_checksum", ValueType.Simple.TEXT, "The same as `checksum`."),
-                    new DeclaredOutput("md5sum", ValueType.Simple.TEXT, "The MD5 of the local file."),
-                    new DeclaredOutput("msg", ValueType.Simple.TEXT, "Why the source was ignored, if it was."));
+                    Outputs.text("dest", "The local file."),
+                    Outputs.text("file", "The file on the host."),
+                    Outputs.text("checksum", "The SHA-1 of the local file."),
+                    Outputs.text("remote_checksum", "The same as `checksum`."),
+                    Outputs.text("md5sum", "The MD5 of the local file."),
+                    Outputs.text("msg", "Why the source was ignored, if it was."));
 
     /** @param copy the local file, if it exists */
     record State(ExpandedPath source, PathState remote, Path local, Optional<Copy> copy, boolean predictable) {

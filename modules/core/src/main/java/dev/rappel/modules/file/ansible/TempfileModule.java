@@ -2,7 +2,6 @@ package dev.rappel.modules.file.ansible;
 
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Change;
-import dev.rappel.engine.module.DeclaredOutput;
 import dev.rappel.engine.module.Effect;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.Module;
@@ -15,7 +14,7 @@ import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.platform.RandomHex;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
-import dev.rappel.engine.value.ValueType;
+import dev.rappel.modules.Outputs;
 import dev.rappel.modules.ResultBuilder;
 import dev.rappel.modules.ScriptFactory;
 import dev.rappel.modules.file.path.ExpandedPath;
@@ -38,7 +37,7 @@ public final class TempfileModule implements Module<TempfileArguments, TempfileM
         - tempfile: {state: directory, prefix: build.}
           register: build
         """)
-            .results(new DeclaredOutput("path", ValueType.Simple.TEXT, "The new file or directory."));
+            .results(Outputs.text("path", "The new file or directory."));
 
     private static final String FIND = ScriptFactory.text(TempfileModule.class, "temporary-directory.sh");
     private static final String CREATE = ScriptFactory.text(TempfileModule.class, "create-temporary.sh");

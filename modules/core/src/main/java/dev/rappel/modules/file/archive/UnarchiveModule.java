@@ -2,7 +2,6 @@ package dev.rappel.modules.file.archive;
 
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Change;
-import dev.rappel.engine.module.DeclaredOutput;
 import dev.rappel.engine.module.FileContent;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.Module;
@@ -17,7 +16,7 @@ import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.module.Upload;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
-import dev.rappel.engine.value.ValueType;
+import dev.rappel.modules.Outputs;
 import dev.rappel.modules.ResultBuilder;
 import dev.rappel.modules.file.path.FileEffect;
 import dev.rappel.modules.file.path.FileOwnership;
@@ -46,7 +45,7 @@ public final class UnarchiveModule implements Module<UnarchiveArguments, Unpacke
                         extra_opts: [--strip-components=1]
                       become: true
                     """)
-            .results(new DeclaredOutput("dest", ValueType.Simple.TEXT, "The destination directory on the host."));
+            .results(Outputs.text("dest", "The destination directory on the host."));
 
     @Override
     public ModuleSpec<UnarchiveArguments> spec() {

@@ -163,8 +163,7 @@ public final class AnsibleGetUrlModule implements Module<AnsibleGetUrlArguments,
 
     private static List<String> digests(HostAccess host, HostPath file, Duration deadline)
             throws Failure, InterruptedException {
-        return host.run(Script.of(DIGESTS, deadline, new Value.Text(file.text()))
-                        .withImpact(Script.Impact.NONE))
+        return host.run(ScriptFactory.reading(DIGESTS, deadline, file.text()))
                 .out()
                 .lines()
                 .map(line -> line.split(" ", 2)[0])

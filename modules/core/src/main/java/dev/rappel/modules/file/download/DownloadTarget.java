@@ -10,6 +10,7 @@ import dev.rappel.engine.module.StepRunner;
 import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
+import dev.rappel.modules.DelegatedCalls;
 import dev.rappel.modules.NameValueParser;
 import dev.rappel.modules.file.ansible.Permissions;
 import dev.rappel.modules.file.path.AttributeSource;
@@ -26,7 +27,6 @@ import dev.rappel.modules.file.path.UploadedContent;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 
 /**
  * The file in which one of Ansible's modules stores a response.
@@ -95,13 +95,9 @@ public record DownloadTarget(HostPath file, PathState state, int umask, Requeste
         if (unknownAccount.isPresent()) {
             return unknownAccount.get().blocked();
         }
-        return switch (placement(content).diff(state.requesting(owned(content)))) {
-            case Change.None<PathState>() -> new Change.None<>();
-            case Change.Blocked<PathState>(String why, String help, Change.Lifted lifted) ->
-                new Change.Blocked<>(why, help, lifted);
-            case Change.Some<PathState>(List<Act> acts, PathState then, Set<String> unknown) ->
-                new Change.Some<>(acts, new DownloadTarget(file, then, umask, permissions), unknown);
-        };
+        return DelegatedCalls.convert(
+                placement(content).diff(state.requesting(owned(content))),
+                then -> new DownloadTarget(file, then, umask, permissions));
     }
 
     Undo undo(NewContent content) {

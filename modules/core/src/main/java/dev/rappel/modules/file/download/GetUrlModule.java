@@ -10,6 +10,7 @@ import dev.rappel.engine.module.ObservationMethod;
 import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
+import dev.rappel.modules.DelegatedCalls;
 import dev.rappel.modules.ResultBuilder;
 import dev.rappel.modules.file.FileSpecs;
 import dev.rappel.modules.file.path.FilePlacement;
@@ -19,7 +20,6 @@ import dev.rappel.modules.file.path.PathQuery;
 import dev.rappel.modules.file.path.PathState;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 
 /** Downloads a file from a server to the host. */
 public final class GetUrlModule implements Module<GetUrlArguments, GetUrlModule.State> {
@@ -80,13 +80,8 @@ public final class GetUrlModule implements Module<GetUrlArguments, GetUrlModule.
 
     @Override
     public Change<State> diff(State state, ModuleCall<GetUrlArguments> call) {
-        return switch (placement(state, call).diff(state.path())) {
-            case Change.None<PathState>() -> new Change.None<>();
-            case Change.Blocked<PathState>(String why, String help, Change.Lifted lifted) ->
-                new Change.Blocked<>(why, help, lifted);
-            case Change.Some<PathState>(List<Act> acts, PathState then, Set<String> unknown) ->
-                new Change.Some<>(acts, new State(then, state.genuine()), unknown);
-        };
+        return DelegatedCalls.convert(
+                placement(state, call).diff(state.path()), then -> new State(then, state.genuine()));
     }
 
     @Override

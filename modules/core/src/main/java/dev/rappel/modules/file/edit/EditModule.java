@@ -2,9 +2,11 @@ package dev.rappel.modules.file.edit;
 
 import dev.rappel.engine.module.Change;
 import dev.rappel.engine.module.ModuleCall;
+import dev.rappel.engine.module.ModuleSpec;
 import dev.rappel.engine.text.QuantityText;
 import dev.rappel.engine.value.Value;
 import dev.rappel.modules.ResultBuilder;
+import dev.rappel.modules.file.FileSpecs;
 import dev.rappel.modules.file.path.FileOwnership;
 import dev.rappel.modules.file.path.FilePlacement;
 import dev.rappel.modules.file.path.FilePlacementModule;
@@ -15,7 +17,63 @@ import dev.rappel.modules.file.path.UploadedContent;
 import java.util.Optional;
 
 /** The common base of {@code lineinfile}, {@code blockinfile} and {@code replace}, which edit the text of a file. */
-public abstract class EditModule<A extends Record & TextEditArguments> extends FilePlacementModule<A> {
+public final class EditModule<A extends Record & TextEditArguments> extends FilePlacementModule<A> {
+    public static final ModuleSpec<LineinfileArguments> LINEINFILE =
+            ModuleSpec.of("lineinfile", LineinfileArguments.class, """
+                Adds, replaces or removes a line in a file. The plan shows a diff. The previous \
+                file is backed up, so the change can be rolled back. Use \
+                `blockinfile` for several lines, and `template` to manage the whole file.\
+                """, """
+                - name: Root logs in with a key only
+                  lineinfile:
+                    path: /etc/ssh/sshd_config
+                    regexp: ^#?PermitRootLogin
+                    line: PermitRootLogin prohibit-password
+                    validate: /usr/sbin/sshd -t -f %s
+                  become: true
+                """).results(FileSpecs.placedFileResults());
+
+    public static final ModuleSpec<BlockinfileArguments> BLOCKINFILE =
+            ModuleSpec.of("blockinfile", BlockinfileArguments.class, """
+                Adds, updates or removes a block of lines between two marker lines in a file. The \
+                markers are compatible with Ansible's. The plan shows a diff. The previous file is \
+                backed up, so the change can be rolled back.\
+                """, """
+                - name: Names of the cluster's hosts
+                  blockinfile:
+                    path: /etc/hosts
+                    marker: "# {mark} cluster"
+                    block: |
+                      10.0.0.1 db1
+                      10.0.0.2 db2
+                  become: true
+                """).results(FileSpecs.placedFileResults());
+
+    public static final ModuleSpec<ReplaceArguments> REPLACE =
+            ModuleSpec.of("replace", ReplaceArguments.class, """
+        Replaces every match of a regular expression in a UTF-8 file. The plan shows a diff, and \
+        the change can be rolled back. Unlike in Ansible, a replacement that would change the \
+        file again on every run is refused, and the result has no `msg` or `rc`.\
+        """, """
+        - name: Disable swap at boot
+          replace:
+            path: /etc/fstab
+            regexp: '^([^#\\n].* swap .*)$'
+            replace: '# \\1'
+          become: true
+        """).results(FileSpecs.placedFileResults());
+
+    private final ModuleSpec<A> spec;
+
+    public EditModule(ModuleSpec<A> spec) {
+        this.spec = spec;
+    }
+
+    @Override
+    public ModuleSpec<A> spec() {
+        return spec;
+    }
+
     @Override
     public PathQuery query(ModuleCall<A> call) {
         EditedFileArguments file = call.args().file();

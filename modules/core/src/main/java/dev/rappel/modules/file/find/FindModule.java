@@ -9,6 +9,7 @@ import dev.rappel.engine.module.Script;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
 import dev.rappel.engine.value.ValueType;
+import dev.rappel.modules.Outputs;
 import dev.rappel.modules.QueryModule;
 import dev.rappel.modules.ScriptFactory;
 import dev.rappel.modules.file.path.ExpandedPath;
@@ -31,13 +32,13 @@ public final class FindModule implements QueryModule<FindArguments> {
                             "files",
                             new ValueType.Items(new ValueType.Table(ValueType.Simple.ANY)),
                             "The matches, with Ansible's fields, such as `path`, `mode`, `size`, `mtime` and `isdir`."),
-                    new DeclaredOutput("matched", ValueType.Simple.WHOLE, "The number of matches."),
-                    new DeclaredOutput("examined", ValueType.Simple.WHOLE, "The number of entries examined."),
+                    Outputs.integer("matched", "The number of matches."),
+                    Outputs.integer("examined", "The number of entries examined."),
                     new DeclaredOutput(
                             "skipped_paths",
                             new ValueType.Table(ValueType.Simple.TEXT),
                             "The paths that are unreadable or are not directories, each with the reason."),
-                    new DeclaredOutput("msg", ValueType.Simple.TEXT, "Ansible's summary of the search."));
+                    Outputs.text("msg", "Ansible's summary of the search."));
 
     private static final String SCRIPT = ScriptFactory.text(FindModule.class, "find.sh");
     private static final String CHECKSUMS = ScriptFactory.text(FindModule.class, "checksums.sh");

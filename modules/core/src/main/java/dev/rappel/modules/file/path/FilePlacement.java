@@ -7,13 +7,12 @@ import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.text.QuantityText;
 import dev.rappel.engine.value.Value;
 import dev.rappel.modules.CommandLineSplitter;
+import dev.rappel.modules.ResultBuilder;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.SequencedMap;
 import java.util.Set;
 
 /**
@@ -348,24 +347,21 @@ public record FilePlacement(
     }
 
     public Value.MapValue result(PathState state) {
-        SequencedMap<String, Value> fields = new LinkedHashMap<>();
-        fields.put("dest", new Value.Text(dest.text()));
+        ResultBuilder fields = new ResultBuilder().put("dest", dest.text());
         // A file that was left unchanged may have different content.
         Optional<PathEntry.RegularFile> own =
                 state.at() instanceof PathEntry.RegularFile plain ? Optional.of(plain) : Optional.empty();
-        fields.put(
-                "sha256",
-                new Value.Text(own.flatMap(PathEntry.RegularFile::sha256).orElse(content.sha256())));
+        fields.put("sha256", own.flatMap(PathEntry.RegularFile::sha256).orElse(content.sha256()));
         long size = own.map(PathEntry.RegularFile::size).orElse(content.size());
         if (size >= 0) {
-            fields.put("size", new Value.Int(size));
+            fields.put("size", size);
         }
         state.at().permissions().ifPresent(owned -> {
-            fields.put("owner", new Value.Text(owned.user()));
-            fields.put("group", new Value.Text(owned.group()));
-            fields.put("mode", new Value.Text(PathChangeSteps.octal(owned).substring(1)));
+            fields.put("owner", owned.user())
+                    .put("group", owned.group())
+                    .put("mode", PathChangeSteps.octal(owned).substring(1));
         });
-        return new Value.MapValue(fields);
+        return fields.fields();
     }
 
     /** Splits the {@code validate} command into arguments. */

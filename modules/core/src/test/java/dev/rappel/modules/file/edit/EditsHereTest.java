@@ -26,8 +26,8 @@ class EditsHereTest {
     @TempDir
     Path notes;
 
-    private final LineinfileModule lineinfile = new LineinfileModule();
-    private final BlockinfileModule blockinfile = new BlockinfileModule();
+    private final EditModule<LineinfileArguments> lineinfile = new EditModule<>(EditModule.LINEINFILE);
+    private final EditModule<BlockinfileArguments> blockinfile = new EditModule<>(EditModule.BLOCKINFILE);
     private LocalHost host;
 
     @BeforeEach

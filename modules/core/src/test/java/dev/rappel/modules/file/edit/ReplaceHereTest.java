@@ -29,7 +29,7 @@ class ReplaceHereTest {
         LocalHost host = new LocalHost(notes);
         var round = Rounds.run(
                 host,
-                new ReplaceModule(),
+                new EditModule<>(EditModule.REPLACE),
                 Arguments.call(ReplaceArguments.class, "{path: " + file + ", regexp: ^Port, replace: '#Port'}"));
         assertThat(file).hasContent("#Port 1\n#Port 2\n");
         assertThat(round.acts().getFirst().difference()).isPresent();
@@ -41,10 +41,12 @@ class ReplaceHereTest {
     void refuses_a_missing_file_and_an_edit_that_never_converges() throws Exception {
         Path file = directory.resolve("f");
         var call = Arguments.call(ReplaceArguments.class, "{path: " + file + ", regexp: a, replace: aa}");
-        assertThat(Rounds.diff(new LocalHost(notes), new ReplaceModule(), call).toString())
+        assertThat(Rounds.diff(new LocalHost(notes), new EditModule<>(EditModule.REPLACE), call)
+                        .toString())
                 .contains("no such file");
         Files.writeString(file, "a");
-        assertThat(Rounds.diff(new LocalHost(notes), new ReplaceModule(), call).toString())
+        assertThat(Rounds.diff(new LocalHost(notes), new EditModule<>(EditModule.REPLACE), call)
+                        .toString())
                 .contains("not idempotent");
     }
 

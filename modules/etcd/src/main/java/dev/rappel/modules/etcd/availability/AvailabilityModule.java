@@ -3,13 +3,13 @@ package dev.rappel.modules.etcd.availability;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Change;
 import dev.rappel.engine.module.HostAccess;
-import dev.rappel.engine.module.Module;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.ModuleSpec;
 import dev.rappel.engine.module.ObservationMethod;
 import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
+import dev.rappel.modules.ResultlessModule;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -18,7 +18,7 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 
 /** Monitors the cluster's availability to clients, from this task until the end of the run. */
-public final class AvailabilityModule implements Module<AvailabilityArguments, AvailabilityModule.State> {
+public final class AvailabilityModule implements ResultlessModule<AvailabilityArguments, AvailabilityModule.State> {
     /** Whether monitoring has started. */
     public record State(boolean watched) {}
 
@@ -91,10 +91,5 @@ public final class AvailabilityModule implements Module<AvailabilityArguments, A
     @Override
     public Undo undo(State before, ModuleCall<AvailabilityArguments> call, Change.Some<State> change) {
         return new Undo.Nothing();
-    }
-
-    @Override
-    public Value.MapValue result(State state, ModuleCall<AvailabilityArguments> call) {
-        return ModuleCall.nothing();
     }
 }

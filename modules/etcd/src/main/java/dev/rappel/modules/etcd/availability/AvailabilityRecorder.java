@@ -18,7 +18,6 @@ import java.util.SequencedMap;
  * caused it.
  */
 final class AvailabilityRecorder {
-    /** The results of a phase. */
     record PhaseResult(Phase phase, PhaseStatistics statistics) {}
 
     /** An uninterrupted part of a phase. */

@@ -23,21 +23,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Inspects the member on one host. */
-final class MemberInspection {
+record MemberInspection(HostAccess host, MemberAccessByHost connections, DiscoveredMember member) {
     private static final String RUNTIME = ScriptFactory.text(MemberInspection.class, "runtime.sh");
     private static final String PATHS = ScriptFactory.text(MemberInspection.class, "paths.sh");
 
     private static final long MAX_CRL_BYTES = 64 << 20;
-
-    private final HostAccess host;
-    private final MemberAccessByHost connections;
-    private final DiscoveredMember member;
-
-    MemberInspection(HostAccess host, MemberAccessByHost connections, DiscoveredMember member) {
-        this.host = host;
-        this.connections = connections;
-        this.member = member;
-    }
 
     /** @param cluster all members, whose addresses this one must be able to resolve */
     InspectedMember inspect(ListedMember listed, List<ListedMember> cluster) throws Failure, InterruptedException {

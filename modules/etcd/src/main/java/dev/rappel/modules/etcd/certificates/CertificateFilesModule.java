@@ -3,7 +3,6 @@ package dev.rappel.modules.etcd.certificates;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Change;
 import dev.rappel.engine.module.HostAccess;
-import dev.rappel.engine.module.Module;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.ModuleSpec;
 import dev.rappel.engine.module.ObservationMethod;
@@ -13,6 +12,7 @@ import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.module.Upload;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
+import dev.rappel.modules.ResultlessModule;
 import dev.rappel.modules.ScriptFactory;
 import dev.rappel.modules.etcd.cluster.ClusterSurvey;
 import dev.rappel.modules.etcd.cluster.MemberAccessByHost;
@@ -31,13 +31,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /** Installs certificates, keys and CAs from a local directory on a member. */
-public final class CertificateFilesModule implements Module<CertificateFilesArguments, CertificateFilesModule.State> {
-    /** The files that still need to be replaced. */
-    record State(List<RenewedFile> changes) {
-        State {
-            changes = List.copyOf(changes);
-        }
-    }
+public record CertificateFilesModule(MemberDiscovery discovery)
+        implements ResultlessModule<CertificateFilesArguments, List<RenewedFile>> {
 
     public static final ModuleSpec<CertificateFilesArguments> SPEC =
             ModuleSpec.of("etcd.certificate_files", CertificateFilesArguments.class, """
@@ -53,48 +48,41 @@ public final class CertificateFilesModule implements Module<CertificateFilesArgu
                   become: true
                 """);
 
-    private final MemberDiscovery discovery;
-
-    public CertificateFilesModule(MemberDiscovery discovery) {
-        this.discovery = discovery;
-    }
-
     @Override
     public ModuleSpec<CertificateFilesArguments> spec() {
         return SPEC;
     }
 
     @Override
-    public ObservationMethod<State> observe(ModuleCall<CertificateFilesArguments> call) {
+    public ObservationMethod<List<RenewedFile>> observe(ModuleCall<CertificateFilesArguments> call) {
         CertificateFilesArguments args = call.args();
-        return new ObservationMethod.Direct<>(host -> new State(RenewedMember.of(
+        return new ObservationMethod.Direct<>(host -> RenewedMember.of(
                         MemberTlsFiles.on(host, discovery, args.access().unit()), args.folder())
-                .changes(RenewalStep.of(args.step()))));
+                .changes(RenewalStep.of(args.step())));
     }
 
     @Override
-    public Change<State> diff(State state, ModuleCall<CertificateFilesArguments> call) {
-        if (state.changes.isEmpty()) {
+    public Change<List<RenewedFile>> diff(List<RenewedFile> changes, ModuleCall<CertificateFilesArguments> call) {
+        if (changes.isEmpty()) {
             return new Change.None<>();
         }
         List<Act> acts = new ArrayList<>();
-        for (RenewedFile file : state.changes) {
+        for (RenewedFile file : changes) {
             List<Step> steps = new ArrayList<>();
             steps.add(new Step.Put(new Upload(
                     file.content(),
                     file.staged(),
                     file.old().mode(),
                     Optional.of(file.old().owner()))));
-            if (file.equals(state.changes.getLast())) {
-                steps.add(step(
-                        "exchange.sh", state.changes.stream().map(f -> f.old().path())));
+            if (file.equals(changes.getLast())) {
+                steps.add(step("exchange.sh", changes.stream().map(f -> f.old().path())));
             }
             acts.add(Act.quiet(Act.Kind.CHANGE, file.old().path(), file.description(), steps.toArray(Step[]::new)));
         }
         if (verifies(call.args())) {
             acts.add(Act.quiet(Act.Kind.CHECK, "connections", "verify that the member presents the new certificates"));
         }
-        return new Change.Some<>(acts, new State(List.of()), Set.of());
+        return new Change.Some<>(acts, List.of(), Set.of());
     }
 
     private static boolean verifies(CertificateFilesArguments args) {
@@ -141,19 +129,16 @@ public final class CertificateFilesModule implements Module<CertificateFilesArgu
     }
 
     @Override
-    public Undo undo(State before, ModuleCall<CertificateFilesArguments> call, Change.Some<State> change) {
-        List<FileRevert> reverts =
-                before.changes.stream().map(RenewedFile::revert).toList();
+    public Undo undo(
+            List<RenewedFile> before,
+            ModuleCall<CertificateFilesArguments> call,
+            Change.Some<List<RenewedFile>> change) {
+        List<FileRevert> reverts = before.stream().map(RenewedFile::revert).toList();
         // All backups are checked first: a certificate must not be restored without its key.
         List<Step> steps =
                 new ArrayList<>(reverts.stream().map(FileRevert::preserve).toList());
         steps.add(step("back.sh", reverts.stream().flatMap(file -> Stream.of(file.path(), file.before()))));
         reverts.forEach(file -> steps.add(file.inspection()));
         return new Undo.Steps(steps);
-    }
-
-    @Override
-    public Value.MapValue result(State state, ModuleCall<CertificateFilesArguments> call) {
-        return ModuleCall.nothing();
     }
 }

@@ -3,13 +3,13 @@ package dev.rappel.modules.etcd.certificates;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Change;
 import dev.rappel.engine.module.HostAccess;
-import dev.rappel.engine.module.Module;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.ModuleSpec;
 import dev.rappel.engine.module.ObservationMethod;
 import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
+import dev.rappel.modules.ResultlessModule;
 import dev.rappel.modules.etcd.host.member.DiscoveredMember;
 import dev.rappel.modules.etcd.host.member.HostProblem;
 import dev.rappel.modules.etcd.host.member.MemberDiscovery;
@@ -23,7 +23,8 @@ import java.util.Set;
  * Simultaneously restarts the members that are running with an expired CA. A rolling restart is impossible in this
  * state, because the remaining members would reject the restarted member regardless of the certificate it presents.
  */
-public final class ExpiredCaRestartModule implements Module<ExpiredCaRestartArguments, ExpiredCaRestartModule.State> {
+public record ExpiredCaRestartModule(MemberDiscovery discovery)
+        implements ResultlessModule<ExpiredCaRestartArguments, ExpiredCaRestartModule.State> {
     /**
      * The member and the state of its CAs.
      *
@@ -43,12 +44,6 @@ public final class ExpiredCaRestartModule implements Module<ExpiredCaRestartArgu
                   etcd.expired_ca_restart:
                   become: true
                 """);
-
-    private final MemberDiscovery discovery;
-
-    public ExpiredCaRestartModule(MemberDiscovery discovery) {
-        this.discovery = discovery;
-    }
 
     @Override
     public ModuleSpec<ExpiredCaRestartArguments> spec() {
@@ -116,10 +111,5 @@ public final class ExpiredCaRestartModule implements Module<ExpiredCaRestartArgu
     @Override
     public Undo undo(State before, ModuleCall<ExpiredCaRestartArguments> call, Change.Some<State> change) {
         return new Undo.Impossible("members cannot connect with the expired CA");
-    }
-
-    @Override
-    public Value.MapValue result(State state, ModuleCall<ExpiredCaRestartArguments> call) {
-        return ModuleCall.nothing();
     }
 }

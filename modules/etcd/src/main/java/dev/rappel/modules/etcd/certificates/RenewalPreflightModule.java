@@ -2,7 +2,6 @@ package dev.rappel.modules.etcd.certificates;
 
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Change;
-import dev.rappel.engine.module.DeclaredOutput;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.ModuleSpec;
@@ -10,7 +9,7 @@ import dev.rappel.engine.module.ObservationMethod;
 import dev.rappel.engine.module.Parallel;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
-import dev.rappel.engine.value.ValueType;
+import dev.rappel.modules.Outputs;
 import dev.rappel.modules.ReadOnlyModule;
 import dev.rappel.modules.ResultBuilder;
 import dev.rappel.modules.etcd.cluster.ClusterProblem;
@@ -26,7 +25,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /** Validates the new certificates of all members of a cluster, and determines the next renewal step. */
-public final class RenewalPreflightModule
+public record RenewalPreflightModule(MemberDiscovery discovery)
         implements ReadOnlyModule<RenewalPreflightArguments, RenewalPreflightModule.State> {
     /**
      * The state of the renewal.
@@ -54,27 +53,13 @@ public final class RenewalPreflightModule
                       register: renewal
                     """)
             .results(
-                    new DeclaredOutput(
+                    Outputs.text(
                             "step",
-                            ValueType.Simple.TEXT,
                             "`trust`: members start trusting the new CA too; `certificates`: new certificates are installed; `drop`: the old CA is removed; `replace`: the CA has expired, and"
                                     + " everything is replaced at once; `none`: nothing is left to do."),
-                    new DeclaredOutput(
-                            "restarts", ValueType.Simple.BOOL, "Whether the next step requires a rolling restart."),
-                    new DeclaredOutput(
-                            "working",
-                            ValueType.Simple.BOOL,
-                            "Whether all members are running with unexpired certificates."),
-                    new DeclaredOutput(
-                            "next",
-                            ValueType.Simple.TEXT,
-                            "The action required after the next step; empty if there is none."));
-
-    private final MemberDiscovery discovery;
-
-    public RenewalPreflightModule(MemberDiscovery discovery) {
-        this.discovery = discovery;
-    }
+                    Outputs.bool("restarts", "Whether the next step requires a rolling restart."),
+                    Outputs.bool("working", "Whether all members are running with unexpired certificates."),
+                    Outputs.text("next", "The action required after the next step; empty if there is none."));
 
     @Override
     public ModuleSpec<RenewalPreflightArguments> spec() {

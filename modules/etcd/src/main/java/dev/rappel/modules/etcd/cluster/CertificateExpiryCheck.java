@@ -2,6 +2,7 @@ package dev.rappel.modules.etcd.cluster;
 
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.text.Failure;
+import dev.rappel.modules.Failures;
 import dev.rappel.modules.tls.ExpiringCertificate;
 import dev.rappel.modules.tls.PemReader;
 import java.time.Duration;
@@ -82,9 +83,7 @@ public final class CertificateExpiryCheck {
                         .ifPresent(earliest::add);
             }
         } catch (Failure e) {
-            if (e.kind() == Failure.Kind.UNREACHABLE) {
-                throw e;
-            }
+            Failures.throwIfUnreachable(e);
             errors.add("could not check all certificates: " + e.getMessage());
         }
         return new Certificates(earliest, errors);

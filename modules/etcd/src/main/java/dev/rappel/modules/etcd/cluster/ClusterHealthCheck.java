@@ -89,8 +89,7 @@ public final class ClusterHealthCheck {
      * Returns the cluster's problems, excluding those of members that are unresponsive or have no host in the play.
      */
     public static List<ClusterProblem> ofAnswered(ClusterState state) {
-        List<ClusterProblem> found = new ArrayList<>();
-        found.addAll(nonMemberHosts(state));
+        List<ClusterProblem> found = new ArrayList<>(nonMemberHosts(state));
         addMembershipProblems(state, found);
         if (state.isOneCluster()) {
             leader(state, found);

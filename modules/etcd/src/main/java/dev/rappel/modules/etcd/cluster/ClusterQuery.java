@@ -59,14 +59,14 @@ public final class ClusterQuery {
     static ClusterState includingDefaultMembers(HostAccess host, MemberAccessByHost connections)
             throws Failure, InterruptedException {
         if (!host.isPlanning()) {
-            return now(host, connections);
+            return of(host.partitionHosts(), connections);
         }
         List<String> names =
                 host.partitionHosts().stream().map(HostAccess::name).toList();
         List<MemberAccess> each =
                 host.partitionHosts().stream().map(connections::of).toList();
         Recent recent = host.connectionCache().get(new RecentKey(each), names, Recent.class, _ -> true, Recent::new);
-        return recent.of(() -> now(host, connections));
+        return recent.of(() -> of(host.partitionHosts(), connections));
     }
 
     /**
@@ -108,11 +108,6 @@ public final class ClusterQuery {
         public void close() {}
     }
 
-    private static ClusterState now(HostAccess host, MemberAccessByHost connections)
-            throws Failure, InterruptedException {
-        return of(host.partitionHosts(), connections);
-    }
-
     /** Queries the members on these hosts. */
     public static ClusterState of(List<HostAccess> hosts, MemberAccessByHost connections)
             throws Failure, InterruptedException {
@@ -130,11 +125,6 @@ public final class ClusterQuery {
             HostAccess via, MemberAccess access, ListedMember member, String url, String clusterVersion)
             throws InterruptedException {
         return queryMember(member.name(), () -> MemberConnector.remote(via, access, url), Optional.of(clusterVersion));
-    }
-
-    @FunctionalInterface
-    private interface Connector {
-        EtcdClient open() throws Failure, InterruptedException;
     }
 
     private static Map<String, String> units(List<HostAccess> hosts, MemberAccessByHost connections) {
@@ -155,9 +145,10 @@ public final class ClusterQuery {
     /**
      * Queries one member, returning a {@link MemberReport.Unresponsive} instead of throwing if it fails.
      */
-    private static MemberReport queryMember(String host, Connector connector, Optional<String> clusterVersion)
+    private static MemberReport queryMember(
+            String host, Parallel.Piece<EtcdClient> connector, Optional<String> clusterVersion)
             throws InterruptedException {
-        try (EtcdClient rpc = connector.open()) {
+        try (EtcdClient rpc = connector.run()) {
             MemberStatus status = rpc.status();
             String version = clusterVersion.isPresent() ? clusterVersion.get() : rpc.clusterVersion();
             List<ListedMember> members = List.of();

@@ -2,6 +2,7 @@ package dev.rappel.modules.etcd.cluster;
 
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.text.Failure;
+import dev.rappel.modules.Failures;
 import java.util.List;
 import java.util.Optional;
 
@@ -21,9 +22,7 @@ public record ConfiguredMember(String name, List<String> peerUrls) {
         try {
             options = RunningMemberOptions.of(host, unit);
         } catch (Failure failure) {
-            if (failure.kind() == Failure.Kind.UNREACHABLE) {
-                throw failure;
-            }
+            Failures.throwIfUnreachable(failure);
             return Optional.empty();
         }
         String name = options.option("name").orElse("default");

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.MissingNode;
+import dev.rappel.modules.KeywordLines;
 import dev.rappel.modules.etcd.rpc.Endpoint;
 import java.util.HashMap;
 import java.util.List;
@@ -56,37 +57,27 @@ public record EtcdContainer(
 
     /** Parses the output of {@code describe_container} in {@code containers.sh}; empty if there is none. */
     public static Optional<EtcdContainer> parse(String description) {
-        String engine = field(description, "engine");
+        KeywordLines fields = KeywordLines.parse(description);
+        String engine = fields.first("engine").orElse("");
         if (engine.isEmpty()) {
             return Optional.empty();
         }
-        JsonNode labels = json(field(description, "labels"));
-        JsonNode network = json(field(description, "network"));
+        JsonNode labels = json(fields.first("labels").orElse(""));
+        JsonNode network = json(fields.first("network").orElse(""));
         return Optional.of(new EtcdContainer(
                 engine,
-                field(description, "name").replaceFirst("^/", ""),
-                field(description, "image"),
-                field(description, "image_id").replaceFirst("^sha256:", ""),
-                field(description, "auto_remove").equals("true"),
+                fields.first("name").orElse("").replaceFirst("^/", ""),
+                fields.first("image").orElse(""),
+                fields.first("image_id").orElse("").replaceFirst("^sha256:", ""),
+                fields.first("auto_remove").orElse("").equals("true"),
                 Stream.of(Owner.values())
                         .filter(owner -> labels.has(owner.label))
                         .findFirst(),
-                fields(description, "mount").map(EtcdContainer::mount).toList(),
+                fields.all("mount").stream().map(EtcdContainer::mount).toList(),
                 network.findValuesAsText("IPAddress").stream()
                         .filter(address -> !address.isEmpty())
                         .findFirst(),
                 publishedPorts(network.path("Ports"))));
-    }
-
-    private static Stream<String> fields(String description, String name) {
-        return description
-                .lines()
-                .filter(line -> line.startsWith(name + " "))
-                .map(line -> line.substring(name.length() + 1));
-    }
-
-    private static String field(String description, String name) {
-        return fields(description, name).findFirst().orElse("");
     }
 
     private static JsonNode json(String text) {

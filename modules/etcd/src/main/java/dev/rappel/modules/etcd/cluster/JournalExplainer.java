@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /** Determines from a member's systemd journal why the member is not serving. */
 public final class JournalExplainer {
@@ -60,9 +59,7 @@ public final class JournalExplainer {
      * @param log the command that prints the member's log
      */
     public static Failure failure(String host, String unit, String log, ScriptResult reply) {
-        List<String> lines = Stream.concat(reply.out().lines(), reply.err().lines())
-                .filter(line -> !line.isBlank())
-                .toList();
+        List<String> lines = reply.lines();
         if (reply.status() == DEPENDENT_UNIT_FAILED && !lines.isEmpty()) {
             List<String> others = lines.subList(1, lines.size());
             return failure(host, lines.getFirst(), JOURNAL + lines.getFirst(), others, reply.status());

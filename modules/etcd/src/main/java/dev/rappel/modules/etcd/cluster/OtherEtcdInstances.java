@@ -1,8 +1,8 @@
 package dev.rappel.modules.etcd.cluster;
 
+import dev.rappel.modules.KeywordLines;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * The etcd instances on a host that run outside the configured unit.
@@ -15,8 +15,6 @@ import java.util.stream.Stream;
  */
 public record OtherEtcdInstances(
         List<String> units, List<String> users, boolean container, Optional<String> managed, Optional<String> servers) {
-    private static final String UNIT = "unit ";
-    private static final String USER = "user ";
 
     public OtherEtcdInstances {
         units = List.copyOf(units);
@@ -25,19 +23,13 @@ public record OtherEtcdInstances(
 
     /** Parses the output of {@code etcd_elsewhere} in {@link EtcdProcessScript#SCRIPT}. */
     public static OtherEtcdInstances parse(String out) {
+        KeywordLines lines = KeywordLines.parse(out);
         return new OtherEtcdInstances(
-                after(out, UNIT).toList(),
-                after(out, USER).toList(),
+                lines.all("unit").stream().distinct().toList(),
+                lines.all("user").stream().distinct().toList(),
                 out.lines().anyMatch("container"::equals),
-                after(out, "managed ").findFirst(),
-                after(out, "servers ").findFirst());
-    }
-
-    private static Stream<String> after(String out, String prefix) {
-        return out.lines()
-                .filter(line -> line.startsWith(prefix))
-                .map(line -> line.substring(prefix.length()))
-                .distinct();
+                lines.first("managed"),
+                lines.first("servers"));
     }
 
     /**

@@ -111,9 +111,4 @@ public final class CompareModule implements ReadOnlyModule<CompareArguments, Com
                 ? warning.map(text -> new Message(new Value.Text(text), 0))
                 : Optional.empty();
     }
-
-    @Override
-    public Value.MapValue result(State state, ModuleCall<CompareArguments> call) {
-        return ModuleCall.nothing();
-    }
 }

@@ -30,7 +30,6 @@ public record DowngradeArguments(
         }
     }
 
-    /** The states of a downgrade. */
     public enum State {
         ENABLED,
         FINISHED,

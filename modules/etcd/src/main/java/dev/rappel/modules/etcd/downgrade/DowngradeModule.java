@@ -2,7 +2,6 @@ package dev.rappel.modules.etcd.downgrade;
 
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Change;
-import dev.rappel.engine.module.DeclaredOutput;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.Module;
 import dev.rappel.engine.module.ModuleCall;
@@ -11,7 +10,7 @@ import dev.rappel.engine.module.ObservationMethod;
 import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
-import dev.rappel.engine.value.ValueType;
+import dev.rappel.modules.Outputs;
 import dev.rappel.modules.ResultBuilder;
 import dev.rappel.modules.etcd.cluster.ClusterHealthCheck;
 import dev.rappel.modules.etcd.cluster.ClusterProblem;
@@ -45,11 +44,8 @@ public final class DowngradeModule implements Module<DowngradeArguments, Cluster
                       run_once: true
                     """)
             .results(
-                    new DeclaredOutput("enabled", ValueType.Simple.BOOL, "Whether a downgrade is in progress."),
-                    new DeclaredOutput(
-                            "target",
-                            ValueType.Simple.TEXT,
-                            "The target version; empty if no downgrade is in progress."));
+                    Outputs.bool("enabled", "Whether a downgrade is in progress."),
+                    Outputs.text("target", "The target version; empty if no downgrade is in progress."));
 
     private static final MinorVersion OLDEST_TARGET = new MinorVersion(3, 5);
 

@@ -21,20 +21,10 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Enables or cancels a downgrade, and polls until every member reflects the change. */
-final class DowngradeSwitch {
+record DowngradeSwitch(HostAccess host, MemberAccessByHost connections, Duration timeout) {
     private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(20);
     private static final Duration NUDGE_AFTER = Duration.ofSeconds(10);
     private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
-
-    private final HostAccess host;
-    private final MemberAccessByHost connections;
-    private final Duration timeout;
-
-    DowngradeSwitch(HostAccess host, MemberAccessByHost connections, Duration timeout) {
-        this.host = host;
-        this.connections = connections;
-        this.timeout = timeout;
-    }
 
     /**
      * Picks a voter on 3.6 or later if possible, because 3.5 applies downgrade requests but never

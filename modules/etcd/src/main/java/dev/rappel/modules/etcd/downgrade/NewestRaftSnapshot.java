@@ -1,10 +1,9 @@
 package dev.rappel.modules.etcd.downgrade;
 
 import dev.rappel.engine.module.HostAccess;
-import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.ScriptResult;
 import dev.rappel.engine.text.Failure;
-import dev.rappel.engine.value.Value;
+import dev.rappel.modules.ScriptFactory;
 import dev.rappel.modules.etcd.cluster.MemberAccessByHost;
 import dev.rappel.modules.etcd.cluster.MemberConnector;
 import java.time.Duration;
@@ -24,8 +23,7 @@ final class NewestRaftSnapshot {
     /** Returns the log index of the newest snapshot; 0 if there is none. */
     static long newest(HostAccess host, MemberAccessByHost connections) throws Failure, InterruptedException {
         String dataDir = MemberConnector.dataDir(host, connections);
-        ScriptResult reply = host.run(Script.of(NEWEST, Duration.ofSeconds(15), new Value.Text(dataDir))
-                .withImpact(Script.Impact.NONE));
+        ScriptResult reply = host.run(ScriptFactory.reading(NEWEST, Duration.ofSeconds(15), dataDir));
         if (!reply.ok()) {
             throw Failure.of(Failure.Kind.REFUSED, "the raft snapshots of etcd on " + host.name() + " cannot be listed")
                     .why(reply.err().strip())

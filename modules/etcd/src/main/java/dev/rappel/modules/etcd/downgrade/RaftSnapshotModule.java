@@ -3,7 +3,6 @@ package dev.rappel.modules.etcd.downgrade;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Change;
 import dev.rappel.engine.module.HostAccess;
-import dev.rappel.engine.module.Module;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.ModuleSpec;
 import dev.rappel.engine.module.ObservationMethod;
@@ -12,6 +11,7 @@ import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
 import dev.rappel.engine.value.VersionNumber;
+import dev.rappel.modules.ResultlessModule;
 import dev.rappel.modules.etcd.cluster.ClusterQuery;
 import dev.rappel.modules.etcd.cluster.ClusterState;
 import dev.rappel.modules.etcd.cluster.MemberAccessByHost;
@@ -28,7 +28,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /** Forces every member to write a Raft snapshot from which the rollback version can start. */
-public final class RaftSnapshotModule implements Module<RaftSnapshotArguments, RaftSnapshotModule.State> {
+public record RaftSnapshotModule(MemberDiscovery discovery)
+        implements ResultlessModule<RaftSnapshotArguments, RaftSnapshotModule.State> {
     /**
      * The etcd version whose log entries 3.7.0 to 3.7.3 cannot read. Enabling a downgrade to this version forces
      * every member to write a snapshot.
@@ -61,12 +62,6 @@ public final class RaftSnapshotModule implements Module<RaftSnapshotArguments, R
                   run_once: true
                 """);
 
-    private final MemberDiscovery discovery;
-
-    public RaftSnapshotModule(MemberDiscovery discovery) {
-        this.discovery = discovery;
-    }
-
     @Override
     public ModuleSpec<RaftSnapshotArguments> spec() {
         return SPEC;
@@ -97,11 +92,7 @@ public final class RaftSnapshotModule implements Module<RaftSnapshotArguments, R
             HostAccess host, MemberAccessByHost connections, MinorVersion to, Optional<VersionNumber> release)
             throws Failure, InterruptedException {
         DiscoveredMember member = discovery.on(host, connections.of(host).unit());
-        boolean runs = member.process()
-                .flatMap(DiscoveredMember.RunningMember::version)
-                .map(MinorVersion::of)
-                .filter(to::equals)
-                .isPresent();
+        boolean runs = member.runningMinor().filter(to::equals).isPresent();
         VersionNumber next = RollbackVersion.of(member, to, release).orElse(oldest(to));
         return !runs && UnreadableWalEntries.wouldCrash(host, member, next);
     }
@@ -166,10 +157,5 @@ public final class RaftSnapshotModule implements Module<RaftSnapshotArguments, R
     @Override
     public Undo undo(State before, ModuleCall<RaftSnapshotArguments> call, Change.Some<State> change) {
         return new Undo.Nothing();
-    }
-
-    @Override
-    public Value.MapValue result(State state, ModuleCall<RaftSnapshotArguments> call) {
-        return ModuleCall.nothing();
     }
 }

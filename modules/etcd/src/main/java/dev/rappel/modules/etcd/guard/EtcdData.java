@@ -3,6 +3,7 @@ package dev.rappel.modules.etcd.guard;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.MemberData;
 import dev.rappel.engine.text.Failure;
+import dev.rappel.modules.Failures;
 import dev.rappel.modules.etcd.host.member.BinaryVersionCache;
 import dev.rappel.modules.etcd.host.member.DiscoveredMember;
 import dev.rappel.modules.etcd.host.member.MemberDiscovery;
@@ -39,9 +40,7 @@ final class EtcdData {
             MemberDirectory.at(host, directories.toArray(String[]::new))
                     .forEach(found -> found.ifPresent(real -> directories.add(real.path())));
         } catch (Failure failure) {
-            if (failure.kind() == Failure.Kind.UNREACHABLE) {
-                throw failure;
-            }
+            Failures.throwIfUnreachable(failure);
         }
         return of(directories.isEmpty() ? List.of(USUAL_DIRECTORY) : directories, wal);
     }

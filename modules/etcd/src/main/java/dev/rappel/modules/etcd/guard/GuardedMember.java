@@ -11,6 +11,7 @@ import dev.rappel.engine.module.ServiceMember;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.DurationText;
 import dev.rappel.modules.Countdown;
+import dev.rappel.modules.Failures;
 import dev.rappel.modules.ResultBuilder;
 import dev.rappel.modules.etcd.cluster.ClusterProblem;
 import dev.rappel.modules.etcd.cluster.ClusterQuery;
@@ -452,9 +453,7 @@ record GuardedMember(
             }
             now = rpc.status();
         } catch (Failure failure) {
-            if (failure.kind() == Failure.Kind.UNREACHABLE) {
-                throw failure;
-            }
+            Failures.throwIfUnreachable(failure);
             return status.isEmpty() && isOnlyInaccessible(MemberReason.of(failure))
                     ? Optional.empty()
                     : Optional.of(failure.getMessage());

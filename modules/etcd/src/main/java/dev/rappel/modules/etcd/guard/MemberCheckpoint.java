@@ -73,7 +73,7 @@ record MemberCheckpoint(
                 unit,
                 member.property("InvocationID"),
                 pid,
-                member.process().flatMap(DiscoveredMember.RunningMember::version),
+                member.runningVersion(),
                 member.installed(),
                 readsNextMinor(member),
                 directories.getFirst(),

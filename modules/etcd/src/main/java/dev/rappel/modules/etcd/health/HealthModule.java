@@ -10,6 +10,7 @@ import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
 import dev.rappel.engine.value.VersionNumber;
 import dev.rappel.modules.ReadOnlyModule;
+import dev.rappel.modules.ResultBuilder;
 import dev.rappel.modules.etcd.cluster.ClusterHealthCheck;
 import dev.rappel.modules.etcd.cluster.ClusterProblem;
 import dev.rappel.modules.etcd.cluster.ClusterQuery;
@@ -25,12 +26,9 @@ import dev.rappel.modules.etcd.host.restart.PeerConnections;
 import dev.rappel.modules.etcd.rpc.DowngradeStatus;
 import dev.rappel.modules.etcd.rpc.EtcdClient;
 import dev.rappel.modules.etcd.rpc.MemberAlarm;
-import dev.rappel.modules.etcd.rpc.MemberStatus;
 import dev.rappel.modules.etcd.version.MinorVersion;
 import java.time.Duration;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.SequencedMap;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -183,45 +181,31 @@ public final class HealthModule implements ReadOnlyModule<HealthArguments, Healt
     @Override
     public Value.MapValue result(State state, ModuleCall<HealthArguments> call) {
         ClusterState cluster = state.cluster;
-        SequencedMap<String, Value> result = new LinkedHashMap<>();
-        result.put("members", new Value.Int(cluster.listed().size()));
-        result.put("voters", new Value.Int(cluster.voters().size()));
-        result.put(
-                "ids",
-                new Value.Text(cluster.listed().stream()
-                        .map(l -> MemberStatus.hex(l.id()))
-                        .sorted()
-                        .collect(Collectors.joining(","))));
-        result.put(
-                "leader",
-                new Value.Text(cluster.leader().map(MemberReport::host).orElse("")));
+        ResultBuilder result = new ResultBuilder()
+                .put("members", cluster.listed().size())
+                .put("voters", cluster.voters().size())
+                .put("ids", MemberVersionCheck.ids(cluster))
+                .put("leader", cluster.leader().map(MemberReport::host).orElse(""));
         List<VersionNumber> versions = cluster.answered().stream()
                 .flatMap(a -> VersionNumber.parse(a.status().version()).stream())
                 .sorted()
                 .toList();
         if (!versions.isEmpty()) {
-            result.put("oldest", versions.getFirst());
-            result.put("newest", versions.getLast());
-            result.put(
-                    "minor", new Value.Text(MinorVersion.of(versions.getLast()).toString()));
+            result.put("oldest", versions.getFirst())
+                    .put("newest", versions.getLast())
+                    .put("minor", MinorVersion.of(versions.getLast()).toString());
         }
-        result.put(
-                "downgrade",
-                new Value.Bool(state.pending
-                        || cluster.answered().stream()
-                                .flatMap(a -> a.status().downgrade().stream())
-                                .anyMatch(MemberStatus.Downgrade::enabled)));
-        result.put(
-                "alarms",
-                new Value.Text(
-                        cluster.alarms().stream().map(MemberAlarm::toString).collect(Collectors.joining(","))));
-        result.put(
-                "revision",
-                new Value.Int(cluster.answered().stream()
-                        .mapToLong(a -> a.status().revision())
-                        .max()
-                        .orElse(0)));
-        result.put("keys", new Value.Int(state.keys));
-        return new Value.MapValue(result);
+        result.put("downgrade", state.pending || cluster.enabledDowngrade().isPresent())
+                .put(
+                        "alarms",
+                        cluster.alarms().stream().map(MemberAlarm::toString).collect(Collectors.joining(",")))
+                .put(
+                        "revision",
+                        cluster.answered().stream()
+                                .mapToLong(a -> a.status().revision())
+                                .max()
+                                .orElse(0))
+                .put("keys", state.keys);
+        return result.fields();
     }
 }

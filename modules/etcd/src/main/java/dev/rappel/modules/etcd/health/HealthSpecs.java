@@ -3,6 +3,7 @@ package dev.rappel.modules.etcd.health;
 import dev.rappel.engine.module.DeclaredOutput;
 import dev.rappel.engine.module.ModuleSpec;
 import dev.rappel.engine.value.ValueType;
+import dev.rappel.modules.Outputs;
 
 /** The specifications of the read-only modules in this package. */
 public final class HealthSpecs {
@@ -18,16 +19,14 @@ public final class HealthSpecs {
                       become: true
                     """)
             .publishes(
-                    new DeclaredOutput(
+                    Outputs.bool(
                             "etcd.answers",
-                            ValueType.Simple.BOOL,
                             "Whether the member responds. If not, the only other fact is `etcd.is_leader`, which is"
                                     + " false."),
-                    new DeclaredOutput("etcd.member_id", ValueType.Simple.TEXT, "The member id, in hexadecimal."),
-                    new DeclaredOutput("etcd.cluster_id", ValueType.Simple.TEXT, "The cluster id, in hexadecimal."),
-                    new DeclaredOutput(
-                            "etcd.is_leader", ValueType.Simple.BOOL, "Whether the host's member is the leader."),
-                    new DeclaredOutput("etcd.is_learner", ValueType.Simple.BOOL, "Whether the member is a learner."),
+                    Outputs.text("etcd.member_id", "The member id, in hexadecimal."),
+                    Outputs.text("etcd.cluster_id", "The cluster id, in hexadecimal."),
+                    Outputs.bool("etcd.is_leader", "Whether the host's member is the leader."),
+                    Outputs.bool("etcd.is_learner", "Whether the member is a learner."),
                     new DeclaredOutput("etcd.version", ValueType.Simple.VERSION, "The server version."),
                     new DeclaredOutput(
                             "etcd.cluster_version",
@@ -37,9 +36,8 @@ public final class HealthSpecs {
                             "etcd.storage_version",
                             ValueType.Simple.VERSION,
                             "The version of the on-disk format; reported by 3.6 and later."),
-                    new DeclaredOutput("etcd.revision", ValueType.Simple.WHOLE, "The current revision of the data."),
-                    new DeclaredOutput(
-                            "etcd.db_size", ValueType.Simple.WHOLE, "The size of the database file, in bytes."));
+                    Outputs.integer("etcd.revision", "The current revision of the data."),
+                    Outputs.integer("etcd.db_size", "The size of the database file, in bytes."));
 
     public static final ModuleSpec<HealthArguments> HEALTH = ModuleSpec.of(
                     "etcd.health", HealthArguments.class, """
@@ -56,25 +54,17 @@ public final class HealthSpecs {
                       run_once: true
                     """)
             .results(
-                    new DeclaredOutput("members", ValueType.Simple.WHOLE, "The number of members."),
-                    new DeclaredOutput("voters", ValueType.Simple.WHOLE, "The number of voting members."),
-                    new DeclaredOutput(
-                            "ids", ValueType.Simple.TEXT, "The member ids in hexadecimal, sorted and comma-separated."),
-                    new DeclaredOutput("leader", ValueType.Simple.TEXT, "The host of the leader."),
+                    Outputs.integer("members", "The number of members."),
+                    Outputs.integer("voters", "The number of voting members."),
+                    Outputs.text("ids", "The member ids in hexadecimal, sorted and comma-separated."),
+                    Outputs.text("leader", "The host of the leader."),
                     new DeclaredOutput("oldest", ValueType.Simple.VERSION, "The lowest version that a member runs."),
                     new DeclaredOutput("newest", ValueType.Simple.VERSION, "The highest version that a member runs."),
-                    new DeclaredOutput(
-                            "minor",
-                            ValueType.Simple.TEXT,
-                            "The highest minor version that a member runs, such as `3.6`."),
-                    new DeclaredOutput("downgrade", ValueType.Simple.BOOL, "Whether a cluster downgrade is enabled."),
-                    new DeclaredOutput(
-                            "alarms",
-                            ValueType.Simple.TEXT,
-                            "The active alarms, comma-separated; empty if there are none."),
-                    new DeclaredOutput(
-                            "revision", ValueType.Simple.WHOLE, "The current revision, which every write increases."),
-                    new DeclaredOutput("keys", ValueType.Simple.WHOLE, "The number of keys."));
+                    Outputs.text("minor", "The highest minor version that a member runs, such as `3.6`."),
+                    Outputs.bool("downgrade", "Whether a cluster downgrade is enabled."),
+                    Outputs.text("alarms", "The active alarms, comma-separated; empty if there are none."),
+                    Outputs.integer("revision", "The current revision, which every write increases."),
+                    Outputs.integer("keys", "The number of keys."));
 
     public static final ModuleSpec<VerifyArguments> VERIFY = ModuleSpec.of(
                     "etcd.verify", VerifyArguments.class, """
@@ -89,7 +79,7 @@ public final class HealthSpecs {
                       become: true
                       run_once: true
                     """)
-            .results(new DeclaredOutput("keys", ValueType.Simple.WHOLE, "The number of keys."));
+            .results(Outputs.integer("keys", "The number of keys."));
 
     public static final ModuleSpec<CertificateExpiryArguments> CERTIFICATES = ModuleSpec.of(
                     "etcd.certificates", CertificateExpiryArguments.class, """
@@ -103,9 +93,8 @@ public final class HealthSpecs {
                       become: true
                       register: certificates
                     """)
-            .results(new DeclaredOutput(
+            .results(Outputs.text(
                     "ending",
-                    ValueType.Simple.TEXT,
                     "The file, expiry time and subject of each certificate, separated by `; `; empty if there"
                             + " are none."));
 }

@@ -3,7 +3,6 @@ package dev.rappel.modules.etcd.health;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Change;
 import dev.rappel.engine.module.HostAccess;
-import dev.rappel.engine.module.Module;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.ModuleSpec;
 import dev.rappel.engine.module.ObservationMethod;
@@ -12,13 +11,14 @@ import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
 import dev.rappel.engine.value.VersionNumber;
 import dev.rappel.modules.ResultBuilder;
+import dev.rappel.modules.ResultlessModule;
 import dev.rappel.modules.etcd.cluster.MemberConnector;
 import dev.rappel.modules.etcd.rpc.EtcdClient;
 import dev.rappel.modules.etcd.rpc.MemberStatus;
 import java.util.Optional;
 
 /** Gathers the status of a member and publishes it as host facts. */
-public final class MemberFactsModule implements Module<MemberFactsArguments, MemberFactsModule.State> {
+public final class MemberFactsModule implements ResultlessModule<MemberFactsArguments, MemberFactsModule.State> {
     /**
      * The observed state of the member.
      *
@@ -59,11 +59,6 @@ public final class MemberFactsModule implements Module<MemberFactsArguments, Mem
     @Override
     public Undo undo(State before, ModuleCall<MemberFactsArguments> call, Change.Some<State> change) {
         return new Undo.Nothing();
-    }
-
-    @Override
-    public Value.MapValue result(State state, ModuleCall<MemberFactsArguments> call) {
-        return ModuleCall.nothing();
     }
 
     @Override

@@ -53,15 +53,20 @@ final class MemberVersionCheck {
 
     /** Reports a problem if the set of member IDs has changed since it was recorded. */
     static List<ClusterProblem> others(ClusterState state, String before) {
-        String now = state.listed().stream()
-                .map(l -> MemberStatus.hex(l.id()))
-                .sorted()
-                .collect(Collectors.joining(","));
+        String now = ids(state);
         return now.equals(before)
                 ? List.of()
                 : List.of(new ClusterProblem(
                         "the cluster",
                         "its members are " + now + ", but were " + before,
                         "check why a member was added or removed"));
+    }
+
+    /** Returns the member IDs in hexadecimal, sorted and comma-separated. */
+    static String ids(ClusterState state) {
+        return state.listed().stream()
+                .map(l -> MemberStatus.hex(l.id()))
+                .sorted()
+                .collect(Collectors.joining(","));
     }
 }

@@ -23,10 +23,8 @@ import dev.rappel.modules.etcd.host.restart.PeerConnections;
 import dev.rappel.modules.etcd.rpc.EtcdClient;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
-import java.util.SequencedMap;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
@@ -161,8 +159,6 @@ public final class VerifyModule implements ReadOnlyModule<VerifyArguments, Verif
 
     @Override
     public Value.MapValue result(State state, ModuleCall<VerifyArguments> call) {
-        SequencedMap<String, Value> result = new LinkedHashMap<>();
-        result.put(KEYS, new Value.Int(state.keys));
-        return new Value.MapValue(result);
+        return new ResultBuilder().put(KEYS, state.keys).fields();
     }
 }

@@ -2,7 +2,6 @@ package dev.rappel.modules.etcd.host;
 
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Change;
-import dev.rappel.engine.module.DeclaredOutput;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.ModuleSpec;
@@ -13,7 +12,7 @@ import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.text.QuantityText;
 import dev.rappel.engine.value.Value;
-import dev.rappel.engine.value.ValueType;
+import dev.rappel.modules.Outputs;
 import dev.rappel.modules.ResultBuilder;
 import dev.rappel.modules.ScriptFactory;
 import dev.rappel.modules.etcd.config.MemberConfig;
@@ -59,8 +58,7 @@ final class CleanUpModule implements Remover<CleanUpArguments, CleanUpModule.Sta
           etcd.clean_up:
           become: true
         """)
-            .results(new DeclaredOutput(
-                    "size", ValueType.Simple.WHOLE, "The total size of the remaining leftover files, in bytes."));
+            .results(Outputs.integer("size", "The total size of the remaining leftover files, in bytes."));
 
     private static final List<String> TLS_FILE_OPTIONS = Stream.of("", "peer-")
             .flatMap(

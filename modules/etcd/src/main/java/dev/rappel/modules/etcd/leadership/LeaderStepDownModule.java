@@ -2,7 +2,6 @@ package dev.rappel.modules.etcd.leadership;
 
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Change;
-import dev.rappel.engine.module.DeclaredOutput;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.Module;
 import dev.rappel.engine.module.ModuleCall;
@@ -11,7 +10,7 @@ import dev.rappel.engine.module.ObservationMethod;
 import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
-import dev.rappel.engine.value.ValueType;
+import dev.rappel.modules.Outputs;
 import dev.rappel.modules.ResultBuilder;
 import dev.rappel.modules.etcd.cluster.MemberAccessByHost;
 import dev.rappel.modules.etcd.cluster.MemberConnector;
@@ -42,8 +41,7 @@ public final class LeaderStepDownModule implements Module<LeaderStepDownArgument
                         to_version: 3.6.14
                       become: true
                     """)
-            .results(new DeclaredOutput(
-                    "handed_to", ValueType.Simple.TEXT, "The host of the new leader; empty if nothing was done."));
+            .results(Outputs.text("handed_to", "The host of the new leader; empty if nothing was done."));
 
     @Override
     public ModuleSpec<LeaderStepDownArguments> spec() {

@@ -157,7 +157,6 @@ public record LeadershipTransfer(MemberAccessByHost connections, Optional<Versio
         }
     }
 
-    /** The progress of a leadership transfer. */
     enum Progress {
         GOING,
         GONE,

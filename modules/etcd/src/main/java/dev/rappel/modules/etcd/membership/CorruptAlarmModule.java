@@ -3,13 +3,13 @@ package dev.rappel.modules.etcd.membership;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Change;
 import dev.rappel.engine.module.HostAccess;
-import dev.rappel.engine.module.Module;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.ModuleSpec;
 import dev.rappel.engine.module.ObservationMethod;
 import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
+import dev.rappel.modules.ResultlessModule;
 import dev.rappel.modules.etcd.cluster.ClusterQuery;
 import dev.rappel.modules.etcd.cluster.MemberAccessByHost;
 import dev.rappel.modules.etcd.consistency.DataComparator;
@@ -19,9 +19,7 @@ import java.util.List;
 import java.util.Set;
 
 /** Disarms the CORRUPT alarm once the members that differed have been removed. */
-public final class CorruptAlarmModule implements Module<CorruptAlarmArguments, CorruptAlarmModule.State> {
-    /** Whether a CORRUPT alarm is active. */
-    public record State(boolean active) {}
+public final class CorruptAlarmModule implements ResultlessModule<CorruptAlarmArguments, Boolean> {
 
     public static final ModuleSpec<CorruptAlarmArguments> SPEC =
             ModuleSpec.of("etcd.corrupt_alarm", CorruptAlarmArguments.class, """
@@ -45,19 +43,19 @@ public final class CorruptAlarmModule implements Module<CorruptAlarmArguments, C
     }
 
     @Override
-    public ObservationMethod<State> observe(ModuleCall<CorruptAlarmArguments> call) {
-        return new ObservationMethod.Direct<>(host -> new State(
-                ClusterQuery.at(host, connections(call)).alarms().stream().anyMatch(MemberAlarm::isCorrupt)));
+    public ObservationMethod<Boolean> observe(ModuleCall<CorruptAlarmArguments> call) {
+        return new ObservationMethod.Direct<>(host ->
+                ClusterQuery.at(host, connections(call)).alarms().stream().anyMatch(MemberAlarm::isCorrupt));
     }
 
     @Override
-    public Change<State> diff(State state, ModuleCall<CorruptAlarmArguments> call) {
-        return state.active
+    public Change<Boolean> diff(Boolean active, ModuleCall<CorruptAlarmArguments> call) {
+        return active
                 ? new Change.Some<>(
                         List.of(
                                 DataComparator.check("identical on all remaining voters"),
                                 Act.quiet(Act.Kind.CHANGE, "alarm CORRUPT", "on → off")),
-                        new State(false),
+                        false,
                         Set.of())
                 : new Change.None<>();
     }
@@ -81,12 +79,7 @@ public final class CorruptAlarmModule implements Module<CorruptAlarmArguments, C
     }
 
     @Override
-    public Undo undo(State before, ModuleCall<CorruptAlarmArguments> call, Change.Some<State> change) {
+    public Undo undo(Boolean before, ModuleCall<CorruptAlarmArguments> call, Change.Some<Boolean> change) {
         return new Undo.Nothing();
-    }
-
-    @Override
-    public Value.MapValue result(State state, ModuleCall<CorruptAlarmArguments> call) {
-        return ModuleCall.nothing();
     }
 }

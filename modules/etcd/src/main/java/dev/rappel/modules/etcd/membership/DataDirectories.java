@@ -5,7 +5,6 @@ import dev.rappel.engine.module.Step;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.ScriptFactory;
 import dev.rappel.modules.etcd.host.member.DiscoveredMember;
-import dev.rappel.modules.etcd.version.MinorVersion;
 import java.util.List;
 
 /**
@@ -22,8 +21,7 @@ record DataDirectories(String data, String wal) {
     static DataDirectories of(DiscoveredMember member) {
         String data = member.isPod()
                 ? member.hostPath("data-dir").orElse("")
-                : member.installed()
-                        .map(MinorVersion::of)
+                : member.installedMinor()
                         .map(member::config)
                         .flatMap(member::dataDirectory)
                         .map(DiscoveredMember.DataDirectory::path)

@@ -3,7 +3,6 @@ package dev.rappel.modules.etcd.membership;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Change;
 import dev.rappel.engine.module.HostAccess;
-import dev.rappel.engine.module.Module;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.ModuleSpec;
 import dev.rappel.engine.module.ObservationMethod;
@@ -11,6 +10,7 @@ import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
 import dev.rappel.modules.ResultBuilder;
+import dev.rappel.modules.ResultlessModule;
 import dev.rappel.modules.etcd.cluster.ClusterProblem;
 import dev.rappel.modules.etcd.cluster.ClusterQuery;
 import dev.rappel.modules.etcd.cluster.ClusterState;
@@ -33,7 +33,7 @@ import java.util.Set;
  * Removes serving members whose data differs from the majority's. Unlike {@link LeaveModule} it does not stop them
  * first, so the removal is a single step: a member that was stopped and not removed could no longer be compared.
  */
-public final class DivergedMemberModule implements Module<RemovalArguments, DivergedMemberModule.State> {
+public final class DivergedMemberModule implements ResultlessModule<RemovalArguments, DivergedMemberModule.State> {
     /**
      * @param members the named members that serve, if the cluster shows signs of diverged data
      * @param blockers the differences that no named member explains
@@ -173,10 +173,5 @@ public final class DivergedMemberModule implements Module<RemovalArguments, Dive
     @Override
     public Undo undo(State before, ModuleCall<RemovalArguments> call, Change.Some<State> change) {
         return new Undo.Impossible("a removed member can only rejoin as a new member");
-    }
-
-    @Override
-    public Value.MapValue result(State state, ModuleCall<RemovalArguments> call) {
-        return ModuleCall.nothing();
     }
 }

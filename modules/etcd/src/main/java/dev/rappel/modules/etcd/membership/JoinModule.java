@@ -5,7 +5,6 @@ import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Change;
 import dev.rappel.engine.module.FileContent;
 import dev.rappel.engine.module.HostAccess;
-import dev.rappel.engine.module.Module;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.ModuleSpec;
 import dev.rappel.engine.module.ObservationMethod;
@@ -14,6 +13,8 @@ import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.module.Upload;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
+import dev.rappel.modules.Failures;
+import dev.rappel.modules.ResultlessModule;
 import dev.rappel.modules.etcd.cluster.ClusterProblem;
 import dev.rappel.modules.etcd.cluster.ClusterQuery;
 import dev.rappel.modules.etcd.cluster.ClusterState;
@@ -38,7 +39,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /** Adds a host to the cluster as a voting member. */
-public final class JoinModule implements Module<JoinArguments, JoinModule.State> {
+public final class JoinModule implements ResultlessModule<JoinArguments, JoinModule.State> {
     /**
      * The progress of a host's join.
      *
@@ -140,9 +141,7 @@ public final class JoinModule implements Module<JoinArguments, JoinModule.State>
                 return new State(
                         compare ? afterComparison(remaining) : remaining.acts(), Optional.empty(), List.of(), warnings);
             } catch (Failure refused) {
-                if (refused.kind() == Failure.Kind.UNREACHABLE) {
-                    throw refused;
-                }
+                Failures.throwIfUnreachable(refused);
                 // No earlier task can lift this refusal: the planner already skips the causes that
                 // they remove.
                 return new State(List.of(), Optional.of(refused), List.of(), List.of());
@@ -314,10 +313,5 @@ public final class JoinModule implements Module<JoinArguments, JoinModule.State>
         return state.warnings.isEmpty()
                 ? Optional.empty()
                 : Optional.of(new Message(new Value.Text(String.join("\n", state.warnings)), 0));
-    }
-
-    @Override
-    public Value.MapValue result(State state, ModuleCall<JoinArguments> call) {
-        return ModuleCall.nothing();
     }
 }

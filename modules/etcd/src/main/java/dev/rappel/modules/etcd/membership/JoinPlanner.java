@@ -241,8 +241,7 @@ record JoinPlanner(
                             .formatted(member.arch(), newHost.arch()),
                     "use hosts of one architecture");
         }
-        return member.installed()
-                .map(MinorVersion::of)
+        return member.installedMinor()
                 .filter(m -> ConfigTranslator.supports(m, m))
                 .orElseThrow(() -> refused(
                         "cannot determine the version of the other members",

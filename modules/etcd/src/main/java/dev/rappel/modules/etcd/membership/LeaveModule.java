@@ -5,7 +5,6 @@ import dev.rappel.engine.module.Change;
 import dev.rappel.engine.module.Disruption;
 import dev.rappel.engine.module.GuardVerdict;
 import dev.rappel.engine.module.HostAccess;
-import dev.rappel.engine.module.Module;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.ModuleSpec;
 import dev.rappel.engine.module.ObservationMethod;
@@ -15,6 +14,7 @@ import dev.rappel.engine.module.StepRunner;
 import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
+import dev.rappel.modules.ResultlessModule;
 import dev.rappel.modules.etcd.cluster.ClusterProblem;
 import dev.rappel.modules.etcd.cluster.ClusterQuery;
 import dev.rappel.modules.etcd.cluster.ClusterState;
@@ -36,7 +36,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /** Stops the member of a host, removes it from the cluster and keeps its data. */
-public final class LeaveModule implements Module<RemovalArguments, LeaveModule.State> {
+public final class LeaveModule implements ResultlessModule<RemovalArguments, LeaveModule.State> {
     /**
      * The state of the leaving member's host; {@link #OTHER} for all other hosts.
      *
@@ -334,10 +334,5 @@ public final class LeaveModule implements Module<RemovalArguments, LeaveModule.S
         return state.local
                 .filter(DiscoveredMember::isPod)
                 .map(pod -> new Message(new Value.Text(KubeadmJoin.afterRemoval(pod.node())), 0));
-    }
-
-    @Override
-    public Value.MapValue result(State state, ModuleCall<RemovalArguments> call) {
-        return ModuleCall.nothing();
     }
 }

@@ -3,13 +3,13 @@ package dev.rappel.modules.etcd.membership;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Change;
 import dev.rappel.engine.module.HostAccess;
-import dev.rappel.engine.module.Module;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.ModuleSpec;
 import dev.rappel.engine.module.ObservationMethod;
 import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
+import dev.rappel.modules.ResultlessModule;
 import dev.rappel.modules.etcd.cluster.ClusterQuery;
 import dev.rappel.modules.etcd.cluster.ClusterState;
 import dev.rappel.modules.etcd.cluster.MemberAccessByHost;
@@ -21,7 +21,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /** Removes a lost member from the cluster. */
-public final class LostMemberModule implements Module<RemovalArguments, LostMemberSearch> {
+public final class LostMemberModule implements ResultlessModule<RemovalArguments, LostMemberSearch> {
     public static final ModuleSpec<RemovalArguments> SPEC =
             ModuleSpec.of("etcd.lost_member", RemovalArguments.class, """
                 Removes the named member from the member list if it is not serving, for example because its \
@@ -148,10 +148,5 @@ public final class LostMemberModule implements Module<RemovalArguments, LostMemb
         return state instanceof LostMemberSearch.None(Optional<String> note)
                 ? note.map(text -> new Message(new Value.Text(text), 0))
                 : Optional.empty();
-    }
-
-    @Override
-    public Value.MapValue result(LostMemberSearch state, ModuleCall<RemovalArguments> call) {
-        return ModuleCall.nothing();
     }
 }

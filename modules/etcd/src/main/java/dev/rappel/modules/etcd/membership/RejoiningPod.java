@@ -28,7 +28,7 @@ record RejoiningPod(DiscoveredMember pod, MinorVersion minor, String name, List<
             throw Failure.of(Failure.Kind.REFUSED, problem.get().what())
                     .help(problem.get().help());
         }
-        if (!pod.installed().map(MinorVersion::of).equals(Optional.of(minor))) {
+        if (!pod.installedMinor().equals(Optional.of(minor))) {
             throw Failure.of(
                             Failure.Kind.REFUSED,
                             "a new member must run etcd %s, but the static pod's image is another version"

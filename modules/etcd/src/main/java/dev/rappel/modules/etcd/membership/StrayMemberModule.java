@@ -3,13 +3,12 @@ package dev.rappel.modules.etcd.membership;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Change;
 import dev.rappel.engine.module.HostAccess;
-import dev.rappel.engine.module.Module;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.ModuleSpec;
 import dev.rappel.engine.module.ObservationMethod;
 import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.text.Failure;
-import dev.rappel.engine.value.Value;
+import dev.rappel.modules.ResultlessModule;
 import dev.rappel.modules.etcd.cluster.ClusterQuery;
 import dev.rappel.modules.etcd.cluster.MemberAccessByHost;
 import dev.rappel.modules.etcd.host.member.DiscoveredMember;
@@ -22,7 +21,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /** Stops a member that has bootstrapped a cluster of its own, while the real cluster still lists it. */
-public final class StrayMemberModule implements Module<RemovalArguments, StrayMemberModule.State> {
+public record StrayMemberModule(MemberDiscovery discovery)
+        implements ResultlessModule<RemovalArguments, StrayMemberModule.State> {
     /**
      * @param stray the host's member, if it is a stray and is to be removed
      */
@@ -41,12 +41,6 @@ public final class StrayMemberModule implements Module<RemovalArguments, StrayMe
                     member: etcd1
                   become: true
                 """);
-
-    private final MemberDiscovery discovery;
-
-    public StrayMemberModule(MemberDiscovery discovery) {
-        this.discovery = discovery;
-    }
 
     @Override
     public ModuleSpec<RemovalArguments> spec() {
@@ -89,10 +83,5 @@ public final class StrayMemberModule implements Module<RemovalArguments, StrayMe
     @Override
     public Undo undo(State before, ModuleCall<RemovalArguments> call, Change.Some<State> change) {
         return new Undo.Impossible("it would serve its clients the wrong data again");
-    }
-
-    @Override
-    public Value.MapValue result(State state, ModuleCall<RemovalArguments> call) {
-        return ModuleCall.nothing();
     }
 }

@@ -7,7 +7,6 @@ import dev.rappel.modules.etcd.host.member.VersionChangeCheck;
 import dev.rappel.modules.etcd.version.MinorVersion;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 
 /** Checks one host before a version change. Has no side effects. */
@@ -45,18 +44,9 @@ final class HostChecks {
     /** Checks only for options that a rollback would lose. */
     static List<ClusterProblem> lostOptions(PreflightContext context, PreflightArguments args, VersionStep step) {
         HostChecks checks = new HostChecks(context, args, step);
-        context.hosts().forEach(checks::options);
+        context.hosts()
+                .forEach(seen -> context.runs(seen).map(MinorVersion::of).ifPresent(now -> checks.options(seen, now)));
         return checks.found;
-    }
-
-    /**
-     * Checks that the options can be translated. Skips a member whose previous configuration was backed up, because
-     * the backup is restored in full. Also skips a stopped member, because it is unknown which version its options
-     * are written for.
-     */
-    private void options(HostReport seen) {
-        Optional<MinorVersion> runs = context.runs(seen).map(MinorVersion::of);
-        runs.ifPresent(now -> options(seen, now));
     }
 
     private void options(HostReport seen, MinorVersion now) {
@@ -116,10 +106,7 @@ final class HostChecks {
     }
 
     private void others(HostReport seen, DiscoveredMember member) {
-        boolean stays = member.installed()
-                .map(MinorVersion::of)
-                .filter(step.to()::equals)
-                .isPresent();
+        boolean stays = member.installedMinor().filter(step.to()::equals).isPresent();
         if (args.allowShared() || stays) {
             return;
         }

@@ -73,9 +73,7 @@ final class LaterSteps {
             if (member.hasPendingRestart()) {
                 return List.of();
             }
-            Optional<MinorVersion> running = member.process()
-                    .flatMap(DiscoveredMember.RunningMember::version)
-                    .map(MinorVersion::of);
+            Optional<MinorVersion> running = member.runningMinor();
             if (running.isEmpty()) {
                 return List.of();
             }

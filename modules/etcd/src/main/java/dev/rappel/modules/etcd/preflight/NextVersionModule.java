@@ -8,8 +8,8 @@ import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.ModuleSpec;
 import dev.rappel.engine.module.ObservationMethod;
 import dev.rappel.engine.value.Value;
-import dev.rappel.engine.value.ValueType;
 import dev.rappel.engine.value.VersionNumber;
+import dev.rappel.modules.Outputs;
 import dev.rappel.modules.ReadOnlyModule;
 import dev.rappel.modules.ResultBuilder;
 import dev.rappel.modules.etcd.cluster.ClusterProblem;
@@ -29,7 +29,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Determines the next step of a version change, which proceeds one minor version at a time. */
-public final class NextVersionModule implements ReadOnlyModule<NextVersionArguments, NextVersionModule.State> {
+public record NextVersionModule(MemberDiscovery discovery)
+        implements ReadOnlyModule<NextVersionArguments, NextVersionModule.State> {
     /**
      * The cluster's progress towards the target version.
      *
@@ -89,24 +90,16 @@ public final class NextVersionModule implements ReadOnlyModule<NextVersionArgume
                     text("to", "The next minor version; equal to `from` once the target is reached."),
                     text("version", "The version to install in this step."),
                     text("archive", "The local path of its release archive."),
-                    new DeclaredOutput(
+                    Outputs.bool(
                             "rollback",
-                            ValueType.Simple.BOOL,
                             "Whether the step abandons an unfinished downgrade: members return to their previous"
                                     + " binaries."),
-                    new DeclaredOutput(
+                    Outputs.bool(
                             "needed",
-                            ValueType.Simple.BOOL,
                             "Whether the step is needed: true for a rollback, or if any member runs a different version."));
 
-    private final MemberDiscovery discovery;
-
-    public NextVersionModule(MemberDiscovery discovery) {
-        this.discovery = discovery;
-    }
-
     private static DeclaredOutput text(String name, String doc) {
-        return new DeclaredOutput(name, ValueType.Simple.TEXT, doc);
+        return Outputs.text(name, doc);
     }
 
     @Override

@@ -14,6 +14,7 @@ import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
 import dev.rappel.engine.value.ValueType;
+import dev.rappel.modules.Outputs;
 import dev.rappel.modules.ResultBuilder;
 import dev.rappel.modules.etcd.cluster.ClusterProblem;
 import dev.rappel.modules.etcd.cluster.MemberAccessByHost;
@@ -83,16 +84,9 @@ public final class PreflightModule implements Module<PreflightArguments, Preflig
                             "rewrites",
                             new ValueType.Items(ValueType.Simple.TEXT),
                             "The rewrites that will be applied to the members' configuration."),
-                    new DeclaredOutput(
-                            "left", ValueType.Simple.WHOLE, "How many members do not run the target version yet."),
-                    new DeclaredOutput(
-                            "version",
-                            ValueType.Simple.TEXT,
-                            "The target version, with the release's patch if it is known."),
-                    new DeclaredOutput(
-                            "authentication",
-                            ValueType.Simple.BOOL,
-                            "False if authentication is known to be disabled."),
+                    Outputs.integer("left", "How many members do not run the target version yet."),
+                    Outputs.text("version", "The target version, with the release's patch if it is known."),
+                    Outputs.bool("authentication", "False if authentication is known to be disabled."),
                     new DeclaredOutput(
                             "removed_metrics",
                             new ValueType.Items(ValueType.Simple.TEXT),

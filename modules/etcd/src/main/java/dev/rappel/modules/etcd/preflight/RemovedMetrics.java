@@ -16,21 +16,11 @@ import java.util.stream.Stream;
  * The Prometheus metrics that one minor version exports and the next in a version change does not. {@code MetricsIT}
  * derives the table from the etcd binaries.
  */
-final class RemovedMetrics {
+record RemovedMetrics(List<String> names, Set<String> remaining, MinorVersion to) {
     private static final String TABLE = "metrics.tsv";
 
     /** The smallest number of metrics that is shortened to a pattern. */
     private static final int MIN_GROUP_SIZE = 3;
-
-    private final List<String> names;
-    private final Set<String> remaining;
-    private final MinorVersion to;
-
-    private RemovedMetrics(List<String> names, Set<String> remaining, MinorVersion to) {
-        this.names = names;
-        this.remaining = remaining;
-        this.to = to;
-    }
 
     /** Compares two minor versions. Nothing counts as removed if either is not in the table. */
     static RemovedMetrics between(MinorVersion from, MinorVersion to) {
@@ -49,10 +39,6 @@ final class RemovedMetrics {
                 .filter(row -> List.of(row[1].split(" ", -1)).contains(minor.toString()))
                 .map(row -> row[0])
                 .toList();
-    }
-
-    List<String> names() {
-        return names;
     }
 
     /** Returns the plan's notice; empty if no metric is removed. */

@@ -4,6 +4,7 @@ import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.Parallel;
 import dev.rappel.engine.module.PortReason;
 import dev.rappel.engine.text.Failure;
+import dev.rappel.modules.Failures;
 import dev.rappel.modules.etcd.cluster.ClusterProblem;
 import dev.rappel.modules.etcd.cluster.MemberAccess;
 import dev.rappel.modules.etcd.cluster.MemberAccessByHost;
@@ -139,9 +140,7 @@ record ExcludedMemberProbe(
         } catch (IOException closing) {
             return Optional.empty();
         } catch (Failure failure) {
-            if (failure.kind() == Failure.Kind.UNREACHABLE) {
-                throw failure;
-            }
+            Failures.throwIfUnreachable(failure);
             return Optional.of(failure);
         }
     }

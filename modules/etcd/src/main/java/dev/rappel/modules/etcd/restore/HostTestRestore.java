@@ -23,7 +23,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Test-restores a snapshot on a member's host, with the tool that a real restore would use there. */
-public final class HostTestRestore implements TestRestore {
+public record HostTestRestore(MemberDiscovery discovery) implements TestRestore {
     private static final String PARENT_DIRECTORY = "/var/tmp";
 
     /** The upload, the restored data, and as much again for a member that shares the file system. */
@@ -33,12 +33,6 @@ public final class HostTestRestore implements TestRestore {
     private static final long WAL_BYTES = 256_000_000;
 
     private static final long KIB = 1024;
-
-    private final MemberDiscovery discovery;
-
-    public HostTestRestore(MemberDiscovery discovery) {
-        this.discovery = discovery;
-    }
 
     @Override
     public void run(HostAccess host, String unit, SnapshotFile snapshot, Duration timeout)

@@ -276,7 +276,7 @@ record MemberToRestore(String host, DiscoveredMember member, Map<String, String>
     }
 
     private Optional<MinorVersion> minor() {
-        return member.installed().map(MinorVersion::of);
+        return member.installedMinor();
     }
 
     /** Returns why this snapshot cannot be restored on this host. */

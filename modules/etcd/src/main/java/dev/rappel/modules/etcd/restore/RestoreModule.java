@@ -2,7 +2,6 @@ package dev.rappel.modules.etcd.restore;
 
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Change;
-import dev.rappel.engine.module.DeclaredOutput;
 import dev.rappel.engine.module.GuardVerdict;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.Module;
@@ -15,7 +14,7 @@ import dev.rappel.engine.module.StepRunner;
 import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
-import dev.rappel.engine.value.ValueType;
+import dev.rappel.modules.Outputs;
 import dev.rappel.modules.ResultBuilder;
 import dev.rappel.modules.ScriptFactory;
 import dev.rappel.modules.etcd.cluster.ClusterProblem;
@@ -37,7 +36,8 @@ import java.util.function.Predicate;
 import net.schmizz.sshj.common.Message;
 
 /** Restores a member of a new cluster from a snapshot. */
-public final class RestoreModule implements Module<RestoreArguments, RestoreModule.State> {
+public record RestoreModule(MemberDiscovery discovery, SnapshotReader snapshots)
+        implements Module<RestoreArguments, RestoreModule.State> {
     /**
      * The observed state of the member.
      *
@@ -70,21 +70,10 @@ public final class RestoreModule implements Module<RestoreArguments, RestoreModu
                       become: true
                     """)
             .results(
-                    new DeclaredOutput(
-                            "kept",
-                            ValueType.Simple.TEXT,
-                            "The directory that contains the member's previous data; empty if it had none."),
-                    new DeclaredOutput(
-                            "data", ValueType.Simple.TEXT, "The `member` directory that the restore replaces."),
-                    new DeclaredOutput("static_pod", ValueType.Simple.BOOL, "Whether the member is a static pod."));
-
-    private final MemberDiscovery discovery;
-    private final SnapshotReader snapshots;
-
-    public RestoreModule(MemberDiscovery discovery, SnapshotReader snapshots) {
-        this.discovery = discovery;
-        this.snapshots = snapshots;
-    }
+                    Outputs.text(
+                            "kept", "The directory that contains the member's previous data; empty if it had none."),
+                    Outputs.text("data", "The `member` directory that the restore replaces."),
+                    Outputs.bool("static_pod", "Whether the member is a static pod."));
 
     @Override
     public ModuleSpec<RestoreArguments> spec() {

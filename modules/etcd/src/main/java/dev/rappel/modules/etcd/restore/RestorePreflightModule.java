@@ -1,7 +1,6 @@
 package dev.rappel.modules.etcd.restore;
 
 import dev.rappel.engine.module.Change;
-import dev.rappel.engine.module.DeclaredOutput;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.ModuleSpec;
@@ -10,7 +9,7 @@ import dev.rappel.engine.module.Parallel;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.text.QuantityText;
 import dev.rappel.engine.value.Value;
-import dev.rappel.engine.value.ValueType;
+import dev.rappel.modules.Outputs;
 import dev.rappel.modules.ReadOnlyModule;
 import dev.rappel.modules.ResultBuilder;
 import dev.rappel.modules.etcd.cluster.ClusterProblem;
@@ -35,7 +34,7 @@ import net.schmizz.sshj.common.Message;
  * Checks that a snapshot can be restored on the hosts of a play, and reports the resulting cluster
  * and the data loss.
  */
-public final class RestorePreflightModule
+public record RestorePreflightModule(MemberDiscovery discovery, SnapshotReader snapshots)
         implements ReadOnlyModule<RestorePreflightArguments, RestorePreflightModule.State> {
     /**
      * The observed state of the cluster.
@@ -67,24 +66,12 @@ public final class RestorePreflightModule
                       register: restore
                     """)
             .results(
-                    new DeclaredOutput(
-                            "members",
-                            ValueType.Simple.TEXT,
-                            "The members and their peer URLs, in `--initial-cluster` format."),
-                    new DeclaredOutput("token", ValueType.Simple.TEXT, "The new cluster's token."),
-                    new DeclaredOutput(
+                    Outputs.text("members", "The members and their peer URLs, in `--initial-cluster` format."),
+                    Outputs.text("token", "The new cluster's token."),
+                    Outputs.integer(
                             "bump_revision",
-                            ValueType.Simple.WHOLE,
                             "How far the revision is bumped; 0 if a host's restore tool does not support it."),
-                    new DeclaredOutput("revision", ValueType.Simple.WHOLE, "The newest revision in the snapshot."));
-
-    private final MemberDiscovery discovery;
-    private final SnapshotReader snapshots;
-
-    public RestorePreflightModule(MemberDiscovery discovery, SnapshotReader snapshots) {
-        this.discovery = discovery;
-        this.snapshots = snapshots;
-    }
+                    Outputs.integer("revision", "The newest revision in the snapshot."));
 
     @Override
     public ModuleSpec<RestorePreflightArguments> spec() {

@@ -16,8 +16,7 @@ final class RestoreTool {
 
     /** Returns the path of an installed, backed-up or staged restore tool of the same minor version as etcd. */
     static Optional<String> find(DiscoveredMember member) {
-        return member.installed()
-                .map(MinorVersion::of)
+        return member.installedMinor()
                 .flatMap(minor -> find(member, "etcdutl", minor)
                         .or(() -> minor.compareTo(LAST_RESTORING_ETCDCTL) <= 0
                                 ? find(member, "etcdctl", minor)

@@ -4,6 +4,7 @@ import dev.rappel.engine.module.DeclaredOutput;
 import dev.rappel.engine.text.QuantityText;
 import dev.rappel.engine.value.Value;
 import dev.rappel.engine.value.ValueType;
+import dev.rappel.modules.Outputs;
 import dev.rappel.modules.ResultBuilder;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -32,16 +33,14 @@ record SnapshotResult(
 
     static DeclaredOutput[] outputs() {
         return new DeclaredOutput[] {
-            new DeclaredOutput("path", ValueType.Simple.TEXT, "The path of the snapshot file."),
-            new DeclaredOutput("sha256", ValueType.Simple.TEXT, "The SHA-256 of the database in the file."),
-            new DeclaredOutput("size", ValueType.Simple.WHOLE, "The file size in bytes."),
-            new DeclaredOutput(
-                    "revision", ValueType.Simple.WHOLE, "The snapshot contains all writes up to this revision."),
-            new DeclaredOutput("job", ValueType.Simple.TEXT, "The job that the snapshot belongs to."),
-            new DeclaredOutput("cluster_id", ValueType.Simple.TEXT, "The ID of the cluster."),
-            new DeclaredOutput(
-                    "source", ValueType.Simple.TEXT, "The host of the member that the snapshot was taken from."),
-            new DeclaredOutput("tested", ValueType.Simple.BOOL, "Whether the snapshot has passed a test restore."),
+            Outputs.text("path", "The path of the snapshot file."),
+            Outputs.text("sha256", "The SHA-256 of the database in the file."),
+            Outputs.integer("size", "The file size in bytes."),
+            Outputs.integer("revision", "The snapshot contains all writes up to this revision."),
+            Outputs.text("job", "The job that the snapshot belongs to."),
+            Outputs.text("cluster_id", "The ID of the cluster."),
+            Outputs.text("source", "The host of the member that the snapshot was taken from."),
+            Outputs.bool("tested", "Whether the snapshot has passed a test restore."),
             new DeclaredOutput(
                     "pruned",
                     new ValueType.Items(ValueType.Simple.TEXT),

@@ -2,7 +2,6 @@ package dev.rappel.modules.etcd.space;
 
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Change;
-import dev.rappel.engine.module.DeclaredOutput;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.Module;
 import dev.rappel.engine.module.ModuleCall;
@@ -12,7 +11,7 @@ import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.text.QuantityText;
 import dev.rappel.engine.value.Value;
-import dev.rappel.engine.value.ValueType;
+import dev.rappel.modules.Outputs;
 import dev.rappel.modules.ResultBuilder;
 import dev.rappel.modules.etcd.cluster.ClusterQuery;
 import dev.rappel.modules.etcd.cluster.MemberAccessByHost;
@@ -44,7 +43,7 @@ public final class CompactionModule implements Module<CompactionArguments, Compa
                       become: true
                       run_once: true
                     """)
-            .results(new DeclaredOutput("revision", ValueType.Simple.WHOLE, "The latest revision."));
+            .results(Outputs.integer("revision", "The latest revision."));
 
     @Override
     public ModuleSpec<CompactionArguments> spec() {

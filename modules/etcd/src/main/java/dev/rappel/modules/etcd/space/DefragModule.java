@@ -2,22 +2,20 @@ package dev.rappel.modules.etcd.space;
 
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Change;
-import dev.rappel.engine.module.DeclaredOutput;
 import dev.rappel.engine.module.Disruption;
 import dev.rappel.engine.module.GuardVerdict;
 import dev.rappel.engine.module.HostAccess;
-import dev.rappel.engine.module.Module;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.ModuleSpec;
 import dev.rappel.engine.module.ObservationMethod;
-import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.Step;
 import dev.rappel.engine.module.StepRunner;
 import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.text.QuantityText;
 import dev.rappel.engine.value.Value;
-import dev.rappel.engine.value.ValueType;
+import dev.rappel.modules.DisruptingModule;
+import dev.rappel.modules.Outputs;
 import dev.rappel.modules.ResultBuilder;
 import dev.rappel.modules.ScriptFactory;
 import dev.rappel.modules.etcd.cluster.ClusterSurvey;
@@ -36,7 +34,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 
 /** Defragments a member's database if enough of it is unused. */
-public final class DefragModule implements Module<DefragArguments, DefragModule.State> {
+public final class DefragModule implements DisruptingModule<DefragArguments, DefragModule.State> {
     /**
      * The state of the member's database file.
      *
@@ -58,9 +56,9 @@ public final class DefragModule implements Module<DefragArguments, DefragModule.
           become: true
         """)
             .results(
-                    new DeclaredOutput("size", ValueType.Simple.WHOLE, "The size of the database file in bytes."),
-                    new DeclaredOutput("unused", ValueType.Simple.WHOLE, "The unused bytes in the database file."),
-                    new DeclaredOutput("due", ValueType.Simple.BOOL, "Whether the database needs defragmenting."));
+                    Outputs.integer("size", "The size of the database file in bytes."),
+                    Outputs.integer("unused", "The unused bytes in the database file."),
+                    Outputs.bool("due", "Whether the database needs defragmenting."));
 
     /**
      * Flushes the defragmented database to disk. Before 3.5.37, etcd does not sync the rename that replaces the old
@@ -139,7 +137,7 @@ public final class DefragModule implements Module<DefragArguments, DefragModule.
                     "free up disk space, or compact the history first",
                     Change.Lifted.BY_ACTS);
         }
-        Act act = new Act(Act.Kind.INTERRUPT, "database", "defragment", Optional.empty(), true, List.of())
+        Act act = Act.quiet(Act.Kind.INTERRUPT, "database", "defragment")
                 .withAddedEffects(List.of(
                         new Disruption(new Disruption.Unit(call.args().access().unit()), Disruption.Extent.TEMPORARY)));
         return new Change.Some<>(List.of(act), state, Set.of("size", "unused", "due"));
@@ -160,7 +158,7 @@ public final class DefragModule implements Module<DefragArguments, DefragModule.
             return ModuleCall.nothing();
         }
         String dataDir = MemberConnector.dataDir(host, connections);
-        Step sync = new Step.Run(Script.of(SYNC, SYNC_TIMEOUT, new Value.Text(dataDir)));
+        Step sync = ScriptFactory.step(SYNC, SYNC_TIMEOUT, dataDir);
         // Flushing dirty pages first shortens the time that the member is unavailable.
         StepRunner.run(host, "the database was not defragmented", List.of(sync));
         try (EtcdClient rpc = MemberConnector.open(host, connections)) {
@@ -209,10 +207,5 @@ public final class DefragModule implements Module<DefragArguments, DefragModule.
         String text = "skipped: %s of %s unused; %s"
                 .formatted(QuantityText.size(state.unused), QuantityText.size(state.size), reason);
         return Optional.of(new Message(new Value.Text(text), 0));
-    }
-
-    @Override
-    public boolean mayDisrupt(Set<String> argumentNames) {
-        return true;
     }
 }

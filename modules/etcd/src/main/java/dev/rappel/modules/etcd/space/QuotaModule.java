@@ -1,12 +1,10 @@
 package dev.rappel.modules.etcd.space;
 
-import dev.rappel.engine.module.Change;
-import dev.rappel.engine.module.DeclaredOutput;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.ModuleSpec;
 import dev.rappel.engine.module.ObservationMethod;
 import dev.rappel.engine.value.Value;
-import dev.rappel.engine.value.ValueType;
+import dev.rappel.modules.Outputs;
 import dev.rappel.modules.ReadOnlyModule;
 import dev.rappel.modules.ResultBuilder;
 import dev.rappel.modules.etcd.cluster.MemberAccessByHost;
@@ -15,13 +13,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /** Reports database files that are close to their quota, and suggests how to free space. */
-public final class QuotaModule implements ReadOnlyModule<QuotaArguments, QuotaModule.State> {
-    /** The members whose file is close to its quota. */
-    public record State(List<DatabaseUsage> nearQuota) {
-        public State {
-            nearQuota = List.copyOf(nearQuota);
-        }
-    }
+public final class QuotaModule implements ReadOnlyModule<QuotaArguments, List<DatabaseUsage>> {
 
     public static final ModuleSpec<QuotaArguments> SPEC = ModuleSpec.of("etcd.quota", QuotaArguments.class, """
         Reports the members whose database file has reached 70% of its \
@@ -36,13 +28,11 @@ public final class QuotaModule implements ReadOnlyModule<QuotaArguments, QuotaMo
           register: quota
         """)
             .results(
-                    new DeclaredOutput(
+                    Outputs.text(
                             "voters",
-                            ValueType.Simple.TEXT,
                             "A warning about the fullest voting member; empty if none is close to its quota."),
-                    new DeclaredOutput(
+                    Outputs.text(
                             "learners",
-                            ValueType.Simple.TEXT,
                             "Warnings about learners that are close to their quota. Learners cannot be defragmented."));
 
     @Override
@@ -51,31 +41,26 @@ public final class QuotaModule implements ReadOnlyModule<QuotaArguments, QuotaMo
     }
 
     @Override
-    public ObservationMethod<State> observe(ModuleCall<QuotaArguments> call) {
+    public ObservationMethod<List<DatabaseUsage>> observe(ModuleCall<QuotaArguments> call) {
         return new ObservationMethod.Direct<>(host ->
-                new State(DatabaseUsage.ofCluster(host, MemberAccessByHost.of(call, QuotaArguments::access)).stream()
+                DatabaseUsage.ofCluster(host, MemberAccessByHost.of(call, QuotaArguments::access)).stream()
                         .filter(DatabaseUsage::isNearQuota)
-                        .toList()));
+                        .toList());
     }
 
     @Override
-    public Change<State> diff(State state, ModuleCall<QuotaArguments> call) {
-        return new Change.None<>();
-    }
-
-    @Override
-    public Value.MapValue result(State state, ModuleCall<QuotaArguments> call) {
+    public Value.MapValue result(List<DatabaseUsage> nearQuota, ModuleCall<QuotaArguments> call) {
         return new ResultBuilder()
                 .put(
                         "voters",
-                        state.nearQuota.stream()
+                        nearQuota.stream()
                                 .filter(usage -> !usage.status().learner())
                                 .max(Comparator.comparingLong(DatabaseUsage::percent))
                                 .map(QuotaModule::warning)
                                 .orElse(""))
                 .put(
                         "learners",
-                        state.nearQuota.stream()
+                        nearQuota.stream()
                                 .filter(usage -> usage.status().learner())
                                 .map(QuotaModule::warning)
                                 .collect(Collectors.joining("; ")))

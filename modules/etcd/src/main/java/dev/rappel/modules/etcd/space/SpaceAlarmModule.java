@@ -3,7 +3,6 @@ package dev.rappel.modules.etcd.space;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Change;
 import dev.rappel.engine.module.HostAccess;
-import dev.rappel.engine.module.Module;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.ModuleSpec;
 import dev.rappel.engine.module.ObservationMethod;
@@ -11,6 +10,7 @@ import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.text.QuantityText;
 import dev.rappel.engine.value.Value;
+import dev.rappel.modules.ResultlessModule;
 import dev.rappel.modules.etcd.cluster.ClusterQuery;
 import dev.rappel.modules.etcd.cluster.MemberAccessByHost;
 import dev.rappel.modules.etcd.rpc.EtcdClient;
@@ -21,13 +21,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /** Disarms the NOSPACE alarm, so that the cluster accepts writes again. */
-public final class SpaceAlarmModule implements Module<SpaceAlarmArguments, SpaceAlarmModule.State> {
-    /** The cluster's active NOSPACE alarms. */
-    public record State(List<MemberAlarm> alarms) {
-        public State {
-            alarms = List.copyOf(alarms);
-        }
-    }
+public final class SpaceAlarmModule implements ResultlessModule<SpaceAlarmArguments, List<MemberAlarm>> {
 
     public static final ModuleSpec<SpaceAlarmArguments> SPEC =
             ModuleSpec.of("etcd.space_alarm", SpaceAlarmArguments.class, """
@@ -54,23 +48,20 @@ public final class SpaceAlarmModule implements Module<SpaceAlarmArguments, Space
     }
 
     @Override
-    public ObservationMethod<State> observe(ModuleCall<SpaceAlarmArguments> call) {
+    public ObservationMethod<List<MemberAlarm>> observe(ModuleCall<SpaceAlarmArguments> call) {
         return new ObservationMethod.Direct<>(host -> {
             try (EtcdClient rpc = ClusterQuery.voter(host, connections(call))) {
-                return new State(
-                        rpc.alarms().stream().filter(MemberAlarm::isNoSpace).toList());
+                return rpc.alarms().stream().filter(MemberAlarm::isNoSpace).toList();
             }
         });
     }
 
     @Override
-    public Change<State> diff(State state, ModuleCall<SpaceAlarmArguments> call) {
-        return state.alarms.isEmpty()
+    public Change<List<MemberAlarm>> diff(List<MemberAlarm> alarms, ModuleCall<SpaceAlarmArguments> call) {
+        return alarms.isEmpty()
                 ? new Change.None<>()
                 : new Change.Some<>(
-                        List.of(Act.quiet(Act.Kind.CHANGE, "alarm NOSPACE", "on → off")),
-                        new State(List.of()),
-                        Set.of());
+                        List.of(Act.quiet(Act.Kind.CHANGE, "alarm NOSPACE", "on → off")), List.of(), Set.of());
     }
 
     @Override
@@ -120,12 +111,8 @@ public final class SpaceAlarmModule implements Module<SpaceAlarmArguments, Space
     }
 
     @Override
-    public Undo undo(State before, ModuleCall<SpaceAlarmArguments> call, Change.Some<State> change) {
+    public Undo undo(
+            List<MemberAlarm> before, ModuleCall<SpaceAlarmArguments> call, Change.Some<List<MemberAlarm>> change) {
         return new Undo.Nothing();
-    }
-
-    @Override
-    public Value.MapValue result(State state, ModuleCall<SpaceAlarmArguments> call) {
-        return ModuleCall.nothing();
     }
 }

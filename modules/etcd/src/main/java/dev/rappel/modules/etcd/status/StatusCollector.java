@@ -29,16 +29,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /** Queries the members and their hosts. Whatever cannot be read is left out, so that the rest is still reported. */
-final class StatusCollector {
-    private final HostAccess host;
-    private final MemberAccessByHost connections;
-    private final MemberRestartModule restarts;
-
-    StatusCollector(HostAccess host, MemberAccessByHost connections, MemberRestartModule restarts) {
-        this.host = host;
-        this.connections = connections;
-        this.restarts = restarts;
-    }
+record StatusCollector(HostAccess host, MemberAccessByHost connections, MemberRestartModule restarts) {
 
     /** @param excludedHosts those that the play's pattern matches, but that the play leaves out */
     StatusReport collect(StatusArguments args, Set<String> excludedHosts) throws Failure, InterruptedException {

@@ -1,6 +1,5 @@
 package dev.rappel.modules.etcd.status;
 
-import dev.rappel.engine.module.Change;
 import dev.rappel.engine.module.Gauge;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.ModuleSpec;
@@ -70,11 +69,6 @@ public final class StatusModule implements ReadOnlyModule<StatusArguments, Statu
         MemberAccessByHost connections = MemberAccessByHost.of(call, StatusArguments::access);
         return new ObservationMethod.Direct<>(host -> new State(new StatusCollector(host, connections, restarts)
                 .collect(call.args(), call.excludedHosts().get().keySet())));
-    }
-
-    @Override
-    public Change<State> diff(State state, ModuleCall<StatusArguments> call) {
-        return new Change.None<>();
     }
 
     @Override

@@ -4,6 +4,7 @@ import dev.rappel.engine.module.DeclaredOutput;
 import dev.rappel.engine.value.Value;
 import dev.rappel.engine.value.ValueType;
 import dev.rappel.engine.value.VersionNumber;
+import dev.rappel.modules.Outputs;
 import dev.rappel.modules.ResultBuilder;
 import dev.rappel.modules.etcd.cluster.ClusterProblem;
 import dev.rappel.modules.etcd.cluster.MemberDisk;
@@ -25,22 +26,18 @@ final class StatusResult {
 
     static DeclaredOutput[] fields() {
         return new DeclaredOutput[] {
-            new DeclaredOutput(
-                    "healthy", ValueType.Simple.BOOL, "Whether there are no problems. Warnings do not count."),
-            new DeclaredOutput(
+            Outputs.bool("healthy", "Whether there are no problems. Warnings do not count."),
+            Outputs.text(
                     "state",
-                    ValueType.Simple.TEXT,
                     "`healthy`; `degraded` if there is a quorum and a problem; `no_quorum`; or `unknown` if the cluster could not be checked."),
-            new DeclaredOutput("summary", ValueType.Simple.TEXT, "The state of the cluster in one line."),
-            new DeclaredOutput(
-                    "cluster_id", ValueType.Simple.TEXT, "The cluster id, in hexadecimal; empty if unknown."),
-            new DeclaredOutput("leader", ValueType.Simple.TEXT, "The name of the leader; empty if there is none."),
+            Outputs.text("summary", "The state of the cluster in one line."),
+            Outputs.text("cluster_id", "The cluster id, in hexadecimal; empty if unknown."),
+            Outputs.text("leader", "The name of the leader; empty if there is none."),
             new DeclaredOutput(
                     "versions",
                     new ValueType.Items(ValueType.Simple.TEXT),
                     "The versions that the members run, oldest first."),
-            new DeclaredOutput(
-                    "healthy_members", ValueType.Simple.WHOLE, "How many members have a leader and serve reads."),
+            Outputs.integer("healthy_members", "How many members have a leader and serve reads."),
             new DeclaredOutput("keys", ValueType.Simple.ANY, "The number of keys; null if unknown."),
             new DeclaredOutput(
                     "quota_percent",
@@ -66,9 +63,8 @@ final class StatusResult {
                     RECORDS,
                     "For each warning: `kind` (downgrade, mixed_versions, quota, disk_full, slow_disk, certificate, restart_pending,"
                             + " restart_unsafe or unchecked), `members`, `message` and `remedy`."),
-            new DeclaredOutput(
-                    "error", ValueType.Simple.TEXT, "The problems as one message; empty if the cluster is healthy."),
-            new DeclaredOutput("help", ValueType.Simple.TEXT, "Their remedies as one message."),
+            Outputs.text("error", "The problems as one message; empty if the cluster is healthy."),
+            Outputs.text("help", "Their remedies as one message."),
             new DeclaredOutput(
                     "overview",
                     new ValueType.Table(ValueType.Simple.TEXT),

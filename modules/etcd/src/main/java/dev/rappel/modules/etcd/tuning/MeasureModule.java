@@ -1,6 +1,5 @@
 package dev.rappel.modules.etcd.tuning;
 
-import dev.rappel.engine.module.Change;
 import dev.rappel.engine.module.DeclaredOutput;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.ModuleCall;
@@ -10,7 +9,7 @@ import dev.rappel.engine.module.Parallel;
 import dev.rappel.engine.module.ScriptResult;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
-import dev.rappel.engine.value.ValueType;
+import dev.rappel.modules.Outputs;
 import dev.rappel.modules.ReadOnlyModule;
 import dev.rappel.modules.ResultBuilder;
 import dev.rappel.modules.ScriptFactory;
@@ -23,7 +22,6 @@ import dev.rappel.modules.etcd.host.member.MemberDiscovery;
 import dev.rappel.modules.etcd.rpc.Endpoint;
 import dev.rappel.modules.etcd.rpc.EtcdClient;
 import dev.rappel.modules.etcd.rpc.ListedMember;
-import dev.rappel.modules.etcd.version.MinorVersion;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -65,11 +63,11 @@ public final class MeasureModule implements ReadOnlyModule<MeasureArguments, Mea
     }
 
     private static DeclaredOutput milliseconds(String name, String doc) {
-        return new DeclaredOutput(name, ValueType.Simple.DECIMAL, doc + " In milliseconds.");
+        return Outputs.decimal(name, doc + " In milliseconds.");
     }
 
     private static DeclaredOutput integer(String name, String doc) {
-        return new DeclaredOutput(name, ValueType.Simple.WHOLE, doc + " In milliseconds.");
+        return Outputs.integer(name, doc + " In milliseconds.");
     }
 
     public static final ModuleSpec<MeasureArguments> SPEC = ModuleSpec.of(
@@ -86,8 +84,8 @@ public final class MeasureModule implements ReadOnlyModule<MeasureArguments, Mea
                       register: measured
                     """)
             .results(
-                    new DeclaredOutput("verdict", ValueType.Simple.TEXT, "The bottlenecks, one per line."),
-                    new DeclaredOutput("why", ValueType.Simple.TEXT, "The reason for choosing these timers."),
+                    Outputs.text("verdict", "The bottlenecks, one per line."),
+                    Outputs.text("why", "The reason for choosing these timers."),
                     milliseconds("round_trip", "The mean round trip of the slowest pair."),
                     milliseconds("fsync", "The 99th percentile of WAL fsync latency."),
                     milliseconds("commit", "The 99th percentile of backend commit latency."),
@@ -178,7 +176,7 @@ public final class MeasureModule implements ReadOnlyModule<MeasureArguments, Mea
             throws Failure, InterruptedException {
         String unit = connections.of(host).unit();
         DiscoveredMember member = discovery.on(host, unit);
-        Optional<MemberConfig> config = member.installed().map(MinorVersion::of).map(member::config);
+        Optional<MemberConfig> config = member.installedMinor().map(member::config);
         return new ElectionTimers(
                 number(config, "heartbeat-interval", ElectionTimers.DEFAULTS.heartbeat()),
                 number(config, "election-timeout", ElectionTimers.DEFAULTS.election()));
@@ -189,11 +187,6 @@ public final class MeasureModule implements ReadOnlyModule<MeasureArguments, Mea
                 .filter(value -> value.matches("[0-9]{1,9}"))
                 .map(Long::valueOf)
                 .orElse(defaultValue);
-    }
-
-    @Override
-    public Change<State> diff(State state, ModuleCall<MeasureArguments> call) {
-        return new Change.None<>();
     }
 
     @Override
@@ -215,7 +208,6 @@ public final class MeasureModule implements ReadOnlyModule<MeasureArguments, Mea
     }
 
     private static Value decimal(double number) {
-        double rounded = Math.round(number * 10) / 10.0;
-        return new Value.Decimal(rounded, Double.toString(rounded));
+        return new Value.Decimal(Math.round(number * 10) / 10.0);
     }
 }

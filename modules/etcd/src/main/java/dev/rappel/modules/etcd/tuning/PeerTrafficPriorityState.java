@@ -3,6 +3,7 @@ package dev.rappel.modules.etcd.tuning;
 import dev.rappel.engine.module.Change;
 import dev.rappel.engine.module.ScriptResult;
 import dev.rappel.engine.text.Failure;
+import dev.rappel.modules.NameValueParser;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;
@@ -38,7 +39,8 @@ record PeerTrafficPriorityState(
     /** Parses the output of {@code traffic.sh}. */
     static PeerTrafficPriorityState parse(ScriptResult reply, SortedSet<Integer> peers, SortedSet<Integer> clients)
             throws Failure {
-        List<String> unknown = all(reply, "unknown");
+        List<String> lines = reply.out().lines().toList();
+        List<String> unknown = NameValueParser.values(lines, "unknown");
         if (!reply.ok() || !unknown.isEmpty()) {
             throw Failure.of(Failure.Kind.FAILED, "cannot find the network route to the peers")
                     .why(
@@ -46,26 +48,20 @@ record PeerTrafficPriorityState(
                                     ? String.join(" ", reply.lastLines())
                                     : "the host cannot resolve " + String.join(", ", unknown));
         }
-        List<String> queues = all(reply, "queue");
+        List<String> queues = NameValueParser.values(lines, "queue");
         return new PeerTrafficPriorityState(
                 new PeerTrafficPriorityUnit(
                         queues.stream().map(PeerTrafficPriorityState::firstWord).toList(), peers, clients),
-                String.join("", all(reply, "tc")),
-                new String(Base64.getDecoder().decode(String.join("", all(reply, "unit"))), StandardCharsets.UTF_8),
-                all(reply, "state").contains("active enabled"),
+                String.join("", NameValueParser.values(lines, "tc")),
+                new String(
+                        Base64.getDecoder().decode(String.join("", NameValueParser.values(lines, "unit"))),
+                        StandardCharsets.UTF_8),
+                NameValueParser.values(lines, "state").contains("active enabled"),
                 queues,
-                all(reply, "below"),
-                all(reply, "filters").stream()
+                NameValueParser.values(lines, "below"),
+                NameValueParser.values(lines, "filters").stream()
                         .map(line -> Long.valueOf(line.substring(line.indexOf(' ') + 1)))
                         .toList());
-    }
-
-    private static List<String> all(ScriptResult reply, String name) {
-        return reply.out()
-                .lines()
-                .filter(line -> line.startsWith(name + "="))
-                .map(line -> line.substring(name.length() + 1))
-                .toList();
     }
 
     private static String firstWord(String line) {

@@ -2,13 +2,13 @@ package dev.rappel.modules.etcd.tuning;
 
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Change;
-import dev.rappel.engine.module.Module;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.ModuleSpec;
 import dev.rappel.engine.module.ObservationMethod;
 import dev.rappel.engine.module.Step;
 import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.value.Value;
+import dev.rappel.modules.ResultlessModule;
 import dev.rappel.modules.ScriptFactory;
 import dev.rappel.modules.etcd.cluster.EtcdProcessScript;
 import dev.rappel.modules.etcd.host.member.FileRevert;
@@ -20,7 +20,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /** Gives a member priority over other processes on its host. */
-public final class PriorityModule implements Module<PriorityArguments, PriorityState> {
+public final class PriorityModule implements ResultlessModule<PriorityArguments, PriorityState> {
     public static final ModuleSpec<PriorityArguments> SPEC =
             ModuleSpec.of("etcd.priority", PriorityArguments.class, """
                 Sets the member's I/O, CPU and OOM priorities: immediately for all threads of the running \
@@ -122,10 +122,5 @@ public final class PriorityModule implements Module<PriorityArguments, PriorityS
                 ? Optional.of(new Message(
                         new Value.Text("skipped: etcd is a static pod, whose priorities the kubelet sets"), 0))
                 : Optional.empty();
-    }
-
-    @Override
-    public Value.MapValue result(PriorityState state, ModuleCall<PriorityArguments> call) {
-        return ModuleCall.nothing();
     }
 }

@@ -2,6 +2,7 @@ package dev.rappel.modules.etcd.tuning;
 
 import dev.rappel.engine.module.ScriptResult;
 import dev.rappel.engine.text.Failure;
+import dev.rappel.modules.NameValueParser;
 import dev.rappel.modules.ScriptFactory;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -25,11 +26,7 @@ record PriorityState(Map<String, String> answer, List<String> disks) {
     static PriorityState parse(ScriptResult reply) throws Failure {
         return new PriorityState(
                 ScriptFactory.parseOutput(reply, "the member's priorities cannot be read"),
-                reply.out()
-                        .lines()
-                        .filter(line -> line.startsWith("disk="))
-                        .map(line -> line.substring("disk=".length()))
-                        .toList());
+                NameValueParser.values(reply.out().lines().toList(), "disk"));
     }
 
     private String field(String name) {

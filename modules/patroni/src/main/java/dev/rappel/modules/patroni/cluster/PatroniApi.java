@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.text.Failure;
+import dev.rappel.modules.Failures;
 import dev.rappel.modules.net.HostHttpClient;
 import dev.rappel.modules.net.HttpReply;
 import dev.rappel.modules.net.RequestTarget;
@@ -58,7 +59,7 @@ public final class PatroniApi {
         try {
             return Optional.of(PatroniStatus.parse(getUrl(url)));
         } catch (Failure failure) {
-            rethrowIfDisconnected(failure);
+            Failures.throwIfUnreachable(failure);
             return Optional.empty();
         }
     }
@@ -108,13 +109,6 @@ public final class PatroniApi {
                 new HostHttpClient.Request(
                         "POST", headers, MAPPER.valueToTree(body).toString()),
                 timeout);
-    }
-
-    /** Rethrows a failure of the SSH connection, which says nothing about Patroni. */
-    public static void rethrowIfDisconnected(Failure failure) throws Failure {
-        if (failure.kind() == Failure.Kind.UNREACHABLE) {
-            throw failure;
-        }
     }
 
     private Optional<String> credentials(String section) {

@@ -4,10 +4,10 @@ import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.DurationText;
 import dev.rappel.modules.Countdown;
+import dev.rappel.modules.Failures;
 import dev.rappel.modules.NameValueParser;
 import dev.rappel.modules.ScriptFactory;
 import dev.rappel.modules.patroni.cluster.ClusterView;
-import dev.rappel.modules.patroni.cluster.PatroniApi;
 import dev.rappel.modules.patroni.cluster.PatroniQuery;
 import dev.rappel.modules.patroni.cluster.PatroniSettings;
 import dev.rappel.modules.patroni.cluster.PatroniStatus;
@@ -101,7 +101,7 @@ record MemberReturn(
         try {
             view = query.now();
         } catch (Failure failure) {
-            PatroniApi.rethrowIfDisconnected(failure);
+            Failures.throwIfUnreachable(failure);
             return Optional.of(failure.getMessage());
         }
         if (view.leads()) {

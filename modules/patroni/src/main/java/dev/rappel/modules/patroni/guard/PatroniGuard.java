@@ -11,7 +11,7 @@ import dev.rappel.engine.module.ScriptResult;
 import dev.rappel.engine.module.ServiceGuard;
 import dev.rappel.engine.module.ServiceMember;
 import dev.rappel.engine.text.Failure;
-import dev.rappel.modules.patroni.cluster.PatroniApi;
+import dev.rappel.modules.Failures;
 import dev.rappel.modules.patroni.cluster.PatroniQuery;
 import dev.rappel.modules.patroni.cluster.PatroniSettings;
 import dev.rappel.modules.patroni.cluster.PatroniStatus;
@@ -122,7 +122,7 @@ public final class PatroniGuard implements ServiceGuard {
                             .filter(RestartsInPlace.class::isInstance)
                             .isPresent());
         } catch (Failure failure) {
-            PatroniApi.rethrowIfDisconnected(failure);
+            Failures.throwIfUnreachable(failure);
             return isDown(query)
                     ? UnqueriedMember.down(
                             process.unit(), "Patroni on " + host.name() + " is not part of a running cluster")
@@ -140,7 +140,7 @@ public final class PatroniGuard implements ServiceGuard {
             PatroniStatus status = query.api().status();
             return status.isolated() && !status.mayServeAsLeader();
         } catch (Failure unknown) {
-            PatroniApi.rethrowIfDisconnected(unknown);
+            Failures.throwIfUnreachable(unknown);
             return false;
         }
     }

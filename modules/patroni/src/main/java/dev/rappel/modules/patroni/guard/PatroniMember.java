@@ -9,10 +9,10 @@ import dev.rappel.engine.module.ServiceCluster;
 import dev.rappel.engine.module.ServiceMember;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.Countdown;
+import dev.rappel.modules.Failures;
 import dev.rappel.modules.patroni.cluster.ClusterMember;
 import dev.rappel.modules.patroni.cluster.ClusterView;
 import dev.rappel.modules.patroni.cluster.LimitChange;
-import dev.rappel.modules.patroni.cluster.PatroniApi;
 import dev.rappel.modules.patroni.cluster.PatroniQuery;
 import dev.rappel.modules.patroni.cluster.PatroniSettings;
 import dev.rappel.modules.patroni.cluster.PatroniStatus;
@@ -121,7 +121,7 @@ record PatroniMember(
             PatroniQuery query = query(host);
             return verdict(query, query.now(), situation);
         } catch (Failure failure) {
-            PatroniApi.rethrowIfDisconnected(failure);
+            Failures.throwIfUnreachable(failure);
             return UnqueriedMember.denial(
                     GuardVerdict.Reason.PEERS_UNHEALTHY, host.name(), failure.getMessage(), UnqueriedMember.API_HELP);
         }

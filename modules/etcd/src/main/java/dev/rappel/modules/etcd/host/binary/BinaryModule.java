@@ -15,6 +15,7 @@ import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
 import dev.rappel.engine.value.ValueType;
 import dev.rappel.engine.value.VersionNumber;
+import dev.rappel.modules.Outputs;
 import dev.rappel.modules.ResultBuilder;
 import dev.rappel.modules.etcd.host.member.BinaryVersionCache;
 import dev.rappel.modules.etcd.host.member.ContainerUnit;
@@ -50,13 +51,9 @@ public final class BinaryModule implements Module<BinaryArguments, BinaryState> 
             archive: etcd-v3.6.14-linux-amd64.tar.gz
         """)
             .results(
-                    new DeclaredOutput(
-                            "path", ValueType.Simple.TEXT, "The path of the etcd binary, or the name of the image."),
-                    new DeclaredOutput(
-                            "runs_as",
-                            ValueType.Simple.TEXT,
-                            "How the member is run: `binary`, `static_pod` or `container`."),
-                    new DeclaredOutput("installed", ValueType.Simple.TEXT, "The installed version."),
+                    Outputs.text("path", "The path of the etcd binary, or the name of the image."),
+                    Outputs.text("runs_as", "How the member is run: `binary`, `static_pod` or `container`."),
+                    Outputs.text("installed", "The installed version."),
                     new DeclaredOutput(
                             "shared",
                             new ValueType.Items(ValueType.Simple.TEXT),
@@ -84,7 +81,7 @@ public final class BinaryModule implements Module<BinaryArguments, BinaryState> 
     public ObservationMethod<BinaryState> observe(ModuleCall<BinaryArguments> call) {
         String unit = call.args().unit();
         return new ObservationMethod.Direct<>(host -> {
-            DiscoveredMember member = discovery.answer(unit, host.run(discovery.query(unit)));
+            DiscoveredMember member = discovery.on(host, unit);
             if (member.supervisor().versionRefusal(member).isPresent()) {
                 return new BinaryState(member, plain(call.args().version()), Map.of(), false); // diff reports it
             }
@@ -239,13 +236,6 @@ public final class BinaryModule implements Module<BinaryArguments, BinaryState> 
         return act.effects(Staged.class).findAny().isPresent();
     }
 
-    private static Value.ListValue shared(DiscoveredMember member) {
-        return new Value.ListValue(member.others().stream()
-                .filter(other -> other.endsWith(".service"))
-                .<Value>map(Value.Text::new)
-                .toList());
-    }
-
     @Override
     public Value.MapValue result(BinaryState state, ModuleCall<BinaryArguments> call) {
         Optional<Binary> etcd = Optional.ofNullable(state.member().binaries().get("etcd"));
@@ -261,7 +251,11 @@ public final class BinaryModule implements Module<BinaryArguments, BinaryState> 
                         state.member().isPod()
                                 ? "static_pod"
                                 : state.member().container().isPresent() ? "container" : "binary")
-                .put("shared", shared(state.member()))
+                .put(
+                        "shared",
+                        state.member().others().stream()
+                                .filter(other -> other.endsWith(".service"))
+                                .toList())
                 .fields();
     }
 }

@@ -24,14 +24,8 @@ import java.util.Objects;
 import java.util.Optional;
 
 /** Replaces the installed etcd binaries with those of a release archive. */
-final class BinaryReplacement implements VersionReplacement {
+record BinaryReplacement(LocalReleaseCache releases) implements VersionReplacement {
     private static final Duration TIMEOUT = Duration.ofMinutes(5);
-
-    private final LocalReleaseCache releases;
-
-    BinaryReplacement(LocalReleaseCache releases) {
-        this.releases = releases;
-    }
 
     @Override
     public BinaryState wanted(DiscoveredMember member, ModuleCall<BinaryArguments> call) throws Failure {

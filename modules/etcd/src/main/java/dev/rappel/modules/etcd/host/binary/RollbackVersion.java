@@ -2,7 +2,6 @@ package dev.rappel.modules.etcd.host.binary;
 
 import dev.rappel.engine.value.VersionNumber;
 import dev.rappel.modules.etcd.host.member.DiscoveredMember;
-import dev.rappel.modules.etcd.host.member.DiscoveredMember.RunningMember;
 import dev.rappel.modules.etcd.host.member.UnreadableWalEntries;
 import dev.rappel.modules.etcd.version.MinorVersion;
 import java.util.Comparator;
@@ -31,11 +30,7 @@ public final class RollbackVersion {
      * the host's binary may crash on WAL entries written by 3.5 and the release does not.
      */
     static boolean isSuperseded(DiscoveredMember member, MinorVersion minor, Optional<VersionNumber> release) {
-        boolean runs = member.process()
-                .flatMap(RunningMember::version)
-                .map(MinorVersion::of)
-                .filter(minor::equals)
-                .isPresent();
+        boolean runs = member.runningMinor().filter(minor::equals).isPresent();
         return !runs
                 && kept(member, minor).filter(UnreadableWalEntries::isAffected).isPresent()
                 && release.filter(v -> MinorVersion.of(v).equals(minor))

@@ -311,6 +311,18 @@ public record DiscoveredMember(
         return Optional.ofNullable(binaries.get("etcd")).flatMap(Binary::version);
     }
 
+    public Optional<MinorVersion> installedMinor() {
+        return installed().map(MinorVersion::of);
+    }
+
+    public Optional<VersionNumber> runningVersion() {
+        return process.flatMap(RunningMember::version);
+    }
+
+    public Optional<MinorVersion> runningMinor() {
+        return runningVersion().map(MinorVersion::of);
+    }
+
     /**
      * Parses the configuration on disk.
      *
@@ -539,49 +551,25 @@ public record DiscoveredMember(
     public DiscoveredMember stopped() {
         Map<String, String> inactive = new HashMap<>(properties);
         inactive.putAll(Map.of("ActiveState", "inactive", "SubState", "dead", "MainPID", "0"));
-        return with(inactive, texts, Optional.empty());
+        return with(inactive, texts, Optional.empty(), binaries, staged);
     }
 
     DiscoveredMember withProcess(Optional<RunningMember> other) {
-        return with(properties, texts, other);
+        return with(properties, texts, other, binaries, staged);
     }
 
     private DiscoveredMember with(
-            Map<String, String> newProperties, List<FoundText> newTexts, Optional<RunningMember> newProcess) {
+            Map<String, String> newProperties,
+            List<FoundText> newTexts,
+            Optional<RunningMember> newProcess,
+            Map<String, Binary> newBinaries,
+            Map<String, Map<String, String>> newStaged) {
         return new DiscoveredMember(
                 unit,
                 newProperties,
                 newTexts,
                 newProcess,
-                binaries,
-                data,
-                freeBytes,
-                readOnlyDirectory,
-                noexecDirectory,
-                home,
-                staged,
-                arch,
-                node,
-                machine,
-                clock,
-                isRoot,
-                others,
-                past);
-    }
-
-    /** Returns a copy with other configuration files, for planning. */
-    DiscoveredMember withTexts(List<FoundText> now) {
-        return with(properties, now, process);
-    }
-
-    /** Returns a copy with other installed and staged binaries, for planning. */
-    public DiscoveredMember withBinaries(Map<String, Binary> now, Map<String, Map<String, String>> newStaged) {
-        return new DiscoveredMember(
-                unit,
-                properties,
-                texts,
-                process,
-                now,
+                newBinaries,
                 data,
                 freeBytes,
                 readOnlyDirectory,
@@ -595,5 +583,15 @@ public record DiscoveredMember(
                 isRoot,
                 others,
                 past);
+    }
+
+    /** Returns a copy with other configuration files, for planning. */
+    DiscoveredMember withTexts(List<FoundText> now) {
+        return with(properties, now, process, binaries, staged);
+    }
+
+    /** Returns a copy with other installed and staged binaries, for planning. */
+    public DiscoveredMember withBinaries(Map<String, Binary> now, Map<String, Map<String, String>> newStaged) {
+        return with(properties, texts, process, now, newStaged);
     }
 }

@@ -6,6 +6,7 @@ import dev.rappel.engine.module.ScriptResult;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
 import dev.rappel.engine.value.VersionNumber;
+import dev.rappel.modules.NameValueParser;
 import dev.rappel.modules.ScriptFactory;
 import dev.rappel.modules.etcd.cluster.EtcdProcessScript;
 import dev.rappel.modules.etcd.host.member.DiscoveredMember.Binary;
@@ -292,11 +293,7 @@ public final class MemberDiscovery {
 
         DiscoveredMember member(String unit) {
             Map<String, String> properties = new HashMap<>();
-            value("show")
-                    .lines()
-                    .filter(line -> line.contains("="))
-                    .forEach(line -> properties.put(
-                            line.substring(0, line.indexOf('=')), line.substring(line.indexOf('=') + 1)));
+            properties.putAll(NameValueParser.pairs(value("show").lines().toList()));
             properties.put(DiscoveredMember.SYSTEM, value("system"));
             properties.put(DiscoveredMember.DEPENDENTS, value("down"));
             properties.put(DiscoveredMember.ELSEWHERE, value("elsewhere"));

@@ -7,12 +7,12 @@ import dev.rappel.engine.module.Step;
 import dev.rappel.engine.module.StepRunner;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
+import dev.rappel.modules.ScriptFactory;
 import dev.rappel.modules.etcd.cluster.EtcdContainer;
 import dev.rappel.modules.etcd.cluster.EtcdProcessScript;
 import dev.rappel.modules.systemd.DependentUnits;
 import dev.rappel.modules.systemd.UnreadUnitFiles;
 import java.time.Duration;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -29,7 +29,7 @@ public final class MemberScripts {
 
     /** Returns a step that runs a script resource of this package. */
     public static Step run(String resource, Duration deadline, String... parameters) {
-        return script(MemberDiscovery.text(resource), deadline, parameters);
+        return ScriptFactory.step(MemberDiscovery.text(resource), deadline, parameters);
     }
 
     /**
@@ -38,7 +38,7 @@ public final class MemberScripts {
      * @param parameters the arguments of {@code start.sh}
      */
     public static Step start(Duration deadline, String... parameters) {
-        return script(
+        return ScriptFactory.step(
                 DependentUnits.SCRIPT + UnreadUnitFiles.SCRIPT + MemberDiscovery.text("start.sh"),
                 deadline,
                 parameters);
@@ -60,7 +60,7 @@ public final class MemberScripts {
 
     /** Returns a step that runs a script resource with the static pod helpers. */
     public static Step pod(String resource, Duration deadline, String... parameters) {
-        return script(withPodFunctions(resource), deadline, parameters);
+        return ScriptFactory.step(withPodFunctions(resource), deadline, parameters);
     }
 
     /** Returns a script resource preceded by the static pod helpers. */
@@ -70,17 +70,12 @@ public final class MemberScripts {
 
     /** Returns a step that removes what {@code place.sh} created, except a directory that the operator has edited. */
     public static Step unplace(Duration deadline, String... parameters) {
-        return script(withEditedFiles("unplace.sh"), deadline, parameters);
+        return ScriptFactory.step(withEditedFiles("unplace.sh"), deadline, parameters);
     }
 
     /** Returns a script resource preceded by the function that detects edits in a version directory. */
     public static String withEditedFiles(String resource) {
         return MemberDiscovery.text("edited-files.sh") + MemberDiscovery.text(resource);
-    }
-
-    private static Step script(String text, Duration deadline, String... parameters) {
-        List<Value> values = Stream.of(parameters).<Value>map(Value.Text::new).toList();
-        return new Step.Run(new Script(text, values, new LinkedHashMap<>(), deadline));
     }
 
     /**

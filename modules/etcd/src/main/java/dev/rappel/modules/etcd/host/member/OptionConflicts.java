@@ -15,7 +15,7 @@ import java.util.stream.Stream;
  * <p>The rules come from {@code Config.Validate} in etcd's embed/config.go and from pkg/flags/flag.go, which are the
  * same from 3.4 to 3.7, and from Go's http2 for the cipher suites.
  */
-public final class OptionConflicts {
+public record OptionConflicts(MemberConfig config) {
     /** The cipher suite names of Go's crypto/tls, plus etcd's two short aliases. */
     private static final Pattern SUITE =
             Pattern.compile("TLS_(AES_128_GCM_SHA256|AES_256_GCM_SHA384|CHACHA20_POLY1305_SHA256"
@@ -36,12 +36,6 @@ public final class OptionConflicts {
 
     private static final long MAX_ELECTION_TIMEOUT_MS = 50_000;
     private static final String HELP = "fix the option, then run again";
-
-    private final MemberConfig config;
-
-    private OptionConflicts(MemberConfig config) {
-        this.config = config;
-    }
 
     /**
      * Returns all conflicts. Returns none if the configuration is not fully known: a value has a

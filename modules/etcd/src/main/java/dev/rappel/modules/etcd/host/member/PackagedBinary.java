@@ -2,7 +2,7 @@ package dev.rappel.modules.etcd.host.member;
 
 import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.ScriptResult;
-import dev.rappel.engine.value.Value;
+import dev.rappel.modules.ScriptFactory;
 import java.time.Duration;
 import java.util.List;
 
@@ -19,12 +19,11 @@ public record PackagedBinary(String path, String name, boolean held, String mana
 
     /** Returns a script that finds the packages that own a member's binaries. */
     public static Script query(DiscoveredMember member) {
-        Value[] paths = member.binaries().values().stream()
+        String[] paths = member.binaries().values().stream()
                 .map(DiscoveredMember.Binary::path)
                 .sorted()
-                .map(Value.Text::new)
-                .toArray(Value[]::new);
-        return Script.of(MemberDiscovery.text("packages.sh"), TIMEOUT, paths).withImpact(Script.Impact.NONE);
+                .toArray(String[]::new);
+        return ScriptFactory.reading(MemberDiscovery.text("packages.sh"), TIMEOUT, paths);
     }
 
     /** Parses the result of {@link #query}. A failed query yields no packages. */

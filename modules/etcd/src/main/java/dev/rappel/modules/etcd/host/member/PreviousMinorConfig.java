@@ -105,10 +105,7 @@ public record PreviousMinorConfig(List<TranslatedFile> files) {
     }
 
     private static Optional<String> text(DiscoveredMember member, String path) {
-        return member.texts().stream()
-                .filter(t -> t.path().equals(path))
-                .map(FoundText::text)
-                .findFirst();
+        return ConfigFileInstaller.found(member, path).map(FoundText::text);
     }
 
     /** Returns the member as it will be once the files are restored. */

@@ -1,10 +1,8 @@
 package dev.rappel.modules.etcd.host.member;
 
 import dev.rappel.engine.module.HostAccess;
-import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.ScriptResult;
 import dev.rappel.engine.text.Failure;
-import dev.rappel.engine.value.Value;
 import dev.rappel.engine.value.VersionNumber;
 import dev.rappel.modules.ScriptFactory;
 import dev.rappel.modules.etcd.cluster.ClusterQuery;
@@ -15,10 +13,8 @@ import dev.rappel.modules.etcd.config.ConfigTranslator;
 import dev.rappel.modules.etcd.config.FileValueCheck;
 import dev.rappel.modules.etcd.config.MemberConfig;
 import dev.rappel.modules.etcd.host.member.DiscoveredMember.DataDirectory;
-import dev.rappel.modules.etcd.host.member.DiscoveredMember.RunningMember;
 import dev.rappel.modules.etcd.rpc.DowngradeStatus;
 import dev.rappel.modules.etcd.version.MinorVersion;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -27,7 +23,6 @@ import java.util.stream.Stream;
  * Finds reasons why a member would fail to start, or lose its data or identity, after a restart.
  */
 public final class RestartBlockers {
-    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     /**
      * The minimum free disk space. etcd 3.7.1 starts with half this amount, but fails with "no space left on device"
@@ -99,9 +94,8 @@ public final class RestartBlockers {
      */
     public static Optional<String> rejection(HostAccess host, String binary, List<String> flags)
             throws Failure, InterruptedException {
-        Value[] arguments = ScriptFactory.values(Stream.concat(Stream.of(binary), flags.stream()));
-        ScriptResult reply = host.run(
-                Script.of(MemberDiscovery.text("oracle.sh"), TIMEOUT, arguments).withImpact(Script.Impact.NONE));
+        String[] arguments = Stream.concat(Stream.of(binary), flags.stream()).toArray(String[]::new);
+        ScriptResult reply = host.run(ScriptFactory.reading(MemberDiscovery.text("oracle.sh"), arguments));
         return reply.ok() ? Optional.empty() : reply.lines().stream().findFirst();
     }
 
@@ -112,8 +106,7 @@ public final class RestartBlockers {
     public static Optional<HostProblem> pending(
             HostAccess host, DiscoveredMember member, MemberAccessByHost connections)
             throws Failure, InterruptedException {
-        Optional<MinorVersion> now =
-                member.process().flatMap(RunningMember::version).map(MinorVersion::of);
+        Optional<MinorVersion> now = member.runningMinor();
         boolean affected = now.equals(Optional.of(OLDEST.next())) && now.equals(minor(member));
         return affected
                         && PendingDowngradeProbe.pending(host, connections, ClusterQuery.at(host, connections))
@@ -131,8 +124,7 @@ public final class RestartBlockers {
     public static Optional<HostProblem> unreadableLog(HostAccess host, DiscoveredMember member)
             throws Failure, InterruptedException {
         Optional<VersionNumber> next = member.installed();
-        boolean minorChanges = member.process()
-                .flatMap(RunningMember::version)
+        boolean minorChanges = member.runningVersion()
                 .filter(now -> !next.map(MinorVersion::of).equals(Optional.of(MinorVersion.of(now))))
                 .isPresent();
         return minorChanges && next.isPresent() && UnreadableWalEntries.wouldCrash(host, member, next.get())
@@ -146,7 +138,7 @@ public final class RestartBlockers {
 
     /** Returns the installed minor version; empty if it is unknown or unsupported. */
     public static Optional<MinorVersion> minor(DiscoveredMember member) {
-        return member.installed().map(MinorVersion::of).filter(m -> ConfigTranslator.supports(m, m));
+        return member.installedMinor().filter(m -> ConfigTranslator.supports(m, m));
     }
 
     /** Checks for a full disk: etcd preallocates a WAL file at startup, and exits if it cannot. */
@@ -228,8 +220,7 @@ public final class RestartBlockers {
      * on 3.5 data.
      */
     private static Optional<HostProblem> missingCompatibilityFlag(DiscoveredMember member) {
-        Optional<MinorVersion> now =
-                member.process().flatMap(RunningMember::version).map(MinorVersion::of);
+        Optional<MinorVersion> now = member.runningMinor();
         Optional<VersionNumber> next =
                 member.installed().filter(v -> MinorVersion.of(v).equals(OLDEST));
         if (next.isEmpty() || !now.equals(Optional.of(OLDEST.next()))) {
@@ -252,9 +243,8 @@ public final class RestartBlockers {
 
     /** Checks that the installed version is at most one minor version away from the running one. */
     private static Optional<HostProblem> skippedMinor(DiscoveredMember member) {
-        Optional<MinorVersion> now =
-                member.process().flatMap(RunningMember::version).map(MinorVersion::of);
-        Optional<MinorVersion> next = member.installed().map(MinorVersion::of);
+        Optional<MinorVersion> now = member.runningMinor();
+        Optional<MinorVersion> next = member.installedMinor();
         return now.isEmpty() || next.isEmpty() || next.equals(now) || next.get().isNextTo(now.get())
                 ? Optional.empty()
                 : Optional.of(new HostProblem(

@@ -4,11 +4,10 @@ import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.ScriptResult;
 import dev.rappel.engine.text.Failure;
-import dev.rappel.engine.value.Value;
 import dev.rappel.engine.value.VersionNumber;
+import dev.rappel.modules.ScriptFactory;
 import dev.rappel.modules.etcd.config.MemberConfig;
 import dev.rappel.modules.etcd.host.member.DiscoveredMember.DataDirectory;
-import dev.rappel.modules.etcd.host.member.DiscoveredMember.RunningMember;
 import dev.rappel.modules.etcd.version.MinorVersion;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -67,10 +66,8 @@ public final class UnreadableWalEntries {
      */
     public static boolean wouldCrash(HostAccess host, DiscoveredMember member, VersionNumber version)
             throws Failure, InterruptedException {
-        Optional<MinorVersion> now = member.process()
-                .flatMap(RunningMember::version)
-                .or(member::installed)
-                .map(MinorVersion::of);
+        Optional<MinorVersion> now =
+                member.runningVersion().or(member::installed).map(MinorVersion::of);
         if (!isAffected(version) || now.isEmpty()) {
             return false;
         }
@@ -118,13 +115,8 @@ public final class UnreadableWalEntries {
      */
     static long newest(HostAccess host, String walDirectory, String request, long snapshot)
             throws Failure, InterruptedException {
-        Script last = Script.of(
-                        FIND_LAST_REQUEST,
-                        TIMEOUT,
-                        new Value.Text(walDirectory),
-                        new Value.Text(request),
-                        new Value.Text("%016x".formatted(snapshot)))
-                .withImpact(Script.Impact.NONE);
+        Script last =
+                ScriptFactory.reading(FIND_LAST_REQUEST, TIMEOUT, walDirectory, request, "%016x".formatted(snapshot));
         ScriptResult reply = host.run(last);
         if (!reply.ok()) {
             throw Failure.of(Failure.Kind.REFUSED, "the etcd WAL on " + host.name() + " cannot be read")

@@ -3,9 +3,8 @@ package dev.rappel.modules.etcd.host.member;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.Script;
 import dev.rappel.engine.text.Failure;
-import dev.rappel.engine.value.Value;
+import dev.rappel.modules.ScriptFactory;
 import dev.rappel.modules.etcd.host.member.DiscoveredMember.DataDirectory;
-import dev.rappel.modules.etcd.host.member.DiscoveredMember.RunningMember;
 import dev.rappel.modules.etcd.version.MinorVersion;
 import java.time.Duration;
 import java.util.Optional;
@@ -51,10 +50,7 @@ public final class V2KeysCheck {
      * the keys are only in the WAL, and empty if there are none.
      */
     public static OptionalLong size(HostAccess host, DiscoveredMember member) throws Failure, InterruptedException {
-        Optional<MinorVersion> running = member.process()
-                .flatMap(RunningMember::version)
-                .map(MinorVersion::of)
-                .filter(minor -> minor.compareTo(LAST_V2_MINOR) <= 0);
+        Optional<MinorVersion> running = member.runningMinor().filter(minor -> minor.compareTo(LAST_V2_MINOR) <= 0);
         if (running.isEmpty()) {
             return OptionalLong.empty();
         }
@@ -73,11 +69,7 @@ public final class V2KeysCheck {
     public static Optional<HostProblem> problem(HostAccess host, DiscoveredMember member, MinorVersion to)
             throws Failure, InterruptedException {
         boolean affected = to.equals(LAST_V2_MINOR.next())
-                && member.process()
-                        .flatMap(RunningMember::version)
-                        .map(MinorVersion::of)
-                        .filter(LAST_V2_MINOR::equals)
-                        .isPresent();
+                && member.runningMinor().filter(LAST_V2_MINOR::equals).isPresent();
         return affected && (isInSnapshot(host, member, LAST_V2_MINOR) || isInLog(host, member, LAST_V2_MINOR, IN_LOG))
                 ? Optional.of(PROBLEM)
                 : Optional.empty();
@@ -121,7 +113,7 @@ public final class V2KeysCheck {
             return "";
         }
         String newest = data.get().path() + "/member/snap/" + data.get().snapshot();
-        Script search = Script.of(script, TIMEOUT, new Value.Text(newest)).withImpact(Script.Impact.NONE);
+        Script search = ScriptFactory.reading(script, TIMEOUT, newest);
         return host.run(search).out().strip();
     }
 }

@@ -160,7 +160,7 @@ public final class VersionChangeCheck {
 
     /** Whether the binaries of this minor version are already staged or installed. */
     private static boolean isReady(DiscoveredMember member, MinorVersion minor) {
-        return member.installed().map(MinorVersion::of).filter(minor::equals).isPresent()
+        return member.installedMinor().filter(minor::equals).isPresent()
                 || member.staged().entrySet().stream()
                         .filter(staged -> staged.getValue().containsKey("etcd"))
                         .anyMatch(staged -> MinorVersion.parse(staged.getKey()).equals(Optional.of(minor)));

@@ -2,7 +2,6 @@ package dev.rappel.modules.etcd.host.options;
 
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Change;
-import dev.rappel.engine.module.DeclaredOutput;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.Module;
 import dev.rappel.engine.module.ModuleCall;
@@ -13,7 +12,8 @@ import dev.rappel.engine.module.Step;
 import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
-import dev.rappel.engine.value.ValueType;
+import dev.rappel.modules.Outputs;
+import dev.rappel.modules.ResultBuilder;
 import dev.rappel.modules.etcd.config.ConfigTranslation;
 import dev.rappel.modules.etcd.config.ConfigTranslation.FileChange;
 import dev.rappel.modules.etcd.config.ConfigTranslator;
@@ -31,7 +31,6 @@ import dev.rappel.modules.systemd.PlannedUnitState;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -53,8 +52,7 @@ public final class ConfigTranslationModule implements Module<ConfigTranslationAr
                         from: 3.7
                         to: 3.6.14
                     """)
-            .results(new DeclaredOutput(
-                    "config_file", ValueType.Simple.TEXT, "The member's configuration file; empty if it uses none."));
+            .results(Outputs.text("config_file", "The member's configuration file; empty if it uses none."));
 
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final String NOTES = MemberScripts.STAGING_DIRECTORY + "/config/";
@@ -92,7 +90,7 @@ public final class ConfigTranslationModule implements Module<ConfigTranslationAr
             return refusal.get().blocked();
         }
         MinorVersion to = MinorVersion.of(call.args().to());
-        Optional<MinorVersion> from = call.args().from().or(member::installed).map(MinorVersion::of);
+        Optional<MinorVersion> from = from(member, call);
         if (from.isEmpty()) {
             return new Change.Blocked<>(
                     "cannot determine which etcd version the configuration is written for",
@@ -210,14 +208,15 @@ public final class ConfigTranslationModule implements Module<ConfigTranslationAr
 
     @Override
     public Value.MapValue result(DiscoveredMember member, ModuleCall<ConfigTranslationArguments> call) {
-        LinkedHashMap<String, Value> fields = new LinkedHashMap<>();
-        Optional<MinorVersion> minor = call.args().from().or(member::installed).map(MinorVersion::of);
-        fields.put(
-                "config_file",
-                new Value.Text(minor.filter(m -> ConfigTranslator.supports(m, m))
-                        .flatMap(m -> member.config(m).configFile())
-                        .orElse("")));
-        return new Value.MapValue(fields);
+        String file = from(member, call)
+                .filter(m -> ConfigTranslator.supports(m, m))
+                .flatMap(m -> member.config(m).configFile())
+                .orElse("");
+        return new ResultBuilder().put("config_file", file).fields();
+    }
+
+    private static Optional<MinorVersion> from(DiscoveredMember member, ModuleCall<ConfigTranslationArguments> call) {
+        return call.args().from().or(member::installed).map(MinorVersion::of);
     }
 
     /**
@@ -227,7 +226,7 @@ public final class ConfigTranslationModule implements Module<ConfigTranslationAr
     @Override
     public Optional<Message> message(DiscoveredMember member, ModuleCall<ConfigTranslationArguments> call) {
         MinorVersion to = MinorVersion.of(call.args().to());
-        Optional<MinorVersion> from = call.args().from().or(member::installed).map(MinorVersion::of);
+        Optional<MinorVersion> from = from(member, call);
         if (from.isEmpty() || PreviousMinorConfig.of(member, from.get(), to).isPresent()) {
             return Optional.empty();
         }

@@ -1,18 +1,15 @@
 package dev.rappel.modules.etcd.host.options;
 
 import dev.rappel.engine.module.HostAccess;
-import dev.rappel.engine.module.ScriptResult;
 import dev.rappel.engine.text.Failure;
-import dev.rappel.modules.ScriptFactory;
 import dev.rappel.modules.etcd.config.FileValueCheck;
 import dev.rappel.modules.etcd.config.MemberConfig;
 import dev.rappel.modules.etcd.host.member.HostProblem;
-import dev.rappel.modules.etcd.host.member.MemberDiscovery;
 import dev.rappel.modules.etcd.host.member.OptionConflicts;
+import dev.rappel.modules.etcd.host.member.RestartBlockers;
 import dev.rappel.modules.etcd.version.MinorVersion;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /** Validates a configuration that has not been written to disk yet. */
 public final class ConfigValidator {
@@ -29,12 +26,6 @@ public final class ConfigValidator {
             throws Failure, InterruptedException {
         Optional<String> known = FileValueCheck.firstError(config, minor)
                 .or(() -> OptionConflicts.of(config).findFirst().map(HostProblem::what));
-        if (known.isPresent()) {
-            return known;
-        }
-        ScriptResult result = host.run(ScriptFactory.reading(
-                MemberDiscovery.text("oracle.sh"),
-                Stream.concat(Stream.of(binary), flags.stream()).toArray(String[]::new)));
-        return result.ok() ? Optional.empty() : result.lines().stream().findFirst();
+        return known.isPresent() ? known : RestartBlockers.rejection(host, binary, flags);
     }
 }

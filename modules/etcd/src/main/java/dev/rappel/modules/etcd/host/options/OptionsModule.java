@@ -4,7 +4,6 @@ import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Change;
 import dev.rappel.engine.module.Effect;
 import dev.rappel.engine.module.HostAccess;
-import dev.rappel.engine.module.Module;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.ModuleSpec;
 import dev.rappel.engine.module.ObservationMethod;
@@ -12,10 +11,10 @@ import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.text.QuantityText;
 import dev.rappel.engine.value.Value;
+import dev.rappel.modules.ResultlessModule;
 import dev.rappel.modules.etcd.cluster.MemberAccessByHost;
 import dev.rappel.modules.etcd.config.ConfigTranslation;
 import dev.rappel.modules.etcd.config.ConfigTranslation.FileChange;
-import dev.rappel.modules.etcd.config.ConfigTranslator;
 import dev.rappel.modules.etcd.config.OptionResourceCosts;
 import dev.rappel.modules.etcd.config.OptionSetter;
 import dev.rappel.modules.etcd.host.member.BinaryVersionCache;
@@ -37,7 +36,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /** Sets options in the configuration files of a member. */
-public final class OptionsModule implements Module<OptionsArguments, OptionsModule.State> {
+public final class OptionsModule implements ResultlessModule<OptionsArguments, OptionsModule.State> {
     /**
      * @param listed the member's entry in the member list; queried only if its peer listeners
      *     change
@@ -126,9 +125,7 @@ public final class OptionsModule implements Module<OptionsArguments, OptionsModu
         if (refusal.isPresent()) {
             return refusal.get().blocked();
         }
-        Optional<MinorVersion> minor = member.installed()
-                .map(MinorVersion::of)
-                .filter(installed -> ConfigTranslator.supports(installed, installed));
+        Optional<MinorVersion> minor = RestartBlockers.minor(member);
         if (minor.isEmpty()) {
             return VersionChangeCheck.missingBinary(member).blocked();
         }
@@ -198,10 +195,5 @@ public final class OptionsModule implements Module<OptionsArguments, OptionsModu
     @Override
     public Undo undo(State before, ModuleCall<OptionsArguments> call, Change.Some<State> change) {
         return ConfigFileInstaller.undo(before.member(), change.acts());
-    }
-
-    @Override
-    public Value.MapValue result(State state, ModuleCall<OptionsArguments> call) {
-        return ModuleCall.nothing();
     }
 }

@@ -2,6 +2,7 @@ package dev.rappel.modules.etcd.host.options;
 
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.text.Failure;
+import dev.rappel.modules.Failures;
 import dev.rappel.modules.etcd.cluster.MemberAccessByHost;
 import dev.rappel.modules.etcd.cluster.MemberConnector;
 import dev.rappel.modules.etcd.cluster.ProcessOptionsReader;
@@ -38,9 +39,7 @@ public final class PeerUrlCheck {
                     .filter(member -> member.id() == id && members.size() > 1)
                     .findFirst();
         } catch (Failure failure) {
-            if (failure.kind() == Failure.Kind.UNREACHABLE) {
-                throw failure;
-            }
+            Failures.throwIfUnreachable(failure);
             return Optional.empty();
         }
     }

@@ -5,13 +5,14 @@ import dev.rappel.engine.module.Change;
 import dev.rappel.engine.module.DeclaredOutput;
 import dev.rappel.engine.module.GuardVerdict;
 import dev.rappel.engine.module.HostAccess;
-import dev.rappel.engine.module.Module;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.ModuleSpec;
 import dev.rappel.engine.module.ObservationMethod;
 import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
+import dev.rappel.modules.DelegatedCalls;
+import dev.rappel.modules.DisruptingModule;
 import dev.rappel.modules.etcd.host.member.BinaryVersionCache;
 import dev.rappel.modules.etcd.host.member.DiscoveredMember;
 import dev.rappel.modules.etcd.host.member.PlannedMemberStart;
@@ -24,14 +25,13 @@ import dev.rappel.modules.systemd.PlannedUnitState;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Predicate;
 
 /**
  * Reboots a member's host. Delegates the reboot to {@code reboot}, and the quorum check, the
  * startup checks and the wait for the member to {@code etcd.start}.
  */
-public final class MemberRebootModule implements Module<MemberRebootArguments, MemberRebootModule.State> {
+public final class MemberRebootModule implements DisruptingModule<MemberRebootArguments, MemberRebootModule.State> {
     /** The host and its member. */
     public record State(BootState host, RestartNeed member) {}
 
@@ -97,12 +97,10 @@ public final class MemberRebootModule implements Module<MemberRebootArguments, M
 
     @Override
     public Change<State> diff(State state, ModuleCall<MemberRebootArguments> call) {
-        return switch (reboot.diff(state.host(), host(call))) {
-            case Change.None<BootState> _ -> new Change.None<>();
-            case Change.Blocked<BootState>(String why, String help, Change.Lifted lifted) ->
-                new Change.Blocked<>(why, help, lifted);
-            case Change.Some<BootState> some -> diff(state, call, some);
-        };
+        Change<BootState> change = reboot.diff(state.host(), host(call));
+        return change instanceof Change.Some<BootState> some
+                ? diff(state, call, some)
+                : DelegatedCalls.convert(change, _ -> state);
     }
 
     private Change<State> diff(State state, ModuleCall<MemberRebootArguments> call, Change.Some<BootState> some) {
@@ -181,10 +179,5 @@ public final class MemberRebootModule implements Module<MemberRebootArguments, M
     @Override
     public GuardVerdict guardUndo(HostAccess host, ModuleCall<MemberRebootArguments> call, Act act) {
         return GuardVerdict.UNCONDITIONAL;
-    }
-
-    @Override
-    public boolean mayDisrupt(Set<String> argumentNames) {
-        return true;
     }
 }

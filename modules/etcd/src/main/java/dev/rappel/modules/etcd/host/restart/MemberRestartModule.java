@@ -2,11 +2,9 @@ package dev.rappel.modules.etcd.host.restart;
 
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Change;
-import dev.rappel.engine.module.DeclaredOutput;
 import dev.rappel.engine.module.Disruption;
 import dev.rappel.engine.module.GuardVerdict;
 import dev.rappel.engine.module.HostAccess;
-import dev.rappel.engine.module.Module;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.ModuleSpec;
 import dev.rappel.engine.module.ObservationMethod;
@@ -17,9 +15,13 @@ import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.DurationText;
 import dev.rappel.engine.value.Value;
-import dev.rappel.engine.value.ValueType;
 import dev.rappel.engine.value.VersionNumber;
 import dev.rappel.modules.Countdown;
+import dev.rappel.modules.DisruptingModule;
+import dev.rappel.modules.Failures;
+import dev.rappel.modules.KeywordLines;
+import dev.rappel.modules.Outputs;
+import dev.rappel.modules.ResultBuilder;
 import dev.rappel.modules.etcd.cluster.ClusterHealthCheck;
 import dev.rappel.modules.etcd.cluster.ClusterProblem;
 import dev.rappel.modules.etcd.cluster.ClusterQuery;
@@ -46,7 +48,6 @@ import dev.rappel.modules.etcd.version.MinorVersion;
 import dev.rappel.modules.systemd.DependentUnits;
 import dev.rappel.modules.systemd.PlannedUnitState;
 import java.time.Duration;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -58,7 +59,7 @@ import java.util.stream.Stream;
  * Starts or restarts a member whose binary or configuration has changed, and waits until it is
  * serving.
  */
-public final class MemberRestartModule implements Module<MemberRestartArguments, RestartNeed> {
+public final class MemberRestartModule implements DisruptingModule<MemberRestartArguments, RestartNeed> {
     public static final ModuleSpec<MemberRestartArguments> SPEC = ModuleSpec.of(
                     "etcd.start", MemberRestartArguments.class, """
                     Ensures that the member is serving with the binary and configuration on disk. \
@@ -73,19 +74,16 @@ public final class MemberRestartModule implements Module<MemberRestartArguments,
                         deadline: 5m
                     """)
             .results(
-                    new DeclaredOutput("version", ValueType.Simple.TEXT, "The running version."),
-                    new DeclaredOutput(
+                    Outputs.text("version", "The running version."),
+                    Outputs.bool(
                             "fresh",
-                            ValueType.Simple.BOOL,
                             "Whether the member is running with the binary and configuration that are on disk."),
-                    new DeclaredOutput(
+                    Outputs.text(
                             "hindrance",
-                            ValueType.Simple.TEXT,
                             "Why the member must not be restarted with the files on disk; empty if a restart is safe"
                                     + " or not needed."),
-                    new DeclaredOutput("pid", ValueType.Simple.WHOLE, "The member's process ID."));
+                    Outputs.integer("pid", "The member's process ID."));
 
-    private static final String NOTE = "note ";
     private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
     private static final Duration READ_TIMEOUT = Duration.ofSeconds(5);
 
@@ -230,22 +228,14 @@ public final class MemberRestartModule implements Module<MemberRestartArguments,
             return new Change.Blocked<>(other.why(member.unit(), true), other.help());
         }
         Disruption.Target target = member.supervisor().target(member);
-        Act act = new Act(
+        MemberTimeouts timeouts = MemberTimeouts.of(member, call.args().deadline());
+        Act act = Act.quiet(
                         runs ? Act.Kind.INTERRUPT : Act.Kind.CHANGE,
                         member.displayName(),
                         runs ? "restart: " + reason(state) + dependents(member) : "start: not running",
-                        Optional.empty(),
-                        runs,
-                        List.of(member.supervisor()
-                                .start(
-                                        member,
-                                        MemberTimeouts.of(member, call.args().deadline()))))
-                .withEffects(List.of(
-                        new PlannedMemberStart(
-                                member.supervisor(),
-                                member.installed(),
-                                MemberTimeouts.of(member, call.args().deadline())
-                                        .start()),
+                        member.supervisor().start(member, timeouts))
+                .withAddedEffects(List.of(
+                        new PlannedMemberStart(member.supervisor(), member.installed(), timeouts.start()),
                         runs ? new Disruption(target, Disruption.Extent.TEMPORARY) : new ServiceStart(target),
                         new PlannedUnitState(member.unit(), true)));
         return new Change.Some<>(
@@ -359,9 +349,8 @@ public final class MemberRestartModule implements Module<MemberRestartArguments,
         }
         List<ClusterProblem> newAlarms = ClusterHealthCheck.alarms(ClusterQuery.at(host, connections), known.negate());
         if (!newAlarms.isEmpty()) {
-            throw Failure.of(Failure.Kind.FAILED, "an alarm was raised after " + host.name() + " was restarted")
-                    .why(ClusterProblem.seen(newAlarms))
-                    .help(ClusterProblem.help(newAlarms));
+            throw ClusterProblem.failure(
+                    Failure.Kind.FAILED, "an alarm was raised after " + host.name() + " was restarted", newAlarms);
         }
     }
 
@@ -383,9 +372,7 @@ public final class MemberRestartModule implements Module<MemberRestartArguments,
                 }
                 return status.version();
             } catch (Failure failure) {
-                if (failure.kind() == Failure.Kind.UNREACHABLE) {
-                    throw failure;
-                }
+                Failures.throwIfUnreachable(failure);
                 watch.check();
                 if (countdown.isOver()) {
                     throw failure.help(
@@ -406,11 +393,7 @@ public final class MemberRestartModule implements Module<MemberRestartArguments,
                 String log = PlannedMemberStart.of(act).supervisor().log(act.subject());
                 throw JournalExplainer.failure(host.name(), act.subject(), log, reply);
             }
-            return reply.out()
-                    .lines()
-                    .filter(line -> line.startsWith(NOTE))
-                    .map(line -> line.substring(NOTE.length()))
-                    .toList();
+            return KeywordLines.parse(reply.out()).all("note");
         }
         var _ = MemberScripts.one(host, act.subject() + " was not started", step);
         return List.of();
@@ -433,23 +416,22 @@ public final class MemberRestartModule implements Module<MemberRestartArguments,
 
     @Override
     public Value.MapValue result(RestartNeed state, ModuleCall<MemberRestartArguments> call) {
-        LinkedHashMap<String, Value> fields = new LinkedHashMap<>();
-        fields.put(
-                "version",
-                new Value.Text(state.member()
-                        .process()
-                        .flatMap(DiscoveredMember.RunningMember::version)
-                        .map(VersionNumber::written)
-                        .orElse("")));
-        fields.put("fresh", new Value.Bool(state.isFresh()));
-        fields.put("hindrance", new Value.Text(blocker(state)));
-        fields.put(
-                "pid",
-                new Value.Int(state.member()
-                        .process()
-                        .map(DiscoveredMember.RunningMember::pid)
-                        .orElse(0L)));
-        return new Value.MapValue(fields);
+        return new ResultBuilder()
+                .put(
+                        "version",
+                        state.member()
+                                .runningVersion()
+                                .map(VersionNumber::written)
+                                .orElse(""))
+                .put("fresh", state.isFresh())
+                .put("hindrance", blocker(state))
+                .put(
+                        "pid",
+                        state.member()
+                                .process()
+                                .map(DiscoveredMember.RunningMember::pid)
+                                .orElse(0L))
+                .fields();
     }
 
     private static String blocker(RestartNeed state) {
@@ -509,10 +491,5 @@ public final class MemberRestartModule implements Module<MemberRestartArguments,
     public GuardVerdict guardUndo(HostAccess host, ModuleCall<MemberRestartArguments> call, Act act)
             throws Failure, InterruptedException {
         return RestartPreconditions.evaluateRollback(ClusterSurvey.beyondPlay(host, connections(call)), host.name());
-    }
-
-    @Override
-    public boolean mayDisrupt(Set<String> argumentNames) {
-        return true;
     }
 }

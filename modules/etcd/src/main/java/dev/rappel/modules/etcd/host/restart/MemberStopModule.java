@@ -2,10 +2,8 @@ package dev.rappel.modules.etcd.host.restart;
 
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Change;
-import dev.rappel.engine.module.DeclaredOutput;
 import dev.rappel.engine.module.Disruption;
 import dev.rappel.engine.module.HostAccess;
-import dev.rappel.engine.module.Module;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.ModuleSpec;
 import dev.rappel.engine.module.ObservationMethod;
@@ -14,7 +12,8 @@ import dev.rappel.engine.module.Step;
 import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
-import dev.rappel.engine.value.ValueType;
+import dev.rappel.modules.DisruptingModule;
+import dev.rappel.modules.Outputs;
 import dev.rappel.modules.ResultBuilder;
 import dev.rappel.modules.etcd.cluster.JournalExplainer;
 import dev.rappel.modules.etcd.cluster.OtherEtcdInstances;
@@ -33,7 +32,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /** Stops a member. The service guard checks the quorum and transfers leadership. */
-public final class MemberStopModule implements Module<MemberStopArguments, MemberStopModule.State> {
+public final class MemberStopModule implements DisruptingModule<MemberStopArguments, MemberStopModule.State> {
     /**
      * The member on its host.
      *
@@ -54,7 +53,7 @@ public final class MemberStopModule implements Module<MemberStopArguments, Membe
                         deadline: 5m
                       become: true
                     """)
-            .results(new DeclaredOutput("unit", ValueType.Simple.TEXT, "The full name of the member's unit."));
+            .results(Outputs.text("unit", "The full name of the member's unit."));
 
     private final MemberDiscovery discovery;
 
@@ -150,10 +149,5 @@ public final class MemberStopModule implements Module<MemberStopArguments, Membe
     @Override
     public Value.MapValue result(State state, ModuleCall<MemberStopArguments> call) {
         return new ResultBuilder().put("unit", state.member().unit()).fields();
-    }
-
-    @Override
-    public boolean mayDisrupt(Set<String> argumentNames) {
-        return true;
     }
 }

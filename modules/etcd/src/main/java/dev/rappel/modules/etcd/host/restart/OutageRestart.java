@@ -31,14 +31,12 @@ public final class OutageRestart {
     }
 
     public static Act act(DiscoveredMember member, Optional<Duration> deadline, String description) {
-        return new Act(
+        return Act.quiet(
                         Act.Kind.INTERRUPT,
                         member.unit(),
                         description,
-                        Optional.empty(),
-                        true,
-                        List.of(member.supervisor().start(member, MemberTimeouts.of(member, deadline))))
-                .withEffects(List.of(
+                        member.supervisor().start(member, MemberTimeouts.of(member, deadline)))
+                .withAddedEffects(List.of(
                         new Disruption(member.supervisor().target(member), Disruption.Extent.OUTAGE),
                         new PlannedUnitState(member.unit(), true)));
     }

@@ -5,6 +5,7 @@ import dev.rappel.engine.module.Parallel;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.Countdown;
 import dev.rappel.modules.etcd.cluster.ClusterProblem;
+import dev.rappel.modules.etcd.cluster.ClusterQuery;
 import dev.rappel.modules.etcd.cluster.ClusterState;
 import dev.rappel.modules.etcd.cluster.ClusterSurvey;
 import dev.rappel.modules.etcd.cluster.MemberAccessByHost;
@@ -47,12 +48,6 @@ public final class PeerConnections {
      * @param refusedMember the member whose certificate was refused, if that is the problem
      */
     record Outcome(Link link, Optional<String> problem, Optional<Long> refusedMember) {}
-
-    /** Queries the cluster. */
-    @FunctionalInterface
-    interface Survey {
-        ClusterState now() throws Failure, InterruptedException;
-    }
 
     private final MemberAccessByHost connections;
     private final ClusterState state;
@@ -250,7 +245,8 @@ public final class PeerConnections {
         verify(host, timeout, () -> ClusterSurvey.of(host, connections));
     }
 
-    void verify(HostAccess host, Duration timeout, Survey survey) throws Failure, InterruptedException {
+    void verify(HostAccess host, Duration timeout, ClusterQuery.StateQuery survey)
+            throws Failure, InterruptedException {
         Countdown time = new Countdown(timeout);
         List<Outcome> broken = broken(probe(host, links));
         while (!broken.isEmpty()) {
@@ -258,7 +254,7 @@ public final class PeerConnections {
             host.pause(RETRY_INTERVAL);
             List<Outcome> again =
                     broken(probe(host, broken.stream().map(Outcome::link).toList()));
-            broken = again.isEmpty() ? again : withHealthyPeers(host, survey.now(), again);
+            broken = again.isEmpty() ? again : withHealthyPeers(host, survey.query(), again);
             if (!broken.isEmpty() && time.isOver()) {
                 throw Failure.of(
                                 Failure.Kind.FAILED,

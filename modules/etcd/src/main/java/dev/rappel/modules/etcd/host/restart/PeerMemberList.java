@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.text.Failure;
+import dev.rappel.modules.Failures;
 import dev.rappel.modules.etcd.cluster.PeerListener;
 import dev.rappel.modules.etcd.rpc.Endpoint;
 import dev.rappel.modules.etcd.rpc.ListedMember;
@@ -44,9 +45,7 @@ public final class PeerMemberList {
                 }
             }
         } catch (Failure failure) {
-            if (failure.kind() == Failure.Kind.UNREACHABLE) {
-                throw failure;
-            }
+            Failures.throwIfUnreachable(failure);
         }
         return Optional.empty();
     }

@@ -4,6 +4,7 @@ import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.PortReason;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.DurationText;
+import dev.rappel.modules.Failures;
 import dev.rappel.modules.etcd.rpc.Endpoint;
 import dev.rappel.modules.net.ChannelTimeout;
 import dev.rappel.modules.net.HostHttpClient;
@@ -54,9 +55,7 @@ final class PeerProbe {
         try {
             raw = from.connect(url.host(), url.port(), TIMEOUT);
         } catch (Failure failure) {
-            if (failure.kind() == Failure.Kind.UNREACHABLE) {
-                throw failure;
-            }
+            Failures.throwIfUnreachable(failure);
             if (failure.is(PortReason.FORWARDING_FORBIDDEN)) {
                 return new Forbidden();
             }
@@ -81,9 +80,7 @@ final class PeerProbe {
                     new HostHttpClient(from, () -> tls).send(target(url, path), HostHttpClient.Request.GET, TIMEOUT);
             return reply.status() == 200 ? Optional.of(reply.text()) : Optional.empty();
         } catch (Failure failure) {
-            if (failure.kind() == Failure.Kind.UNREACHABLE) {
-                throw failure;
-            }
+            Failures.throwIfUnreachable(failure);
             return Optional.empty();
         } catch (IOException e) {
             return Optional.empty();

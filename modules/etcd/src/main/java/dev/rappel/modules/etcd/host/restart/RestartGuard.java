@@ -8,6 +8,7 @@ import dev.rappel.engine.value.VersionNumber;
 import dev.rappel.modules.Countdown;
 import dev.rappel.modules.etcd.cluster.ClusterHealthCheck;
 import dev.rappel.modules.etcd.cluster.ClusterProblem;
+import dev.rappel.modules.etcd.cluster.ClusterQuery;
 import dev.rappel.modules.etcd.cluster.ClusterState;
 import dev.rappel.modules.etcd.leadership.LeadershipTransfer;
 import dev.rappel.modules.etcd.rpc.MemberAlarm;
@@ -32,12 +33,6 @@ public record RestartGuard(
 
     private static final Duration RETRY_INTERVAL = Duration.ofSeconds(1);
 
-    /** Queries the status of all members. */
-    @FunctionalInterface
-    public interface ClusterProbe {
-        ClusterState now() throws Failure, InterruptedException;
-    }
-
     static RestartGuard of(MemberRestartArguments args, Optional<VersionNumber> next) {
         return new RestartGuard(
                 args.quorumTimeout().orElse(DEFAULT_QUORUM_TIMEOUT),
@@ -53,10 +48,10 @@ public record RestartGuard(
         return new RestartGuard(DEFAULT_QUORUM_TIMEOUT, Optional.empty(), _ -> true);
     }
 
-    public GuardVerdict evaluate(HostAccess host, ClusterProbe probe) throws Failure, InterruptedException {
+    public GuardVerdict evaluate(HostAccess host, ClusterQuery.StateQuery probe) throws Failure, InterruptedException {
         Countdown countdown = new Countdown(quorumTimeout);
         while (true) {
-            ClusterState state = probe.now();
+            ClusterState state = probe.query();
             GuardVerdict verdict = RestartPreconditions.evaluate(state, host.name());
             if (!(verdict instanceof GuardVerdict.Denied denied)) {
                 return blocker(state, host.name()).orElse(verdict);

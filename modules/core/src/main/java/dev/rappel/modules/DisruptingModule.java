@@ -1,0 +1,12 @@
+package dev.rappel.modules;
+
+import dev.rappel.engine.module.Module;
+import java.util.Set;
+
+/** A module that may interrupt a service, whatever its arguments are. */
+public interface DisruptingModule<A extends Record, S> extends Module<A, S> {
+    @Override
+    default boolean mayDisrupt(Set<String> argumentNames) {
+        return true;
+    }
+}
