@@ -16,8 +16,6 @@ final class CelFunctions {
         List<CelFunctionBinding> all = new ArrayList<>();
         all.add(CelFunctionBinding.from("text_to_version", String.class, ValueParsers::version));
         all.add(CelFunctionBinding.from("text_to_size", String.class, ValueParsers::size));
-        all.add(CelFunctionBinding.from("string_to_duration", String.class, ValueParsers::duration));
-        all.add(CelFunctionBinding.from("duration_to_duration", Duration.class, d -> d));
         all.add(CelFunctionBinding.from("version_to_text", CelVersion.class, CelVersion::toString));
         all.add(CelFunctionBinding.from("size_to_text", CelDataSize.class, CelDataSize::toString));
         all.addAll(comparison("less", c -> c < 0));
@@ -26,8 +24,15 @@ final class CelFunctions {
         all.addAll(comparison("greater_equals", c -> c >= 0));
         all.add(CelFunctionBinding.from("equals", Object.class, Object.class, CelFunctions::same));
         all.add(CelFunctionBinding.from("not_equals", Object.class, Object.class, (a, b) -> !same(a, b)));
-        all.add(CelFunctionBinding.from("in_list", Object.class, List.class, CelFunctions::inList));
-        all.add(CelFunctionBinding.from("in_map", Object.class, Map.class, CelFunctions::inMap));
+        // With an untyped operand, the runtime selects the overload by the function's name.
+        all.addAll(CelFunctionBinding.fromOverloads(
+                "duration",
+                CelFunctionBinding.from("string_to_duration", String.class, ValueParsers::duration),
+                CelFunctionBinding.from("duration_to_duration", Duration.class, d -> d)));
+        all.addAll(CelFunctionBinding.fromOverloads(
+                "@in",
+                CelFunctionBinding.from("in_list", Object.class, List.class, CelFunctions::inList),
+                CelFunctionBinding.from("in_map", Object.class, Map.class, CelFunctions::inMap)));
         return all;
     }
 

@@ -56,6 +56,8 @@ final class ExpressionTest {
                 "anything == '3'                                 ; true",
                 "anything == null                                ; false",
                 "'3' in [anything]                               ; true",
+                "'a' in dyn(['a']) && !('b' in dyn({'a': 1}))    ; true",
+                "duration(dyn('1m')) == duration('60s')          ; true",
                 "token == 'hunter2'                              ; true",
                 "zero != 0 && 1 / zero > 0                       ; false",
             })
