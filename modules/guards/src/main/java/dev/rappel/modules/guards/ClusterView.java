@@ -12,7 +12,7 @@ import java.util.SequencedMap;
 import java.util.Set;
 
 /** A cluster's members, with the guard file's conditions applied to each. */
-record ClusterView(GuardFile file, MemberList list, List<Member> members) {
+record ClusterView(GuardDefinition file, MemberList list, List<Member> members) {
 
     /** A member and its state. */
     record Member(ListedMember listed, boolean healthy, boolean leader) {
@@ -38,7 +38,7 @@ record ClusterView(GuardFile file, MemberList list, List<Member> members) {
     }
 
     /** @throws Failure if a condition cannot be evaluated for a member that answers */
-    static ClusterView of(GuardFile file, MemberList printed) throws Failure {
+    static ClusterView of(GuardDefinition file, MemberList printed) throws Failure {
         MemberList list = printed.withAbsent();
         Value all = new Value.ListValue(list.members().stream()
                 .<Value>map(member -> new Value.MapValue(member.fields()))

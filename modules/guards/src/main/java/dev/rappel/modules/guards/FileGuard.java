@@ -17,7 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /** The service guard that one document of a guard file declares. */
-record FileGuard(GuardFile file) implements DeclaredGuard {
+record FileGuard(GuardDefinition file) implements DeclaredGuard {
 
     /** During a run, a probe may fail because another member is restarting. */
     private static final int MAX_PROBE_ATTEMPTS = 3;

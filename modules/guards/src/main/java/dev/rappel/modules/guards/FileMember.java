@@ -17,7 +17,7 @@ import java.util.Optional;
  *
  * @param found its state when it was found; {@link Sighting.Absent} for a member that only a journal names
  */
-record FileMember(GuardFile file, GuardSettings settings, String unit, Optional<String> clusterId, Sighting found)
+record FileMember(GuardDefinition file, GuardSettings settings, String unit, Optional<String> clusterId, Sighting found)
         implements ServiceMember {
 
     /** The service has no lock that Rappel knows, so the engine claims the members' hosts. */

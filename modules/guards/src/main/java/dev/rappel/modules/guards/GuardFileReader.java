@@ -40,13 +40,13 @@ final class GuardFileReader {
     }
 
     /** The result is valid only if no error was reported. */
-    static Optional<GuardFile> read(YamlNode root, DiagnosticCollector problems) {
+    static Optional<GuardDefinition> read(YamlNode root, DiagnosticCollector problems) {
         return RecordSchema.of(GuardDocument.class)
                 .decode(root, problems)
                 .flatMap(document -> new GuardFileReader(root, document, problems).read());
     }
 
-    private Optional<GuardFile> read() {
+    private Optional<GuardDefinition> read() {
         checkNames();
         checkKeys();
         checkProcess();
@@ -71,7 +71,7 @@ final class GuardFileReader {
                     .ifPresent(condition -> spare.put(rule.key().text(), condition));
         }
         return condition(node("healthy"), ofMember)
-                .map(healthy -> new GuardFile(document, members, healthy, leader, successor, spare));
+                .map(healthy -> new GuardDefinition(document, members, healthy, leader, successor, spare));
     }
 
     private void checkNames() {

@@ -29,7 +29,7 @@ record MemberQuery(ServerQuery server, String unit) {
     /** Queries the member's own state, and leaves its peers' hosts alone unless that state depends on them. */
     Sighting member(ServerProcesses processes) throws Failure, InterruptedException {
         Sighting own = server.probe(processes, unit).sighting();
-        GuardFile file = server.file();
+        GuardDefinition file = server.file();
         boolean needsPeers = Stream.concat(Stream.of(file.healthy()), file.leader().stream())
                 .anyMatch(condition -> condition.names().contains("members"));
         return record(needsPeers ? peers().complete(own) : own);

@@ -5,7 +5,6 @@ import dev.rappel.engine.module.Parallel;
 import dev.rappel.engine.text.Failure;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -23,10 +22,9 @@ record PeerQuery(ServerQuery own, String unit) {
             return sighting;
         }
         MemberList list = view.list();
-        Set<String> queried = new HashSet<>();
-        for (List<String> stage : own.settings().likelyPeers(own.host().name(), list.hostNames())) {
+        for (List<String> stage : stages(list.hostNames())) {
             if (!list.isComplete()) {
-                list = merge(list, viewsOn(stage.stream().filter(queried::add).toList()));
+                list = merge(list, viewsOn(stage));
             }
         }
         return assess(list);
@@ -38,9 +36,8 @@ record PeerQuery(ServerQuery own, String unit) {
      */
     Optional<ClusterView> borrowView() throws InterruptedException {
         List<ClusterView> views = new ArrayList<>();
-        Set<String> queried = new HashSet<>();
-        for (List<String> stage : own.settings().likelyPeers(own.host().name(), Set.of())) {
-            views.addAll(viewsOn(stage.stream().filter(queried::add).toList()));
+        for (List<String> stage : stages(Set.of())) {
+            views.addAll(viewsOn(stage));
             if (views.stream().map(ClusterView::id).distinct().count() == 1) {
                 MemberList list = merge(views.getFirst().list(), views);
                 Set<String> located =
@@ -69,6 +66,14 @@ record PeerQuery(ServerQuery own, String unit) {
                 .filter(view -> view.id().equals(cluster))
                 .map(view -> view.list().self())
                 .collect(Collectors.toSet());
+    }
+
+    /** Returns the likely peers, and last the member's own host, which may run several members. */
+    private List<List<String>> stages(Set<String> names) {
+        List<List<String>> stages =
+                new ArrayList<>(own.settings().likelyPeers(own.host().name(), names));
+        stages.add(List.of(own.host().name()));
+        return stages;
     }
 
     private static MemberList merge(MemberList list, List<ClusterView> peers) {

@@ -22,14 +22,14 @@ final class ProbeParser {
     private static final Pattern SEPARATOR = Pattern.compile("[:=\t]");
     private static final int MAX_SIZE = 9999;
 
-    private final GuardFile file;
+    private final GuardDefinition file;
     private final ProbeKeys keys;
     private final Map<String, String> fixed = new HashMap<>();
     private final List<String> addresses = new ArrayList<>();
     private final SequencedMap<String, Value> out = new LinkedHashMap<>();
     private final SequencedMap<String, SequencedMap<String, Value>> members = new LinkedHashMap<>();
 
-    private ProbeParser(GuardFile file) {
+    private ProbeParser(GuardDefinition file) {
         this.file = file;
         this.keys = file.document().keys();
     }
@@ -39,7 +39,7 @@ final class ProbeParser {
      *
      * @throws Failure if a required line is missing, or a value is not of its declared type
      */
-    static Optional<MemberList> parse(GuardFile file, String output) throws Failure {
+    static Optional<MemberList> parse(GuardDefinition file, String output) throws Failure {
         ProbeParser parser = new ProbeParser(file);
         boolean standalone = false;
         for (String line : output.lines().map(String::stripLeading).toList()) {

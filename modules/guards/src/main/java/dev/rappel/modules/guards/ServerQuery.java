@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.SequencedMap;
 
 /** Runs a guard file's scripts on one host. */
-record ServerQuery(GuardFile file, GuardSettings settings, HostAccess host) {
+record ServerQuery(GuardDefinition file, GuardSettings settings, HostAccess host) {
 
     /** The script is passed in the environment, where a search for the server's arguments does not find it. */
     static final String RUN = "bash -euc 'eval \"unset rappel_script; $rappel_script\"' \"$1\" </dev/null";

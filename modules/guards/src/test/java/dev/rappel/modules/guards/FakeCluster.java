@@ -76,7 +76,7 @@ final class FakeCluster implements GuardSettings {
 
     static DeclaredGuard read(String text) {
         DiagnosticCollector problems = new DiagnosticCollector();
-        List<DeclaredGuard> guards = new GuardFiles().read(new SourceText("ledger.yml", text), problems);
+        List<DeclaredGuard> guards = new YamlGuardFormat().read(new SourceText("ledger.yml", text), problems);
         assertThat(problems.sorted()).isEmpty();
         return guards.getFirst();
     }
@@ -120,7 +120,8 @@ final class FakeCluster implements GuardSettings {
 
     @Override
     public List<List<String>> likelyPeers(String host, Set<String> names) {
-        return List.of(List.of(host), List.copyOf(roles.keySet()));
+        return List.of(
+                roles.keySet().stream().filter(other -> !other.equals(host)).toList());
     }
 
     HostAccess host(String name) {

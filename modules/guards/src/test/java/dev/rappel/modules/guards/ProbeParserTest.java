@@ -13,7 +13,7 @@ final class ProbeParserTest {
     private static final String HEAD = "cluster: c\nself: a\n";
 
     private static ClusterView view(String file, String output) throws Failure {
-        GuardFile guard = ((FileGuard) FakeCluster.read(file)).file();
+        GuardDefinition guard = ((FileGuard) FakeCluster.read(file)).file();
         return ClusterView.of(guard, ProbeParser.parse(guard, output).orElseThrow());
     }
 

@@ -14,7 +14,7 @@ import java.util.SequencedMap;
  *
  * @param spare the conditions by their sentences, in the order of the file
  */
-record GuardFile(
+record GuardDefinition(
         GuardDocument document,
         Optional<Expression> members,
         Expression healthy,

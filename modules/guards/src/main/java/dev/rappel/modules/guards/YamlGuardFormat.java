@@ -24,7 +24,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /** Reads guard files, and provides the bundled ones. */
-public final class GuardFiles implements GuardFileFormat {
+public final class YamlGuardFormat implements GuardFileFormat {
 
     /** Holds the bundled files, which most commands never need. */
     private static final class Bundled {
@@ -53,7 +53,7 @@ public final class GuardFiles implements GuardFileFormat {
         }
 
         private static String resource(String name) {
-            return ScriptFactory.text(GuardFiles.class, "bundled/" + name);
+            return ScriptFactory.text(YamlGuardFormat.class, "bundled/" + name);
         }
     }
 

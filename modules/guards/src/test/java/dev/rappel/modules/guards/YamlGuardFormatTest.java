@@ -13,11 +13,11 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-final class GuardFilesTest {
+final class YamlGuardFormatTest {
 
     private static List<Diagnostic> problems(String text) {
         DiagnosticCollector problems = new DiagnosticCollector();
-        assertThat(new GuardFiles().read(new SourceText("ledger.yml", text), problems))
+        assertThat(new YamlGuardFormat().read(new SourceText("ledger.yml", text), problems))
                 .isEmpty();
         return problems.sorted();
     }
@@ -57,14 +57,14 @@ final class GuardFilesTest {
     @Test
     void each_document_is_a_guard() {
         String text = FakeCluster.FILE + "---\n" + FakeCluster.FILE.replace("service: ledger", "service: witness");
-        assertThat(new GuardFiles().read(new SourceText("ledger.yml", text), new DiagnosticCollector()))
+        assertThat(new YamlGuardFormat().read(new SourceText("ledger.yml", text), new DiagnosticCollector()))
                 .extracting(DeclaredGuard::service)
                 .containsExactly("ledger", "witness");
     }
 
     @Test
     void the_bundled_files_are_valid() {
-        GuardFiles files = new GuardFiles();
+        YamlGuardFormat files = new YamlGuardFormat();
         for (String name : files.bundledNames()) {
             DiagnosticCollector problems = new DiagnosticCollector();
             List<DeclaredGuard> guards = files.read(files.bundled(name).orElseThrow(), problems);
