@@ -257,6 +257,9 @@ public sealed interface Event {
      */
     record ChangeFailed(Instant at, long entry, boolean lost) implements Bookkeeping {}
 
+    /** A service has or may have overwritten a change before loading it, so a resumed run repeats it. */
+    record ChangeOverwritten(Instant at, long entry) implements Bookkeeping {}
+
     /** A guard has seen an interrupted member serve again. */
     record MemberReturned(Instant at, TaskPlace place, Interruption.Member member) implements Bookkeeping {}
 

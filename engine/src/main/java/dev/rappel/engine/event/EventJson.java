@@ -144,6 +144,7 @@ public final class EventJson {
                         .mark("rescuable", journal && e.rescuable());
             case Event.ChangeFailed e ->
                 to.event("change_failed", e).number("entry", e.entry()).mark("lost", e.lost());
+            case Event.ChangeOverwritten e -> to.event("change_overwritten", e).number("entry", e.entry());
             case Event.MemberReturned e ->
                 to.event("member_returned", e).place(e.place()).object("member", e.member(), LedgerJson::write);
             case Event.BatchFailed e ->
@@ -293,6 +294,7 @@ public final class EventJson {
                         at, e.place(), e.enumValue("end", TaskEnd.class), e.text("note"), e.seconds("took"));
             case "task_failed" -> new Event.TaskFailed(at, e.place(), e.failure("failure"), e.bool("rescuable"));
             case "change_failed" -> new Event.ChangeFailed(at, e.number("entry"), e.bool("lost"));
+            case "change_overwritten" -> new Event.ChangeOverwritten(at, e.number("entry"));
             case "member_returned" -> new Event.MemberReturned(at, e.place(), LedgerJson.member(e.object("member")));
             case "batch_failed" -> new Event.BatchFailed(at, LedgerJson.failure(e), e.bool("rolls_back"));
             case "undo_progressed" ->

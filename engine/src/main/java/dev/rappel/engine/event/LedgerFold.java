@@ -109,6 +109,7 @@ public final class LedgerFold {
             case Event.ChangeFailed failed ->
                 entries.update(
                         failed.entry(), entry -> failed.lost() ? entry.with(Mark.LOST) : entry.with(State.FAILED));
+            case Event.ChangeOverwritten lost -> entries.update(lost.entry(), entry -> entry.with(Mark.OUTDATED));
             case Event.ResultKnown known -> record(known);
             case Event.TaskFailed failed -> fail(failed);
             case Event.TaskEnded ended -> end(ended);

@@ -60,6 +60,14 @@ public interface ServiceGuard {
     }
 
     /**
+     * Whether a member may return true from {@link ServiceMember#handoverRewritesConfig}. Only then does a plan look for
+     * the members that must hand over before their host is changed.
+     */
+    default boolean mayRewriteConfig() {
+        return false;
+    }
+
+    /**
      * Refuses a disruption that would destroy a member's data. Unlike the quorum check, this also applies in a play that
      * allows an outage.
      *

@@ -40,6 +40,7 @@ public interface ServiceMember {
     /**
      * Whether a handover makes the members rewrite their configuration files, which would revert an edit that waits for
      * its restart. The leader's host then waits before its first change until the other members are done, and hands over.
+     * Requires {@link ServiceGuard#mayRewriteConfig}.
      */
     default boolean handoverRewritesConfig() {
         return false;

@@ -21,6 +21,7 @@ import java.util.stream.Stream;
  * @param allowsOutage whether the play has {@code allow_outage}, which turns service guards off
  * @param clusters the clusters whose members the play interrupts
  * @param turns the clusters on whose members its commands take turns
+ * @param rewritingMembers the members that hand over before their host is changed, if they lead
  * @param warnings what the operator must know before approving, apart from the warnings of the clusters
  */
 public record PlayPlan(
@@ -33,12 +34,14 @@ public record PlayPlan(
         boolean allowsOutage,
         List<GuardedCluster> clusters,
         List<CommandTurns> turns,
+        List<RewritingMember> rewritingMembers,
         List<String> warnings) {
     public PlayPlan {
         hosts = List.copyOf(hosts);
         tasks = List.copyOf(tasks);
         clusters = List.copyOf(clusters);
         turns = List.copyOf(turns);
+        rewritingMembers = List.copyOf(rewritingMembers);
         warnings = List.copyOf(warnings);
     }
 
@@ -52,7 +55,7 @@ public record PlayPlan(
             List<TaskPlan> tasks,
             boolean allowsOutage,
             List<GuardedCluster> clusters) {
-        this(number, title, policy, rolls, hosts, tasks, allowsOutage, clusters, List.of(), List.of());
+        this(number, title, policy, rolls, hosts, tasks, allowsOutage, clusters, List.of(), List.of(), List.of());
     }
 
     /** Creates a plan for a play that does not interrupt any cluster member. */
@@ -61,7 +64,13 @@ public record PlayPlan(
     }
 
     public PlayPlan withTasks(List<TaskPlan> others) {
-        return new PlayPlan(number, title, policy, rolls, hosts, others, allowsOutage, clusters, turns, warnings);
+        return new PlayPlan(
+                number, title, policy, rolls, hosts, others, allowsOutage, clusters, turns, rewritingMembers, warnings);
+    }
+
+    public PlayPlan withRewritingMembers(List<RewritingMember> members) {
+        return new PlayPlan(
+                number, title, policy, rolls, hosts, tasks, allowsOutage, clusters, turns, members, warnings);
     }
 
     public PlayPlan withAddedWarnings(List<String> additional) {
@@ -75,6 +84,7 @@ public record PlayPlan(
                 allowsOutage,
                 clusters,
                 turns,
+                rewritingMembers,
                 Stream.concat(warnings.stream(), additional.stream()).toList());
     }
 
@@ -122,6 +132,31 @@ public record PlayPlan(
     /** Returns the hosts whose members are down, and on which commands must run first. */
     public Set<String> repairedFirst() {
         return turns.stream().flatMap(cluster -> cluster.down().stream()).collect(Collectors.toSet());
+    }
+
+    public List<RewritingMember> rewritingMembersOn(String host) {
+        return rewritingMembers.stream()
+                .filter(member -> member.host().equals(host))
+                .toList();
+    }
+
+    /** Returns the {@link #rewritingMembers} of a member's cluster, including itself. */
+    public List<RewritingMember> rewritingPeers(RewritingMember member) {
+        return rewritingMembers.stream()
+                .filter(other -> other.member().mayShareClusterWith(member.member()))
+                .toList();
+    }
+
+    /** Whether a task may be there to apply the change of an earlier one: it follows that one, or none in particular. */
+    public boolean mayRunBecauseOf(int task, int earlier) {
+        return task >= earlier && (tasks.get(task).follows().isEmpty() || follows(task, earlier));
+    }
+
+    private boolean follows(int task, int earlier) {
+        return task == earlier
+                || (task > earlier
+                        && tasks.get(task).follows().stream()
+                                .anyMatch(followed -> followed.play() == number && follows(followed.task(), earlier)));
     }
 
     /** Whether the play allows or plans an outage. Replacing a service, as a restore does, requires one. */

@@ -6,6 +6,7 @@ import dev.rappel.engine.plan.GuardedCluster;
 import dev.rappel.engine.plan.Plan;
 import dev.rappel.engine.plan.PlannedOutcome;
 import dev.rappel.engine.plan.PlayPlan;
+import dev.rappel.engine.plan.RewritingMember;
 import dev.rappel.engine.plan.TaskPlan;
 import dev.rappel.engine.text.QuantityText;
 import dev.rappel.engine.text.TerminalCapabilities.TextStyle;
@@ -181,6 +182,9 @@ public final class PlanText {
                                     ": allow_outage turns the service guards off; clusters may lose their quorum")));
         }
         play.clusters().forEach(cluster -> cluster(cluster, lines));
+        play.rewritingMembers().stream()
+                .filter(RewritingMember::leads)
+                .forEach(leader -> lines.addAll(style.wrap(0, "  ", style.line(earlyHandover(play, leader)))));
         play.turns().forEach(turns -> lines.addAll(style.wrap(0, "  ", style.line(turns(play, turns)))));
         lines.addAll(warnings(play.warnings()));
         return lines;
@@ -206,6 +210,17 @@ public final class PlanText {
         lines.addAll(style.wrap(
                 0, "  ", style.line("guard for " + name + ": " + order + String.join(", ", cluster.hosts()) + leader)));
         lines.addAll(warnings(cluster.warnings()));
+    }
+
+    private static String earlyHandover(PlayPlan play, RewritingMember leader) {
+        // In a roll, the order of the batches decides who is done by then.
+        boolean waits = !play.rolls() && play.rewritingPeers(leader).size() > 1;
+        return "%s rewrites its configuration in a handover, so %s %s before %s"
+                .formatted(
+                        leader.member().service(),
+                        leader.host(),
+                        waits ? "waits for the other members and hands over" : "hands over",
+                        leader.certain() ? "its first change" : "a change that needs a restart");
     }
 
     private static String turns(PlayPlan play, CommandTurns turns) {

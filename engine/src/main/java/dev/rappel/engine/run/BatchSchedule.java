@@ -40,6 +40,9 @@ import java.util.stream.IntStream;
  * of its followers is queued. A host that leaves a member down continues with the following tasks, ahead of the other
  * hosts, until the member is back. Commands that declare no interruption stay in lockstep: see {@code CommandTurn}.
  *
+ * <p>A leader whose handover rewrites configuration files is held back before its first change instead. Once the others
+ * have passed their last interruption, it hands over and catches up with them.
+ *
  * <p>In a resumed run, hosts that had run ahead do so again, so that every host is where it was at the kill before
  * anything new happens. Other hosts that will start a stopped member advance to that task before the first wave.
  */
@@ -89,23 +92,65 @@ final class BatchSchedule {
     }
 
     Optional<Failures> run() throws InterruptedException {
+        if (hosts.size() == 1) {
+            interruptions.release(hosts);
+        }
         for (int task = 0; task < play.tasks().size(); task++) {
-            int number = task;
-            List<String> due =
-                    hosts.stream().filter(host -> flow(host).next() == number).toList();
-            interruptions.admit(List.of());
-            Optional<Failures> failures = due.size() == 1 ? runWave(due, task) : runInLockstep(due, task);
-            if (failures.isEmpty() && !deferred.isEmpty()) {
-                failures = startStoppedMembers();
-            }
-            while (failures.isEmpty() && !deferred.isEmpty()) {
-                failures = runWave(nextWave(), task);
+            Optional<Failures> failures = advance(hosts, task);
+            while (failures.isEmpty() && !heldBack().isEmpty() && !hasInterruptionAfter(task)) {
+                failures = catchUp(nextWave(heldBack()), task);
             }
             if (failures.isPresent()) {
                 return failures;
             }
         }
         return Optional.empty();
+    }
+
+    /** Runs a task on those of the hosts that have reached it: together, and then in waves where it interrupts a member. */
+    private Optional<Failures> advance(List<String> group, int task) throws InterruptedException {
+        List<String> due = at(task, group);
+        interruptions.admit(List.of());
+        Optional<Failures> failures = due.size() == 1 ? runWave(due, task) : runInLockstep(due, task);
+        if (failures.isEmpty() && !queuedAt(task).isEmpty()) {
+            failures = startStoppedMembers();
+        }
+        while (failures.isEmpty() && !queuedAt(task).isEmpty()) {
+            failures = runWave(nextWave(queuedAt(task)), task);
+        }
+        return failures;
+    }
+
+    private List<String> at(int task, List<String> group) {
+        return group.stream()
+                .filter(host -> flow(host).next() == task && !interruptions.isHeldBack(host))
+                .toList();
+    }
+
+    private List<String> queuedAt(int task) {
+        return at(task, hosts).stream().filter(deferred::containsKey).toList();
+    }
+
+    private List<String> heldBack() {
+        return hosts.stream().filter(interruptions::isHeldBack).toList();
+    }
+
+    /** Whether a host that is not held back may have an edit that waits for a later restart. */
+    private boolean hasInterruptionAfter(int task) {
+        return guards.plan().rewritingMembers().stream()
+                .anyMatch(member -> flows.containsKey(member.host())
+                        && !interruptions.isHeldBack(member.host())
+                        && member.tasks().getLast() > task);
+    }
+
+    /** Releases the hosts of leaders, and runs their tasks up to and including the given one. */
+    private Optional<Failures> catchUp(List<String> leaders, int lastTask) throws InterruptedException {
+        Optional<Failures> failures = startStoppedMembers();
+        interruptions.release(leaders);
+        for (int task = 0; task <= lastTask && failures.isEmpty(); task++) {
+            failures = advance(leaders, task);
+        }
+        return failures;
     }
 
     /** Whether a host has finished every task of the play. */
@@ -173,8 +218,7 @@ final class BatchSchedule {
         return Optional.empty();
     }
 
-    private List<String> nextWave() throws InterruptedException {
-        List<String> waiting = hosts.stream().filter(deferred::containsKey).toList();
+    private List<String> nextWave(List<String> waiting) throws InterruptedException {
         boolean keepsOrder = waiting.size() == 1 || play.strategy().keepsOrder();
         Leaders leaders = guards.leaders(keepsOrder ? List.of() : waiting, interruptions::requestedBy);
         List<String> followersFirst =

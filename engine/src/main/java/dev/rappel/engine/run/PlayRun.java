@@ -15,6 +15,7 @@ import dev.rappel.engine.run.control.TimeSource;
 import dev.rappel.engine.run.guard.PlannedInterruptions;
 import dev.rappel.engine.run.guard.PlayGuards;
 import dev.rappel.engine.run.guard.RunGuards;
+import dev.rappel.engine.run.guard.UnloadedEdits;
 import dev.rappel.engine.run.rollback.HostFailure;
 import dev.rappel.engine.run.state.RunLog;
 import dev.rappel.engine.run.state.TaskInputs;
@@ -113,7 +114,19 @@ final class PlayRun {
         if (wrong.isEmpty() && results.stream().anyMatch(PartitionResult::stopped)) {
             throw new InterruptedException();
         }
-        return wrong.isEmpty() ? ended(play.hosts()) : wrong;
+        wrong = wrong.isEmpty() ? ended(play.hosts()) : wrong;
+        return wrong.isEmpty() ? findRevertedEdits() : wrong;
+    }
+
+    private List<HostFailure> findRevertedEdits() throws InterruptedException {
+        UnloadedEdits edits = new UnloadedEdits(log, runGuards, runGuards.of(plan.number()));
+        List<HostFailure> failures = new ArrayList<>();
+        for (String host : play.hosts()) {
+            edits.afterPlay(host)
+                    .ifPresent(failure ->
+                            failures.add(new HostFailure(host, log.secrets().mask(failure), Optional.empty(), false)));
+        }
+        return failures;
     }
 
     private void recordBaselines() throws InterruptedException {

@@ -61,6 +61,7 @@ final class Trial {
     Ledger resumed = Ledger.EMPTY;
 
     boolean rollsBack = true;
+    int forks = 4;
     Modules modules = KeepModule.ALL;
     String inventoryText = INVENTORY;
 
@@ -144,7 +145,7 @@ final class Trial {
         plans.add(plan);
         hosts.forgetCounters();
         afterPlan.run();
-        RunSettings settings = new RunSettings("r1", "a test", 4, time, ask, secrets, RECONNECT, rollsBack);
+        RunSettings settings = new RunSettings("r1", "a test", forks, time, ask, secrets, RECONNECT, rollsBack);
         try (Journal kept = Journal.create(journal, secrets)) {
             closesJournal = kept::close;
             PlanRunner runs = session.runner(kept, listener, settings);

@@ -156,6 +156,10 @@ public final class DisruptionPlanner {
         private final Map<String, Integer> firstInterruption = new ConcurrentHashMap<>();
 
         private final Map<String, Handover> handovers = new ConcurrentHashMap<>();
+
+        /** The leaders' hosts that wait for the rest of their batch before their first change. */
+        private final Set<String> heldBack = ConcurrentHashMap.newKeySet();
+
         private final Map<Place, PlannedOutcome> blocked = new HashMap<>();
 
         /** The run waits for a member that a killed run was restarting, and rolls its host back if it stays down. */
@@ -210,7 +214,8 @@ public final class DisruptionPlanner {
                 boolean serial = play.strategy().isSerial(partition.size());
                 for (List<String> batch : play.strategy().batches(partition)) {
                     for (String host : batch.stream()
-                            .sorted(Comparator.comparingInt((String host) -> firstInterruption.getOrDefault(host, -1))
+                            .sorted(Comparator.<String, Boolean>comparing(heldBack::contains)
+                                    .thenComparingInt(host -> firstInterruption.getOrDefault(host, -1))
                                     .thenComparing(byRole))
                             .toList()) {
                         simulate(host, serial);
@@ -229,6 +234,7 @@ public final class DisruptionPlanner {
                             .map(entry -> entry.getValue().toPlan(entry.getKey()))
                             .toList(),
                     plan.turns(),
+                    plan.rewritingMembers(),
                     plan.warnings());
         }
 
@@ -250,6 +256,9 @@ public final class DisruptionPlanner {
                         firstInterruption.putIfAbsent(host, call.task());
                     }
                     for (AffectedMember leader : finding.leaders()) {
+                        if (leader.member().handoverRewritesConfig()) {
+                            heldBack.add(host);
+                        }
                         handovers.merge(
                                 host, leader.member().handover(), BinaryOperator.maxBy(Comparator.naturalOrder()));
                     }
@@ -443,7 +452,10 @@ public final class DisruptionPlanner {
         void handsOver(AffectedMember member, int task, boolean serial) {
             handover = Optional.of(member.member().handover());
             handoverTasks.add(task);
-            if (!serial && handoverTasks.size() > 1 && handover.get() == Handover.SWITCHOVER) {
+            if (!serial
+                    && !member.member().handoverRewritesConfig()
+                    && handoverTasks.size() > 1
+                    && handover.get() == Handover.SWITCHOVER) {
                 warnings.add("each task that interrupts " + member.service()
                         + " may cause its own switchover; with `serial: 1` on the play there is only one");
             }

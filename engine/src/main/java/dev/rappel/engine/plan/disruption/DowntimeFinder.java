@@ -87,7 +87,7 @@ record DowntimeFinder(PlayPlan plan, MemberFinder finder, DisruptionPlanner.Acce
                         instanceof PlannedOutcome.Blocked;
     }
 
-    private List<AffectedMember> members(PlannedStep step, Act act) throws Failure, InterruptedException {
+    List<AffectedMember> members(PlannedStep step, Act act) throws Failure, InterruptedException {
         Task task = step.evaluation().task();
         RunAs privileges = step.call()
                 .map(CallResolution.Ready::privileges)
@@ -98,7 +98,8 @@ record DowntimeFinder(PlayPlan plan, MemberFinder finder, DisruptionPlanner.Acce
         return finder.affectedBy(act, access.to(step.on(), privileges), privileges, settings);
     }
 
-    private PlannedStep withTentativeActs(PlannedStep planned, List<Act> earlier) throws Failure, InterruptedException {
+    /** Returns a step that is known later with the acts that it would have if it ran and controls a unit. */
+    PlannedStep withTentativeActs(PlannedStep planned, List<Act> earlier) throws Failure, InterruptedException {
         Task task = planned.evaluation().task();
         Module<?, ?> module = finder.calls().modules().module(task.module());
         if (!(module instanceof UnitController<?, ?>) || !module.mayDisrupt(task.argumentSources())) {

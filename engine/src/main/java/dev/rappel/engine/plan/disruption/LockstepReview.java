@@ -23,7 +23,7 @@ import java.util.stream.Stream;
 /**
  * Reviews what a play takes down on several hosts at once if it runs as written. Where no guard knows the service, that
  * happens, and {@link UnguardedInterruptions} warns. Where one does, it does not happen, and {@link RolledOutageCheck}
- * decides whether the play still makes sense.
+ * decides whether the play still makes sense. {@link HandoverPlanner} finds the leaders that must leave the lockstep.
  */
 public final class LockstepReview {
     private final Parallel parallel;
@@ -78,7 +78,17 @@ public final class LockstepReview {
             }
         }
         steps.forEach(this::carryOver);
-        return withBlocks(plan, rolled.blocks())
+        List<HandoverPlanner.Result> handovers =
+                parallel.map(List.copyOf(byTarget.values()), new HandoverPlanner(plan, finder, access)::plan);
+        return withBlocks(
+                        plan,
+                        Stream.concat(
+                                        handovers.stream().flatMap(host -> host.blocks().stream()),
+                                        rolled.blocks().stream())
+                                .toList())
+                .withRewritingMembers(handovers.stream()
+                        .flatMap(host -> host.members().stream())
+                        .toList())
                 .withAddedWarnings(Stream.concat(rolled.warnings().stream(), unguarded.warning().stream())
                         .toList());
     }

@@ -203,6 +203,7 @@ public final class Planner {
                 play.allowOutage(),
                 List.of(),
                 commandTurns.turns(),
+                List.of(),
                 commandTurns.warnings());
         PlayPlan guarded = disruptions.guard(
                 plan, finder, partitions, paths, disruptingCalls, access, partition -> tiers(play, partition));

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.rappel.engine.inventory.config.AnsibleConfig;
+import dev.rappel.engine.ledger.Interruption;
 import dev.rappel.engine.module.Handover;
 import dev.rappel.engine.module.ServiceIdentity;
 import dev.rappel.engine.plan.AccessSettings;
@@ -18,6 +19,7 @@ import dev.rappel.engine.plan.Plan;
 import dev.rappel.engine.plan.PlanRequest;
 import dev.rappel.engine.plan.PlannedOutcome;
 import dev.rappel.engine.plan.PlayPlan;
+import dev.rappel.engine.plan.RewritingMember;
 import dev.rappel.engine.plan.TaskPlan;
 import dev.rappel.engine.plan.ValueJson;
 import dev.rappel.engine.plan.allowance.Allowance;
@@ -140,10 +142,21 @@ public final class PlanJson {
         }
         play.clusters().forEach(cluster -> node.withArrayProperty("clusters").add(cluster(cluster)));
         play.turns().forEach(turns -> node.withArrayProperty("command_turns").add(turns(turns)));
+        play.rewritingMembers()
+                .forEach(member -> node.withArrayProperty("rewriting_members").add(rewritingMember(member)));
         if (!play.warnings().isEmpty()) {
             list(node, "warnings", play.warnings());
         }
         return node;
+    }
+
+    private static ObjectNode rewritingMember(RewritingMember planned) {
+        Interruption.Member member = planned.member();
+        ObjectNode node = JSON.objectNode().put("service", member.service());
+        member.clusterId().ifPresent(id -> node.put("id", id));
+        node.put("host", member.host()).put("unit", member.unit());
+        planned.tasks().forEach(node.putArray("tasks")::add);
+        return node.put("certain", planned.certain()).put("leads", planned.leads());
     }
 
     private ObjectNode turns(CommandTurns turns) {
@@ -325,7 +338,17 @@ public final class PlanJson {
                 node.path("allow_outage").asBoolean(),
                 each(node.path("clusters"), PlanJson::readCluster),
                 each(node.path("command_turns"), PlanJson::readTurns),
+                each(node.path("rewriting_members"), PlanJson::readRewritingMember),
                 strings(node.path("warnings")));
+    }
+
+    private static RewritingMember readRewritingMember(JsonNode node) {
+        return new RewritingMember(
+                new Interruption.Member(
+                        text(node, "service"), text(node, "host"), text(node, "unit"), optionalText(node, "id")),
+                each(node.path("tasks"), JsonNode::asInt),
+                node.path("certain").asBoolean(),
+                node.path("leads").asBoolean());
     }
 
     private static CommandTurns readTurns(JsonNode node) {

@@ -52,6 +52,7 @@ public record ApprovalCheck(
                         .unapproved(needed, evidence.collect(needed, baseline::precedes)))
                 .orElse(List.of());
         return Stream.concat(unexplained.stream(), unobserved.stream())
+                .filter(act -> !approvals.editsRewrittenFile(ready.on(), act))
                 .distinct()
                 .toList();
     }

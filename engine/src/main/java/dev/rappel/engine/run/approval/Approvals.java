@@ -3,6 +3,7 @@ package dev.rappel.engine.run.approval;
 import dev.rappel.engine.event.Event;
 import dev.rappel.engine.inventory.Host;
 import dev.rappel.engine.ledger.Place;
+import dev.rappel.engine.module.Act;
 import dev.rappel.engine.plan.PlayPlan;
 import dev.rappel.engine.plan.order.HostPartitions;
 import dev.rappel.engine.playbook.model.Play;
@@ -14,6 +15,7 @@ import dev.rappel.engine.run.state.TaskInputs;
 import dev.rappel.engine.text.Failure;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /** What a run has seen on each host, apart from its own changes, that bears on approval. Thread-safe. */
@@ -27,8 +29,11 @@ public final class Approvals {
 
     private record PlayOnHost(int play, String host) {}
 
+    private record FileOnHost(String path, String host) {}
+
     private final Map<PlayOnHost, Baseline> baselines = new ConcurrentHashMap<>();
     private final Map<String, FailedTask> failures = new ConcurrentHashMap<>();
+    private final Set<FileOnHost> rewritten = ConcurrentHashMap.newKeySet();
     private final RunLog log;
     private final RunControl control;
     private final TaskInputs inputs;
@@ -54,6 +59,20 @@ public final class Approvals {
 
     void recordBaseline(int play, String host, Baseline baseline) {
         baselines.put(new PlayOnHost(play, host), baseline);
+    }
+
+    void recordRewritten(String host, String path) {
+        rewritten.add(new FileOnHost(path, host));
+    }
+
+    /** Whether the act edits a file that a handover of this run has rewritten, so that no plan could show its content. */
+    boolean editsRewrittenFile(String host, Act act) {
+        return isEdit(act) && rewritten.contains(new FileOnHost(act.subject(), host));
+    }
+
+    /** Whether the act changes the content or the attributes of something that exists. */
+    static boolean isEdit(Act act) {
+        return act.kind() == Act.Kind.CHANGE && !act.disrupts() && !act.startsService();
     }
 
     Optional<FailedTask> lastFailure(String host) {

@@ -9,6 +9,7 @@ import dev.rappel.engine.plan.Plan;
 import dev.rappel.engine.plan.PlannedOutcome;
 import dev.rappel.engine.plan.PlayPlan;
 import dev.rappel.engine.plan.TaskPlan;
+import dev.rappel.engine.plan.allowance.ActSignature;
 import dev.rappel.engine.plan.allowance.Operation;
 import dev.rappel.engine.plan.observe.IdentityProbe;
 import dev.rappel.engine.plan.order.HostPartitions;
@@ -86,6 +87,32 @@ public record HostPrecheck(
         }
     }
 
+    /** The acts that a host's remaining tasks need. */
+    public record Snapshot(List<Act> acts) {}
+
+    /**
+     * Verifies the remaining tasks before a handover rewrites the host's files, which would hide an external edit.
+     *
+     * @throws Failure if one of them needs an act that was not approved
+     */
+    public Snapshot beforeHandover(Event.TaskPlace place) throws Failure, InterruptedException {
+        List<TaskLookahead.Observed> calls = lookahead().observeAll(place);
+        requireApproved(calls.stream()
+                .filter(call -> !call.ready().resumption().isRecallable())
+                .toList());
+        return new Snapshot(calls.stream().flatMap(call -> call.acts().stream()).toList());
+    }
+
+    /** Lets the tasks of the cluster's hosts change the files that the handover is seen to have rewritten on this one. */
+    public void afterHandover(Event.TaskPlace place, Snapshot before, List<String> members)
+            throws InterruptedException {
+        List<ActSignature> known = before.acts().stream().map(ActSignature::of).toList();
+        lookahead().observeAll(place).stream()
+                .flatMap(call -> call.acts().stream())
+                .filter(act -> Approvals.isEdit(act) && !known.contains(ActSignature.of(act)))
+                .forEach(act -> members.forEach(member -> approvals.recordRewritten(member, act.subject())));
+    }
+
     private TaskLookahead lookahead() {
         return new TaskLookahead(control, inputs, runHosts, approvals, play, plan, partitions, host);
     }
@@ -148,7 +175,11 @@ public record HostPrecheck(
                 .orElse(Integer.MAX_VALUE);
         IntPredicate selected =
                 task -> task > firstUnpredictable || (waited && task > place.task() && plansOverwrite(task));
-        for (TaskLookahead.Observed call : lookahead().observe(place, selected)) {
+        requireApproved(lookahead().observe(place, selected));
+    }
+
+    private void requireApproved(List<TaskLookahead.Observed> calls) throws Failure {
+        for (TaskLookahead.Observed call : calls) {
             ApprovalCheck approval =
                     new ApprovalCheck(log, approvals, plan, call.task(), call.iteration(), host.name(), call.ready());
             // In lockstep, other acts may depend on what the other hosts do before that task.

@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.IntPredicate;
+import java.util.function.Predicate;
 
 /** Observes which acts the remaining tasks of a play would need on a host, without running them. */
 record TaskLookahead(
@@ -48,6 +49,17 @@ record TaskLookahead(
      * delegated, depend on pending results, were not predicted by the plan, or cannot be observed yet.
      */
     List<Observed> observe(Event.TaskPlace from, IntPredicate selected) throws InterruptedException {
+        return observe(from, selected, ready -> !ready.resumption().isRecallable());
+    }
+
+    /** Observes all tasks from {@code from} on, including those that the run being resumed has finished. */
+    List<Observed> observeAll(Event.TaskPlace from) throws InterruptedException {
+        return observe(from, _ -> true, _ -> true);
+    }
+
+    private List<Observed> observe(
+            Event.TaskPlace from, IntPredicate selected, Predicate<CallResolution.Ready<?, ?>> wanted)
+            throws InterruptedException {
         List<Observed> observed = new ArrayList<>();
         List<Act> earlier = new ArrayList<>();
         Set<String> pending = new HashSet<>();
@@ -59,8 +71,12 @@ record TaskLookahead(
                 List<CallResolver.Iteration> iterations =
                         selected.test(number) ? inputs.calls().iterations(play, task, host, names) : List.of();
                 for (int i = number == from.task() ? from.iteration() : 0; i < outcomes.size(); i++) {
-                    Optional<Observed> call = i < iterations.size() && isPredicted(outcomes.get(i))
-                            ? observe(from, number, i, iterations.get(i).prepare(names), earlier)
+                    Optional<Observed> call = i < iterations.size()
+                                    && isPredicted(outcomes.get(i))
+                                    && iterations.get(i).prepare(names) instanceof CallResolution.Ready<?, ?> ready
+                                    && ready.mayChangeHost()
+                                    && wanted.test(ready)
+                            ? observe(from, number, i, ready, earlier)
                             : Optional.empty();
                     call.ifPresent(observed::add);
                     earlier.addAll(call.isPresent() ? call.get().acts() : expected(number, i, outcomes.get(i)));
@@ -73,16 +89,12 @@ record TaskLookahead(
     }
 
     private Optional<Observed> observe(
-            Event.TaskPlace place, int task, int iteration, CallResolution resolution, List<Act> earlier)
+            Event.TaskPlace place, int task, int iteration, CallResolution.Ready<?, ?> ready, List<Act> earlier)
             throws InterruptedException {
-        if (resolution instanceof CallResolution.Ready<?, ?> ready
-                && ready.mayChangeHost()
-                && !ready.resumption().isRecallable()) {
-            return control.stop()
-                    .interruptibly(() -> needed(place, ready, earlier))
-                    .map(acts -> new Observed(task, iteration, ready, acts));
-        }
-        return Optional.empty();
+
+        return control.stop()
+                .interruptibly(() -> needed(place, ready, earlier))
+                .map(acts -> new Observed(task, iteration, ready, acts));
     }
 
     private static boolean isPredicted(PlannedOutcome outcome) {

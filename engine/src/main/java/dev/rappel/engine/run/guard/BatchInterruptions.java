@@ -16,6 +16,8 @@ public final class BatchInterruptions {
 
     private final Map<String, List<AffectedMember>> waiting = new HashMap<>();
     private final Set<String> admitted = new HashSet<>();
+    private final Set<String> heldBack = new HashSet<>();
+    private final Set<String> released = new HashSet<>();
     private final TurnOrder turns;
 
     public BatchInterruptions(List<CommandTurns> clusters) {
@@ -44,5 +46,25 @@ public final class BatchInterruptions {
     public synchronized void admit(List<String> hosts) {
         admitted.clear();
         admitted.addAll(hosts);
+    }
+
+    /** Keeps the host of these leaders behind the other hosts until it is released. */
+    public synchronized void holdBack(String host, List<AffectedMember> leaders) {
+        heldBack.add(host);
+        waiting.put(host, List.copyOf(leaders));
+    }
+
+    public synchronized boolean isHeldBack(String host) {
+        return heldBack.contains(host);
+    }
+
+    /** Lets these hosts hand over and continue. They are never held back again. */
+    public synchronized void release(List<String> hosts) {
+        hosts.forEach(heldBack::remove);
+        released.addAll(hosts);
+    }
+
+    public synchronized boolean isReleased(String host) {
+        return released.contains(host);
     }
 }

@@ -91,12 +91,36 @@ public final class GuardCheck implements AutoCloseable {
     }
 
     /**
+     * Checks the guards as for an interruption of a leader, which makes it hand over, but interrupts nothing.
+     *
+     * @return the refusal; empty if the member could be interrupted now
+     */
+    public Optional<AttemptResult> handOver(AffectedMember leader, Guard guard) throws Failure, InterruptedException {
+        Act act = PlayGuards.restartOf(leader.member().unit());
+        membersByAct.put(act, List.of(leader));
+        reserve(act);
+        return record(act, verdict(0, act, guard, _ -> {}));
+    }
+
+    /**
      * Returns the refusal, or empty if the act may be performed.
      *
      * @param number the zero-based index of the act in its change
      */
     public Optional<AttemptResult> check(int number, Act act, Guard guard, Remedy remedy)
             throws Failure, InterruptedException {
+        GuardVerdict verdict = verdict(number, act, guard, remedy);
+        for (AffectedMember member : membersOf(act)) {
+            if (verdict instanceof GuardVerdict.Allowed && member.member().handoverRewritesConfig()) {
+                Optional<GuardVerdict.Denied> reverted =
+                        services.unloadedEdits().beforeInterruption(place, member);
+                verdict = reverted.isPresent() ? reverted.get() : verdict;
+            }
+        }
+        return record(act, verdict);
+    }
+
+    private GuardVerdict verdict(int number, Act act, Guard guard, Remedy remedy) throws Failure, InterruptedException {
         if (partitionLock.isEmpty()) {
             releaseClusters(); // the partition is always locked first
             control.stop().interruptibly(this::lockPartition);
@@ -108,6 +132,10 @@ public final class GuardCheck implements AutoCloseable {
             }
             verdict = checkServices(number, membersOf(act), allowed);
         }
+        return verdict;
+    }
+
+    private Optional<AttemptResult> record(Act act, GuardVerdict verdict) {
         log.emit(new Event.GuardAsked(log.now(), place, act, verdict));
         return switch (verdict) {
             case GuardVerdict.Allowed _ -> Optional.empty();
@@ -138,13 +166,20 @@ public final class GuardCheck implements AutoCloseable {
                     number,
                     () -> control.stop()
                             .interruptibly(() -> play.canSpare(place, member, members, ServiceMember.Purpose.ACT)),
-                    remedy -> member.member().prepare(play.host(place, member.host(), member.privileges()), remedy));
+                    remedy -> prepare(member, remedy));
             if (verdict instanceof GuardVerdict.Denied) {
                 return verdict;
             }
             seen.put(member.service(), verdict.seen());
         }
         return new GuardVerdict.Allowed(new Value.MapValue(seen));
+    }
+
+    private void prepare(AffectedMember member, Act remedy) throws Failure, InterruptedException {
+        if (member.member().handoverRewritesConfig()) {
+            services.unloadedEdits().beforeHandover(place, member);
+        }
+        member.member().prepare(services.play().host(place, member.host(), member.privileges()), remedy);
     }
 
     private GuardVerdict withRemedies(int number, Guard guard, Remedy remedy) throws Failure, InterruptedException {

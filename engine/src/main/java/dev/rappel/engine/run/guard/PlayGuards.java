@@ -2,16 +2,20 @@ package dev.rappel.engine.run.guard;
 
 import dev.rappel.engine.event.Event;
 import dev.rappel.engine.host.RunAs;
+import dev.rappel.engine.module.Act;
+import dev.rappel.engine.module.Disruption;
 import dev.rappel.engine.module.GuardVerdict;
 import dev.rappel.engine.module.Handover;
 import dev.rappel.engine.module.Parallel;
 import dev.rappel.engine.module.ServiceMember;
 import dev.rappel.engine.plan.PlayPlan;
+import dev.rappel.engine.plan.RewritingMember;
 import dev.rappel.engine.plan.observe.AffectedMember;
 import dev.rappel.engine.plan.observe.MemberFinder;
 import dev.rappel.engine.plan.order.HostPartitions;
 import dev.rappel.engine.plan.order.Leaders;
 import dev.rappel.engine.playbook.model.Play;
+import dev.rappel.engine.playbook.model.Task;
 import dev.rappel.engine.run.access.RunHosts;
 import dev.rappel.engine.run.access.TaskHostAccess;
 import dev.rappel.engine.run.control.RunControl;
@@ -21,6 +25,7 @@ import dev.rappel.engine.text.Failure;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
@@ -74,7 +79,7 @@ public record PlayGuards(
         return new Leaders(handovers);
     }
 
-    private boolean leads(AffectedMember member) throws InterruptedException {
+    public boolean leads(AffectedMember member) throws InterruptedException {
         try {
             return control.stop()
                     .interruptibly(() ->
@@ -82,6 +87,39 @@ public record PlayGuards(
         } catch (Failure unreachable) {
             return false; // The host's next task reports it.
         }
+    }
+
+    /** Finds a planned member; empty if it is down. */
+    public Optional<AffectedMember> find(Event.TaskPlace place, RewritingMember planned)
+            throws Failure, InterruptedException {
+        return findRewriting(
+                        place,
+                        planned.host(),
+                        planned.member().unit(),
+                        planned.tasks().getFirst())
+                .stream()
+                .filter(member -> member.identity().isSame(planned.member()))
+                .findFirst();
+    }
+
+    /** Finds the members in a unit whose handover rewrites their configuration, with the user and variables of a task. */
+    List<AffectedMember> findRewriting(Event.TaskPlace place, String host, String unit, int number)
+            throws Failure, InterruptedException {
+        Task task = play.tasks().get(number);
+        RunAs privileges = inputs.calls().privileges(task, inputs.host(host));
+        return control
+                .stop()
+                .interruptibly(() -> finder().affectedBy(
+                                restartOf(unit), host(place, host, privileges), privileges, finder().settings(task)))
+                .stream()
+                .filter(member -> member.member().handoverRewritesConfig())
+                .toList();
+    }
+
+    /** Stands for an interruption by a task that has not been reached. */
+    static Act restartOf(String unit) {
+        return Act.quiet(Act.Kind.INTERRUPT, unit, "handover before the first change")
+                .withAddedEffects(List.of(new Disruption(new Disruption.Unit(unit), Disruption.Extent.TEMPORARY)));
     }
 
     /**

@@ -25,6 +25,7 @@ public final class RunGuards {
     private final DelegatedTaskLocks delegateLocks = new DelegatedTaskLocks();
     private final SurveyedMembers surveys = new SurveyedMembers();
     private final ChangeHandles handles = new ChangeHandles();
+    private final ConfigRewrites rewrites = new ConfigRewrites();
     private final Map<Integer, PlayGuards> byPlay = new ConcurrentHashMap<>();
     private volatile List<Play> plays = List.of();
 
@@ -97,5 +98,9 @@ public final class RunGuards {
 
     public ChangeHandles handles() {
         return handles;
+    }
+
+    public ConfigRewrites rewrites() {
+        return rewrites;
     }
 }

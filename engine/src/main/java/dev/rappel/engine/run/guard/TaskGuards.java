@@ -30,6 +30,10 @@ public record TaskGuards(
                 && play.plan().tasks().get(place.task()).hostPlans().size() > 1;
     }
 
+    public UnloadedEdits unloadedEdits() {
+        return new UnloadedEdits(log, runGuards, play);
+    }
+
     /** Returns the members that an act would take down now. */
     List<AffectedMember> affectedBy(Act act, CallResolution.Ready<?, ?> ready) throws Failure, InterruptedException {
         return MemberFinder.guardedTargets(act).isEmpty()

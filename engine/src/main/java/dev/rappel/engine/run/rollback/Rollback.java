@@ -270,6 +270,9 @@ final class Rollback {
         whileAllowed(change, steps, attempt -> {
             GuardVerdictExpiry expiry = GuardVerdictExpiry.from(change.host(), attempt, steps);
             services.check(change);
+            if (services.rewritesConfig(change) && steps.equals(change.entry().followUpSteps())) {
+                verification.requireStillRestored();
+            }
             return expiry;
         });
     }

@@ -66,6 +66,12 @@ final class RollbackGuard implements AutoCloseable {
         return affected.containsKey(change);
     }
 
+    /** Whether undoing this change interrupts a member whose files are rewritten when the leader changes. */
+    boolean rewritesConfig(RecordedChange change) {
+        return affected.getOrDefault(change, List.of()).stream()
+                .anyMatch(member -> member.member().handoverRewritesConfig());
+    }
+
     /**
      * Checks again right before a change is undone; an earlier step may have stopped the member.
      */
@@ -85,8 +91,11 @@ final class RollbackGuard implements AutoCloseable {
                                     guards.host(change.place(), member.host(), member.privileges()),
                                     denied.remedy().get());
                 } catch (Failure failure) {
-                    if (member.member().handover() == Handover.SWITCHOVER) {
-                        throw refusal(change, denied); // a failover in its place could lose writes
+                    if (member.member().handover() == Handover.SWITCHOVER
+                            || member.member().handoverRewritesConfig()) {
+                        throw refusal(
+                                change,
+                                denied); // a failover in its place could lose writes, or rewrite the restored files
                     }
                     // The cluster can spare the member: an election is better than no rollback.
                     log.progress(change.place(), failure.getMessage());

@@ -11,6 +11,7 @@ import dev.rappel.engine.module.UndoInspection;
 import dev.rappel.engine.module.UndoInspection.Finding;
 import dev.rappel.engine.module.UndoInspection.Status;
 import dev.rappel.engine.plan.allowance.ActSignature;
+import dev.rappel.engine.plan.allowance.Operation;
 import dev.rappel.engine.plan.observe.HostObserver;
 import dev.rappel.engine.plan.resolve.CallResolution;
 import dev.rappel.engine.run.guard.RecordedChange;
@@ -27,6 +28,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Verifies that a rollback has restored the host's previous state. A change with inspections is inspected right after
@@ -60,6 +62,27 @@ final class RollbackVerification {
 
     void inspect(RecordedChange change) throws Failure, InterruptedException {
         unrestored.put(change, findUnrestored(change));
+    }
+
+    /** @throws Failure if a file has changed again since its oldest change was undone */
+    void requireStillRestored() throws Failure, InterruptedException {
+        Set<String> seen = new HashSet<>();
+        for (RecordedChange change : changes) {
+            List<String> edited = change.entry().acts().stream()
+                    .filter(act -> seen.add(act.place()) && Operation.of(act) == Operation.OVERWRITE)
+                    .flatMap(act -> Stream.of(act.subject(), act.place()))
+                    .toList();
+            Set<String> rewritten = edited.isEmpty() ? new HashSet<>() : findUnrestored(change);
+            rewritten.retainAll(edited);
+            if (!rewritten.isEmpty()) {
+                throw Failure.of(
+                                Failure.Kind.STUCK, String.join(", ", rewritten) + " changed again during the rollback")
+                        .why(
+                                "the service rewrites its configuration files when its leader changes; it was not restarted")
+                        .help("revert " + change.entry().line() + " on "
+                                + change.entry().on() + " with a playbook that also restarts the service");
+            }
+        }
     }
 
     private Set<String> findUnrestored(RecordedChange change) throws Failure, InterruptedException {

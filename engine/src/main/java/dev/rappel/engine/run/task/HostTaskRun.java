@@ -327,7 +327,7 @@ public final class HostTaskRun {
                 return failed(place, invalid, watch);
             }
             int maxAttempts = judge.maxAttempts();
-            AttemptResult done = attempt(place, ready, judge.judge().hidesResult());
+            AttemptResult done = attempt(place, ready, judge.judge());
             AttemptJudge.Outcome outcome = judge.judge(done, n);
             if (done instanceof AttemptResult.Succeeded success
                     && (outcome.ignored().isPresent() || outcome.attempt() instanceof AttemptResult.Failed)) {
@@ -350,7 +350,11 @@ public final class HostTaskRun {
                     return replay(place, ready.on(), recorded, watch);
                 }
                 case AttemptResult.Deferred _ -> {
-                    log.progress(place, "queued: the members of a cluster are interrupted one at a time");
+                    log.progress(
+                            place,
+                            interruptions.isHeldBack(host.name())
+                                    ? "queued: the leader hands over before its first change, once the other members are done"
+                                    : "queued: the members of a cluster are interrupted one at a time");
                     precheck().beforeWait(place);
                     return new HostResult.Deferred();
                 }
@@ -375,7 +379,9 @@ public final class HostTaskRun {
     }
 
     private <A extends Record, S> AttemptResult attempt(
-            Event.TaskPlace place, CallResolution.Ready<A, S> ready, boolean noLog) throws InterruptedException {
+            Event.TaskPlace place, CallResolution.Ready<A, S> ready, ResultJudge judge) throws InterruptedException {
+        PlayGuardTasks playGuard = new PlayGuardTasks(inputs, guards, place);
+        TaskGuards services = new TaskGuards(log, runGuards, guards, interruptions, task, place);
         ApprovalCheck approval = new ApprovalCheck(log, approvals, plan, number, place.iteration(), host.name(), ready);
         try (HostAliases.Hold _ = runGuards.machines().take(ready)) {
             return new ModuleCallRun<>(
@@ -386,13 +392,14 @@ public final class HostTaskRun {
                             place,
                             ready,
                             approval,
-                            noLog
+                            judge.hidesResult()
                                     || task.register()
                                             .filter(play.names().secrets()::contains)
                                             .isPresent(),
                             task.register(),
-                            new PlayGuardTasks(inputs, guards, place),
-                            new TaskGuards(log, runGuards, guards, interruptions, task, place))
+                            playGuard,
+                            services,
+                            new EarlyHandover(log, control, services, ready, judge, precheck(), playGuard))
                     .attempt();
         } catch (RuntimeException | LinkageError bug) {
             // A bug in a module must not prevent the rollback of its changes.

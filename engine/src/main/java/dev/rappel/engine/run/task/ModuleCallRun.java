@@ -74,6 +74,7 @@ final class ModuleCallRun<A extends Record, S> {
     private final TaskGuards services;
     private final RestartedUnitCheck<A, S> restartedUnits;
     private final ChangeId changeId;
+    private final EarlyHandover handover;
     private ModuleCall<A> call;
     private boolean changed;
     private boolean exclusive;
@@ -91,7 +92,9 @@ final class ModuleCallRun<A extends Record, S> {
             boolean secretResult,
             Optional<String> register,
             PlayGuardTasks guard,
-            TaskGuards services) {
+            TaskGuards services,
+            EarlyHandover handover) {
+        this.handover = handover;
         this.guard = guard;
         this.services = services;
         this.log = log;
@@ -113,6 +116,9 @@ final class ModuleCallRun<A extends Record, S> {
     }
 
     AttemptResult attempt() throws InterruptedException {
+        if (handover.beforeObservation() instanceof EarlyHandover.Return(AttemptResult result)) {
+            return result;
+        }
         log.outcomes().discard(place);
         S state;
         Change<S> needed;
@@ -143,14 +149,20 @@ final class ModuleCallRun<A extends Record, S> {
                                 .cause(new FailedResult(module.blockedResult(state, call))),
                         lifted != Change.Lifted.NEVER,
                         true);
-            case Change.Some<S> some
-            when mayConflict(some.acts()) -> attemptUnderLock(some.acts().getFirst());
-            case Change.Some<S> some -> {
-                try (turn;
-                        guardCheck) {
-                    yield change(state, some);
-                }
-            }
+            case Change.Some<S> some ->
+                switch (handover.beforeActs(some.acts())) {
+                    case EarlyHandover.Return(AttemptResult result) -> result;
+                    case EarlyHandover.ObserveAgain _ -> attempt();
+                    case EarlyHandover.Proceed _
+                    when mayConflict(some.acts()) ->
+                        attemptUnderLock(some.acts().getFirst());
+                    case EarlyHandover.Proceed _ -> {
+                        try (turn;
+                                guardCheck) {
+                            yield change(state, some);
+                        }
+                    }
+                };
         };
     }
 
@@ -316,6 +328,9 @@ final class ModuleCallRun<A extends Record, S> {
         if (verified instanceof AttemptResult.Failed(Failure failure, boolean _, boolean _)
                 && failure.kind() == Failure.Kind.FAILED) {
             started().ifPresent(log::markFailed);
+        }
+        if (verified instanceof AttemptResult.Succeeded && change.isPresent()) {
+            services.unloadedEdits().afterChange(place, change.get());
         }
         return verified;
     }

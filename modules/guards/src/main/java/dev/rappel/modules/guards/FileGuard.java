@@ -48,6 +48,11 @@ record FileGuard(GuardDefinition file) implements DeclaredGuard {
     }
 
     @Override
+    public boolean mayRewriteConfig() {
+        return file.document().handoverRewritesConfig();
+    }
+
+    @Override
     public Script detection(String host, List<Disruption.Target> targets, GuardSettings settings) {
         return ServerProcesses.script(file.document().process(), file.document().units(), targets);
     }

@@ -1,0 +1,275 @@
+package dev.rappel.engine.run.guard;
+
+import dev.rappel.engine.event.Event;
+import dev.rappel.engine.ledger.Entry;
+import dev.rappel.engine.ledger.Interruption;
+import dev.rappel.engine.ledger.StoredValues;
+import dev.rappel.engine.module.Act;
+import dev.rappel.engine.module.Change;
+import dev.rappel.engine.module.GuardVerdict;
+import dev.rappel.engine.module.ModuleCall;
+import dev.rappel.engine.module.ServiceStart;
+import dev.rappel.engine.plan.RewritingMember;
+import dev.rappel.engine.plan.allowance.Operation;
+import dev.rappel.engine.plan.observe.AffectedMember;
+import dev.rappel.engine.plan.observe.HostObserver;
+import dev.rappel.engine.plan.resolve.CallResolution;
+import dev.rappel.engine.run.state.RunLog;
+import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.value.Value;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Finds the edits that a change of leader has reverted before a member could load them. An edited file is observed
+ * again. What a command has written is unknown, so it counts as reverted if the leadership has moved since.
+ */
+public record UnloadedEdits(RunLog log, RunGuards runGuards, PlayGuards play) {
+
+    private record Loss(Entry change, String why) {}
+
+    private ConfigRewrites rewrites() {
+        return runGuards.rewrites();
+    }
+
+    /** Called before a member hands over at a task. */
+    void beforeHandover(Event.TaskPlace place, AffectedMember leader) throws Failure, InterruptedException {
+        markIntact(leader);
+        long lastChange = log.ledger().all().stream().mapToLong(Entry::id).max().orElse(-1);
+        rewrites().add(new ConfigRewrites.Attempt(leader.identity(), place.inLedger(), lastChange));
+    }
+
+    /** Called after a change, to tell the effects of a program from those of a later handover. */
+    public void afterChange(Event.TaskPlace place, Entry change) throws InterruptedException {
+        if (!change.ranProgram()) {
+            return;
+        }
+        try {
+            for (RewritingMember planned : play.plan().rewritingMembersOn(change.on())) {
+                Optional<AffectedMember> member = play.find(place, planned);
+                if (member.isPresent()) {
+                    markIntact(member.get());
+                }
+                if (planned.mayBeInterruptedFor(play.plan(), place.task())) {
+                    leaderOf(place, planned).ifPresent(leader -> rewrites().addLeader(change, leader));
+                }
+            }
+        } catch (Failure unknown) {
+            // The guard check before the interruption reports it if it persists.
+        }
+    }
+
+    private Optional<AffectedMember> leaderOf(Event.TaskPlace place, RewritingMember planned)
+            throws Failure, InterruptedException {
+        for (RewritingMember peer : play.plan().rewritingPeers(planned).stream()
+                .sorted(Comparator.comparing(other -> !other.leads()))
+                .toList()) {
+            Optional<AffectedMember> member = play.find(place, peer);
+            if (member.isPresent() && play.leads(member.get())) {
+                return member;
+            }
+        }
+        return Optional.empty();
+    }
+
+    private void markIntact(AffectedMember member) throws Failure, InterruptedException {
+        List<Entry> changes = unloaded(member);
+        for (Entry edit : changes) {
+            Optional<Entry> program = lastProgramAfter(edit, changes);
+            if (program.isPresent() && revertedFile(edit, changes).isEmpty()) {
+                rewrites().markIntact(edit, program.get());
+            }
+        }
+    }
+
+    /** Returns the denial for an interruption after which the member would start without an edit. */
+    Optional<GuardVerdict.Denied> beforeInterruption(Event.TaskPlace place, AffectedMember member)
+            throws Failure, InterruptedException {
+        return report(Stream.concat(revertedEdits(member).stream(), uncertainCommands(place, member).stream())
+                        .toList())
+                .map(found -> new GuardVerdict.Denied(found, help(member), ModuleCall.nothing()));
+    }
+
+    /** Returns a failure if a handover has reverted an edit on the host that no restart has followed. */
+    public Optional<Failure> afterPlay(String host) throws InterruptedException {
+        SequencedMap<Interruption.Member, Integer> clusters = new LinkedHashMap<>();
+        play.plan()
+                .rewritingMembers()
+                .forEach(planned ->
+                        clusters.put(planned.member(), planned.tasks().getFirst()));
+        rewrites().attempts().stream()
+                .filter(attempt -> attempt.place().play() == play.plan().number())
+                .forEach(attempt ->
+                        clusters.putIfAbsent(attempt.leader(), attempt.place().task()));
+        if (clusters.isEmpty()
+                || log.changesOn(host).stream()
+                        .allMatch(change -> overwritten(change).isEmpty())) {
+            return Optional.empty();
+        }
+        Set<String> units = new HashSet<>();
+        try {
+            for (Map.Entry<Interruption.Member, Integer> cluster : clusters.entrySet()) {
+                if (!units.add(cluster.getKey().unit())) {
+                    continue;
+                }
+                for (AffectedMember member : play.findRewriting(
+                        play.placeOf(host), host, cluster.getKey().unit(), cluster.getValue())) {
+                    Optional<String> why = report(revertedEdits(member));
+                    if (why.isPresent()) {
+                        return Optional.of(Failure.of(Failure.Kind.FAILED, "an edit was reverted on " + host)
+                                .why(why.get())
+                                .help(help(member)));
+                    }
+                }
+            }
+            return Optional.empty();
+        } catch (Failure unknown) {
+            return Optional.of(unknown);
+        }
+    }
+
+    private static String help(AffectedMember member) {
+        return "run the playbook again; an edit is safe from a planned handover if the same play then restarts "
+                + member.member().unit();
+    }
+
+    /** Journals the losses, and describes the first. */
+    private Optional<String> report(List<Loss> losses) {
+        losses.forEach(loss ->
+                log.emit(new Event.ChangeOverwritten(log.now(), loss.change().id())));
+        return losses.stream().findFirst().map(Loss::why);
+    }
+
+    private List<Loss> revertedEdits(AffectedMember member) throws Failure, InterruptedException {
+        List<Entry> changes = unloaded(member);
+        List<Loss> losses = new ArrayList<>();
+        for (Entry edit : changes) {
+            // A later program may have replaced the edit on purpose. Of an earlier run's program, that is not known.
+            if (lastProgramAfter(edit, changes)
+                    .map(program -> !log.ledger().isOwn(program) || rewrites().wasIntact(edit, program))
+                    .orElse(true)) {
+                revertedFile(edit, changes)
+                        .ifPresent(file -> losses.add(new Loss(
+                                edit,
+                                "%s on %s has lost the edit of \"%s\"; %s rewrites its configuration files when its leader changes"
+                                        .formatted(
+                                                file,
+                                                member.host(),
+                                                edit.place().title(),
+                                                member.service()))));
+            }
+        }
+        return losses;
+    }
+
+    /** Returns the commands that may be the reason for this interruption, and that a change of leader has followed. */
+    private List<Loss> uncertainCommands(Event.TaskPlace place, AffectedMember member) throws InterruptedException {
+        List<Loss> losses = new ArrayList<>();
+        for (Entry change : unloaded(member)) {
+            if (change.ranProgram()
+                    && !change.onlyRead()
+                    && change.place().play() == place.play()
+                    && play.plan().mayRunBecauseOf(place.task(), change.place().task())
+                    && hasLeaderChangedSince(change, member)) {
+                losses.add(new Loss(
+                        change,
+                        "the leader has changed since \"%s\" ran on %s, so %s may have overwritten its changes"
+                                .formatted(change.place().title(), member.host(), member.service())));
+            }
+        }
+        return losses;
+    }
+
+    private boolean hasLeaderChangedSince(Entry program, AffectedMember member) throws InterruptedException {
+        for (AffectedMember leader : rewrites().leadersAfter(program)) {
+            if (leader.mayShareClusterWith(member) && !play.leads(leader)) {
+                return true;
+            }
+        }
+        return rewrites().attempts().stream()
+                .anyMatch(attempt -> attempt.lastChange() >= program.id()
+                        && attempt.leader().mayShareClusterWith(member.identity()));
+    }
+
+    /** Returns the finished changes on the member's host since the member was last started, oldest first. */
+    private List<Entry> unloaded(AffectedMember member) {
+        return log.changesOn(member.host()).reversed().stream()
+                .filter(change -> change.state() == Entry.State.DONE && change.reversal() == Entry.Reversal.NONE)
+                .takeWhile(change -> !hasStarted(change, member))
+                .filter(change -> !change.has(Entry.Mark.OUTDATED))
+                .toList()
+                .reversed();
+    }
+
+    private static boolean hasStarted(Entry change, AffectedMember member) {
+        return change.interruptions().stream()
+                        .anyMatch(interruption -> interruption.member().isSame(member.identity()))
+                || change.acts().stream()
+                        .flatMap(act -> act.effects(ServiceStart.class))
+                        .anyMatch(start -> member.member().isStartedBy(start.target()));
+    }
+
+    private static Optional<Entry> lastProgramAfter(Entry edit, List<Entry> changes) {
+        return changes.reversed().stream()
+                .filter(change -> change.id() > edit.id() && change.ranProgram() && !change.onlyRead())
+                .findFirst();
+    }
+
+    private static Set<String> overwritten(Entry change) {
+        return change.acts().stream()
+                .filter(act -> Operation.of(act) == Operation.OVERWRITE)
+                .map(Act::place)
+                .collect(Collectors.toSet());
+    }
+
+    /** Returns a file that the edit's task would have to overwrite again, for no reason that the run has given. */
+    private Optional<String> revertedFile(Entry edit, List<Entry> changes) throws Failure, InterruptedException {
+        Set<String> files = overwritten(edit);
+        RecordedChange change = runGuards.change(edit);
+        Optional<CallResolution.Ready<?, ?>> call = files.isEmpty() ? Optional.empty() : change.call();
+        if (call.isEmpty()) {
+            return Optional.empty();
+        }
+        return neededActs(call.get(), change).stream()
+                .filter(act -> act.kind().changes() && Operation.of(act) == Operation.OVERWRITE)
+                .filter(act -> files.contains(act.place()) && !isReplacedByLaterEdit(act, edit, changes))
+                .map(Act::subject)
+                .findFirst();
+    }
+
+    private static <A extends Record, S> List<Act> neededActs(CallResolution.Ready<A, S> ready, RecordedChange change)
+            throws Failure, InterruptedException {
+        ModuleCall<A> call = ready.call().done(change.entry().progress().done().orElseGet(ModuleCall::nothing));
+        S state = HostObserver.at(change::host, ready.module().observe(call));
+        return ready.module().diff(state, call) instanceof Change.Some<S> some ? some.acts() : List.of();
+    }
+
+    /** Whether a later task has written the file, which is still as that task left it as far as both show content. */
+    private boolean isReplacedByLaterEdit(Act needed, Entry edit, List<Entry> changes) {
+        return changes.stream()
+                .filter(change -> change.id() > edit.id())
+                .flatMap(change -> change.acts().stream())
+                .filter(act -> act.place().equals(needed.place()) && Operation.of(act) != Operation.CHANGE)
+                .reduce((_, later) -> later)
+                .filter(last -> needed.difference().isEmpty()
+                        || last.difference().isEmpty()
+                        || isSameContent(
+                                last.difference().get().after(),
+                                needed.difference().get().before()))
+                .isPresent();
+    }
+
+    private boolean isSameContent(Value stored, Value found) {
+        Value left = StoredValues.restoreContent(stored, found, log.secrets());
+        return StoredValues.isIncomplete(left) || left.equals(found);
+    }
+}
