@@ -1,5 +1,5 @@
 /**
- * The control machine's JVM and account: threads, native cryptography, local files and the user's directories.
+ * The control machine's JVM and account: threads, cryptography, local files and the user's directories.
  *
  * <p>Must not depend on modules, hosts or playbooks.
  */

@@ -1,5 +1,6 @@
 package dev.rappel.lab.load;
 
+import dev.rappel.engine.platform.PemReader;
 import dev.rappel.engine.text.Failure;
 import io.grpc.netty.GrpcSslContexts;
 import io.netty.handler.ssl.SslContext;
@@ -19,12 +20,12 @@ final class LoadClientTls {
      */
     static SslContext of(ClientPemFiles files) throws Failure {
         SslContextBuilder builder = GrpcSslContexts.configure(SslContextBuilder.forClient(), SslProvider.JDK)
-                .trustManager(new PemFile(files.ca()).certificates().toArray(X509Certificate[]::new));
+                .trustManager(PemReader.read(files.ca()).certificates().toArray(X509Certificate[]::new));
         if (files.own().isPresent()) {
             var own = files.own().get();
             X509Certificate[] chain =
-                    new PemFile(own.certificate()).certificates().toArray(X509Certificate[]::new);
-            builder.keyManager(new PemFile(own.key()).privateKey(), chain);
+                    PemReader.read(own.certificate()).certificates().toArray(X509Certificate[]::new);
+            builder.keyManager(PemReader.read(own.key()).privateKey(), chain);
         }
         try {
             return builder.build();

@@ -2,9 +2,9 @@ package dev.rappel.modules.probe;
 
 import dev.rappel.engine.module.FileContent;
 import dev.rappel.engine.module.ModuleCall;
+import dev.rappel.engine.platform.PemReader;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
-import dev.rappel.modules.tls.PemReader;
 import dev.rappel.modules.tls.TlsSettings;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -1,5 +1,6 @@
 package dev.rappel.modules.tls;
 
+import dev.rappel.engine.platform.PemReader;
 import dev.rappel.engine.text.Failure;
 import java.security.cert.X509Certificate;
 import java.time.Duration;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.rappel.engine.module.ScriptResult;
+import dev.rappel.engine.platform.PemReader;
 import dev.rappel.modules.ScriptFactory;
 import dev.rappel.testkit.LocalHost;
 import java.security.interfaces.ECPrivateKey;

@@ -1,8 +1,8 @@
 package dev.rappel.modules.kubernetes;
 
 import dev.rappel.engine.module.HostAccess;
+import dev.rappel.engine.platform.PemReader;
 import dev.rappel.engine.text.Failure;
-import dev.rappel.modules.tls.PemReader;
 import dev.rappel.modules.tls.TlsSettings;
 import java.util.List;
 import java.util.Map;

@@ -2,9 +2,9 @@ package dev.rappel.modules.etcd.certificates;
 
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.ScriptResult;
+import dev.rappel.engine.platform.PemReader;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.ScriptFactory;
-import dev.rappel.modules.tls.PemReader;
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.Base64;

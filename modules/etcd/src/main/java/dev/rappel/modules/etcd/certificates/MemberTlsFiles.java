@@ -1,13 +1,13 @@
 package dev.rappel.modules.etcd.certificates;
 
 import dev.rappel.engine.module.HostAccess;
+import dev.rappel.engine.platform.PemReader;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.ScriptFactory;
 import dev.rappel.modules.etcd.host.member.DiscoveredMember;
 import dev.rappel.modules.etcd.host.member.DiscoveredMember.RunningMember;
 import dev.rappel.modules.etcd.host.member.MemberContainer;
 import dev.rappel.modules.etcd.host.member.MemberDiscovery;
-import dev.rappel.modules.tls.PemReader;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -1,5 +1,6 @@
 package dev.rappel.modules.etcd.certificates;
 
+import dev.rappel.engine.platform.PemReader;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.CommaSeparated;
 import dev.rappel.modules.etcd.cluster.ClusterProblem;
@@ -8,7 +9,6 @@ import dev.rappel.modules.etcd.rpc.Endpoint;
 import dev.rappel.modules.tls.CertificateChainCheck;
 import dev.rappel.modules.tls.CertificateNames;
 import dev.rappel.modules.tls.KeyPairCheck;
-import dev.rappel.modules.tls.PemReader;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.ArrayList;

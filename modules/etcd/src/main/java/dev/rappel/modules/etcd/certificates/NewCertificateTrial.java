@@ -1,12 +1,12 @@
 package dev.rappel.modules.etcd.certificates;
 
 import dev.rappel.engine.module.HostAccess;
+import dev.rappel.engine.platform.PemReader;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.etcd.cluster.ClusterProblem;
 import dev.rappel.modules.etcd.host.restart.PeerHandshake;
 import dev.rappel.modules.etcd.rpc.Endpoint;
 import dev.rappel.modules.etcd.rpc.ListedMember;
-import dev.rappel.modules.tls.PemReader;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;

@@ -1,10 +1,10 @@
 package dev.rappel.modules.etcd.certificates;
 
+import dev.rappel.engine.platform.PemReader;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.etcd.cluster.ClusterProblem;
 import dev.rappel.modules.etcd.cluster.MemberAccess;
 import dev.rappel.modules.tls.CertificateChainCheck;
-import dev.rappel.modules.tls.PemReader;
 import java.nio.file.Path;
 import java.util.Optional;
 

@@ -2,9 +2,9 @@ package dev.rappel.modules.etcd.certificates;
 
 import dev.rappel.engine.module.FileContent;
 import dev.rappel.engine.module.Sha256;
+import dev.rappel.engine.platform.PemReader;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
-import dev.rappel.modules.tls.PemReader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.security.cert.CertificateEncodingException;

@@ -1,10 +1,10 @@
 package dev.rappel.modules.etcd.cluster;
 
 import dev.rappel.engine.module.HostAccess;
+import dev.rappel.engine.platform.PemReader;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.Failures;
 import dev.rappel.modules.tls.ExpiringCertificate;
-import dev.rappel.modules.tls.PemReader;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -1,10 +1,10 @@
 package dev.rappel.modules.etcd.cluster;
 
 import dev.rappel.engine.module.HostAccess;
+import dev.rappel.engine.platform.PemReader;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.etcd.rpc.EtcdClientTls;
 import dev.rappel.modules.tls.CertificateNames;
-import dev.rappel.modules.tls.PemReader;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.ArrayList;

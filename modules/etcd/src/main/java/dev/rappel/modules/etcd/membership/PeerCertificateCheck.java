@@ -1,13 +1,13 @@
 package dev.rappel.modules.etcd.membership;
 
 import dev.rappel.engine.module.HostAccess;
+import dev.rappel.engine.platform.PemReader;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.etcd.host.restart.PeerHandshake;
 import dev.rappel.modules.etcd.rpc.Endpoint;
 import dev.rappel.modules.etcd.rpc.ListedMember;
 import dev.rappel.modules.tls.CertificateNames;
 import dev.rappel.modules.tls.KeyPairCheck;
-import dev.rappel.modules.tls.PemReader;
 import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.Optional;

@@ -2,8 +2,8 @@ package dev.rappel.modules.etcd.certificates;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rappel.engine.platform.PemReader;
 import dev.rappel.modules.tls.CertificateChainCheck;
-import dev.rappel.modules.tls.PemReader;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.List;

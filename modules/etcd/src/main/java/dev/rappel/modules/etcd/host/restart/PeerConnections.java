@@ -2,6 +2,7 @@ package dev.rappel.modules.etcd.host.restart;
 
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.Parallel;
+import dev.rappel.engine.platform.PemReader;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.Countdown;
 import dev.rappel.modules.etcd.cluster.ClusterProblem;
@@ -14,7 +15,6 @@ import dev.rappel.modules.etcd.cluster.PeerTlsFiles;
 import dev.rappel.modules.etcd.rpc.Endpoint;
 import dev.rappel.modules.etcd.rpc.ListedMember;
 import dev.rappel.modules.etcd.rpc.MemberStatus;
-import dev.rappel.modules.tls.PemReader;
 import dev.rappel.modules.tls.TlsSettings;
 import java.time.Duration;
 import java.util.ArrayList;

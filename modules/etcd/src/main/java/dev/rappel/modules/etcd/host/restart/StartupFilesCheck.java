@@ -2,6 +2,7 @@ package dev.rappel.modules.etcd.host.restart;
 
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.Script;
+import dev.rappel.engine.platform.PemReader;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
 import dev.rappel.modules.Failures;
@@ -15,7 +16,6 @@ import dev.rappel.modules.etcd.host.member.RestartBlockers;
 import dev.rappel.modules.etcd.rpc.EtcdClient;
 import dev.rappel.modules.etcd.rpc.ListedMember;
 import dev.rappel.modules.tls.KeyPairCheck;
-import dev.rappel.modules.tls.PemReader;
 import java.security.PrivateKey;
 import java.security.cert.X509Certificate;
 import java.time.Duration;

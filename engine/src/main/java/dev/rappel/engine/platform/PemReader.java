@@ -1,4 +1,4 @@
-package dev.rappel.modules.tls;
+package dev.rappel.engine.platform;
 
 import dev.rappel.engine.text.Failure;
 import java.io.ByteArrayInputStream;
@@ -118,8 +118,8 @@ public record PemReader(String name, String text) {
                     case PEMEncryptedKeyPair pair -> {
                         return decode(decrypt(pair, password.orElseThrow()));
                     }
-                    default -> {} // old openssl versions write an EC PARAMETERS block before the
-                    // key
+                    // Old openssl versions write an EC PARAMETERS block before the key.
+                    default -> {}
                 }
             }
         } catch (IOException | RuntimeException e) {

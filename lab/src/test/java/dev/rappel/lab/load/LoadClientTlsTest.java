@@ -3,6 +3,7 @@ package dev.rappel.lab.load;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import dev.rappel.engine.platform.PemReader;
 import dev.rappel.engine.text.Failure;
 import java.math.BigInteger;
 import java.nio.file.Files;
@@ -19,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-final class PemFileTest {
+final class LoadClientTlsTest {
     @TempDir
     Path directory;
 
@@ -30,11 +31,11 @@ final class PemFileTest {
         assertThat(made.clientKey()).content().contains(marker);
         assertThat(made.clientKeyPkcs8()).content().contains("BEGIN PRIVATE KEY");
 
-        var old = new PemFile(made.clientKey()).privateKey();
-        var pkcs8 = new PemFile(made.clientKeyPkcs8()).privateKey();
+        var old = PemReader.read(made.clientKey()).privateKey();
+        var pkcs8 = PemReader.read(made.clientKeyPkcs8()).privateKey();
         assertThat(old.getAlgorithm()).isEqualTo(algorithm);
         assertThat(number(old)).isEqualTo(number(pkcs8));
-        assertThat(new PemFile(made.ca()).certificates()).hasSize(1);
+        assertThat(PemReader.read(made.ca()).certificates()).hasSize(1);
         assertThat(LoadClientTls.of(made.client()).isClient()).isTrue();
     }
 
@@ -60,10 +61,10 @@ final class PemFileTest {
                             .build("secret".toCharArray()));
         }
         assertThatExceptionOfType(Failure.class)
-                .isThrownBy(() -> new PemFile(file).privateKey())
+                .isThrownBy(() -> PemReader.read(file).privateKey())
                 .satisfies(failure -> {
                     assertThat(failure.kind()).isEqualTo(Failure.Kind.INVALID);
-                    assertThat(failure.why()).isEqualTo("the private key is encrypted");
+                    assertThat(failure.why()).isEqualTo("its private key is encrypted");
                     assertThat(failure.help()).contains("openssl pkey");
                 });
     }
@@ -72,16 +73,16 @@ final class PemFileTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "hello | it contains no private key | it is not a PEM file of certificates",
+                "hello | it contains no private key | it is not a PEM certificate file",
                 "'' | it contains no private key | it contains no certificate",
             })
     void what_is_no_pem_file_is_said_to_be_none(String text, String noKey, String noCertificate) throws Exception {
         Path file = Files.writeString(directory.resolve("file"), text);
         assertThatExceptionOfType(Failure.class)
-                .isThrownBy(() -> new PemFile(file).privateKey())
+                .isThrownBy(() -> PemReader.read(file).privateKey())
                 .satisfies(failure -> assertThat(failure.why()).isEqualTo(noKey));
         assertThatExceptionOfType(Failure.class)
-                .isThrownBy(() -> new PemFile(file).certificates())
+                .isThrownBy(() -> PemReader.read(file).certificates())
                 .satisfies(failure -> assertThat(failure.why()).isEqualTo(noCertificate));
     }
 
@@ -92,7 +93,7 @@ final class PemFileTest {
                 directory.resolve("bad.key"),
                 "-----BEGIN RSA PRIVATE KEY-----\n" + secret + "\n-----END RSA PRIVATE KEY-----\n");
         assertThatExceptionOfType(Failure.class)
-                .isThrownBy(() -> new PemFile(file).privateKey())
+                .isThrownBy(() -> PemReader.read(file).privateKey())
                 .satisfies(failure -> {
                     assertThat(failure.getMessage()).contains("bad.key").doesNotContain(secret.substring(0, 10));
                 });
@@ -101,7 +102,7 @@ final class PemFileTest {
     @Test
     void a_missing_file_is_said_to_be_missing() {
         assertThatExceptionOfType(Failure.class)
-                .isThrownBy(() -> new PemFile(directory.resolve("none")).certificates())
+                .isThrownBy(() -> PemReader.read(directory.resolve("none")).certificates())
                 .satisfies(failure -> assertThat(failure.why()).isEqualTo("no such file"));
     }
 }
