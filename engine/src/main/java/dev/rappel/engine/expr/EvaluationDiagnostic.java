@@ -13,27 +13,14 @@ import java.util.regex.Pattern;
 /**
  * Builds the diagnostic for a failed evaluation. CEL's own message may quote secret values, so it is never shown and
  * only supplies the position of the error.
+ *
+ * @param secret whether the expression uses a secret, in which case the diagnostic also omits the names of
+ *     missing keys
  */
-final class EvaluationDiagnostic {
+record EvaluationDiagnostic(SubexpressionSpans layout, Map<Long, Integer> positions, CelExpr root, boolean secret) {
     private static final Pattern POSITION = Pattern.compile("evaluation error at [^:]*:(\\d+):.*", Pattern.DOTALL);
     private static final Pattern MISSING_KEY =
             Pattern.compile(".*key '([^']*)' is not present in map\\.", Pattern.DOTALL);
-
-    private final SubexpressionSpans layout;
-    private final Map<Long, Integer> positions;
-    private final CelExpr root;
-    private final boolean secret;
-
-    /**
-     * @param secret whether the expression uses a secret, in which case the diagnostic also omits the names of
-     *     missing keys
-     */
-    EvaluationDiagnostic(SubexpressionSpans layout, Map<Long, Integer> positions, CelExpr root, boolean secret) {
-        this.layout = layout;
-        this.positions = positions;
-        this.root = root;
-        this.secret = secret;
-    }
 
     Diagnostic diagnostic(Throwable failure) {
         SourceSpan span = span(failure);

@@ -17,10 +17,6 @@ public final class PlainRunView implements EventListener {
     private final BatchOrderedLines order = new BatchOrderedLines();
     private final Map<Event.TaskPlace, String> lastProgress = new HashMap<>();
 
-    public PlainRunView(OutputSanitizer style, boolean verbose, PrintWriter out) {
-        this(style, new EventText(style, verbose), out);
-    }
-
     public PlainRunView(OutputSanitizer style, RunText text, PrintWriter out) {
         this.text = text;
         this.style = style;

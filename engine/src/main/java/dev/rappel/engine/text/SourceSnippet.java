@@ -7,8 +7,13 @@ import java.util.SequencedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Renders the source lines that a diagnostic points at, with underlines and labels. */
-final class SourceSnippet {
+/**
+ * Renders the source lines that a diagnostic points at, with underlines and labels.
+ *
+ * @param marks marks in one source, the primary one first
+ * @param gutter the width of the line number column
+ */
+record SourceSnippet(SourceText source, List<Mark> marks, int gutter, TerminalCapabilities terminal) {
     /** Longer spans are abbreviated to their first two lines and their last line. */
     private static final int MAX_LINES = 6;
 
@@ -26,22 +31,6 @@ final class SourceSnippet {
         boolean isLong() {
             return lastLine() > firstLine();
         }
-    }
-
-    private final SourceText source;
-    private final List<Mark> marks;
-    private final TerminalCapabilities terminal;
-    private final int gutter;
-
-    /**
-     * @param marks marks in one source, the primary one first
-     * @param gutter the width of the line number column
-     */
-    SourceSnippet(SourceText source, List<Mark> marks, int gutter, TerminalCapabilities terminal) {
-        this.source = source;
-        this.marks = marks;
-        this.gutter = gutter;
-        this.terminal = terminal;
     }
 
     List<String> lines() {

@@ -28,7 +28,8 @@ final class PlainRunViewTest {
     private static final List<String> BATCH = List.of("h1", "h2", "h3");
 
     private final StringWriter out = new StringWriter();
-    private final PlainRunView view = new PlainRunView(Samples.plain(), false, new PrintWriter(out, true));
+    private final PlainRunView view =
+            new PlainRunView(Samples.plain(), new EventText(Samples.plain(), false), new PrintWriter(out, true));
 
     private void begins() {
         view.on(new Event.BatchStarted(Instant.EPOCH, 0, Optional.empty(), 0, BATCH));

@@ -29,7 +29,7 @@ final class ViewsGoldenTest {
 
     private static String events(OutputSanitizer style, boolean all) {
         StringWriter out = new StringWriter();
-        PlainRunView view = new PlainRunView(style, all, new PrintWriter(out));
+        PlainRunView view = new PlainRunView(style, new EventText(style, all), new PrintWriter(out));
         Samples.events().forEach(view::on);
         return out.toString();
     }

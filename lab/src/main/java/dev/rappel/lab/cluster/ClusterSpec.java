@@ -112,11 +112,6 @@ public record ClusterSpec(
         return new ClusterSpec(members, version, tls, style, separateWal, learner, restart, flags, environment);
     }
 
-    /** Sets the number of applied log entries between raft snapshots. */
-    public ClusterSpec snapshotCount(long entries) throws Failure {
-        return flag("snapshot-count", Long.toString(entries));
-    }
-
     /**
      * Returns a copy with an extra etcd option.
      *

@@ -125,11 +125,6 @@ final class AcknowledgedWrites {
                 .toList();
     }
 
-    /** Returns the number of keys for which a write was attempted, whether or not it was acknowledged. */
-    synchronized int keys() {
-        return entries.size();
-    }
-
     private static Promise promise(Entry entry) {
         return new Promise(
                 entry.key,

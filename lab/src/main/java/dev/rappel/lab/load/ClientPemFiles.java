@@ -22,8 +22,4 @@ public record ClientPemFiles(Path ca, Optional<Identity> own) {
     public static ClientPemFiles mutual(Path ca, Path certificate, Path key) {
         return new ClientPemFiles(ca, Optional.of(new Identity(certificate, key)));
     }
-
-    public static ClientPemFiles serverOnly(Path ca) {
-        return new ClientPemFiles(ca, Optional.empty());
-    }
 }

@@ -77,14 +77,7 @@ public record LoadReport(
         return new ReportText(this).text();
     }
 
-    /**
-     * Renders the report as a JSON object, with durations in milliseconds and instants in ISO 8601.
-     */
-    public String json() {
-        return jsonTree().toPrettyString();
-    }
-
-    /** Returns the object that {@link #json} renders. */
+    /** Returns the report as a JSON object, with durations in milliseconds and instants in ISO 8601. */
     public ObjectNode jsonTree() {
         return new ReportJson(this).tree();
     }

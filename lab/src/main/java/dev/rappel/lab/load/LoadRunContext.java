@@ -47,7 +47,7 @@ final class LoadRunContext {
 
     /** Creates a tracker for one thread's pending calls. */
     OpenCalls calls() {
-        return new OpenCalls(spec.timeout());
+        return new OpenCalls(LoadSpec.OVERLAP_DELAY);
     }
 
     void wrong(WrongRead read) {

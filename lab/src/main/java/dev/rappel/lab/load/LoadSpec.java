@@ -19,9 +19,6 @@ import java.util.function.Consumer;
  * @param writers the number of writer threads
  * @param readers the number of threads doing linearizable reads
  * @param callDeadline the timeout for each call
- * @param timeout how long a thread waits for a response before it sends a concurrent call for another key. This
- *     imitates applications, which have several requests in flight, and keeps a one-second outage from appearing as
- *     long as the call deadline. Set it to the call deadline to send one call at a time
  * @param verifyDeadline the total timeout for reading back all writes
  * @param valueSize the value size in bytes; a value is never shorter than its identifying header
  * @param prefix the key prefix, which must be unique to this run
@@ -37,13 +34,17 @@ public record LoadSpec(
         int writers,
         int readers,
         Duration callDeadline,
-        Duration timeout,
         Duration verifyDeadline,
         int valueSize,
         String prefix,
         OptionalInt perSecond,
         int maxKeys,
         boolean keepKeys) {
+    /**
+     * How long a thread waits for a response before it sends a concurrent call for another key. This imitates
+     * applications, and keeps a one-second outage from appearing as long as the call deadline.
+     */
+    static final Duration OVERLAP_DELAY = Duration.ofMillis(200);
 
     public LoadSpec {
         endpoints = List.copyOf(endpoints);
@@ -61,7 +62,6 @@ public record LoadSpec(
                 4,
                 2,
                 Duration.ofSeconds(5),
-                Duration.ofMillis(200),
                 Duration.ofSeconds(60),
                 256,
                 "rappel-load/" + UUID.randomUUID().toString().substring(0, 8) + "/",
@@ -90,10 +90,6 @@ public record LoadSpec(
             draft.callDeadline = call;
             draft.verifyDeadline = verify;
         });
-    }
-
-    public LoadSpec timeout(Duration time) {
-        return with(draft -> draft.timeout = time);
     }
 
     public LoadSpec valueSize(int bytes) {
@@ -130,7 +126,6 @@ public record LoadSpec(
         private int writers;
         private int readers;
         private Duration callDeadline;
-        private Duration timeout;
         private Duration verifyDeadline;
         private int valueSize;
         private String prefix;
@@ -145,7 +140,6 @@ public record LoadSpec(
             writers = from.writers;
             readers = from.readers;
             callDeadline = from.callDeadline;
-            timeout = from.timeout;
             verifyDeadline = from.verifyDeadline;
             valueSize = from.valueSize;
             prefix = from.prefix;
@@ -162,7 +156,6 @@ public record LoadSpec(
                     writers,
                     readers,
                     callDeadline,
-                    timeout,
                     verifyDeadline,
                     valueSize,
                     prefix,
@@ -213,7 +206,7 @@ public record LoadSpec(
                     "invalid value size: " + valueSize + " bytes",
                     "use 1 to 1000000 bytes; etcd rejects requests above 1.5 MiB");
         }
-        if (!callDeadline.isPositive() || !timeout.isPositive() || !verifyDeadline.isPositive()) {
+        if (!callDeadline.isPositive() || !verifyDeadline.isPositive()) {
             throw usage("deadlines must be positive", "use at least 1 ms");
         }
         if (prefix.isEmpty()) {

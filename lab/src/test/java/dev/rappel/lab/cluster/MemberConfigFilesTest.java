@@ -50,7 +50,7 @@ final class MemberConfigFilesTest {
                 .style(style)
                 .withSeparateWal()
                 .restart(RestartPolicy.ALWAYS)
-                .snapshotCount(500)
+                .flag("snapshot-count", "500")
                 .flag("grpc-keepalive-interval", "2m")
                 .flag("auto-compaction-retention", "8")
                 .variable("GOGC", "75");

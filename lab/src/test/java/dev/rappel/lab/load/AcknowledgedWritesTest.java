@@ -26,7 +26,6 @@ final class AcknowledgedWritesTest {
 
         assertThat(promised.promises()).isEmpty();
         assertThat(promised.any(new SplittableRandom(1))).isEmpty();
-        assertThat(promised.keys()).isEqualTo(1);
     }
 
     @Test

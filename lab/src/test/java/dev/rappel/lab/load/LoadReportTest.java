@@ -67,7 +67,9 @@ final class LoadReportTest {
     @Test
     void the_json_says_the_same_to_programs() throws Exception {
         JsonNode json = new JsonMapper()
-                .readTree(report(10, List.of(LOST), 0, Optional.empty()).json());
+                .readTree(report(10, List.of(LOST), 0, Optional.empty())
+                        .jsonTree()
+                        .toString());
         assertThat(json.at("/verdict").asText()).isEqualTo("LOST");
         assertThat(json.at("/lost/0/key").asText()).isEqualTo("p/w0/00000003");
         assertThat(json.at("/lost/0/found").isNull()).isTrue();

@@ -9,23 +9,20 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 final class LoadSpecTest {
     private static final LoadSpec GOOD = LoadSpec.of(List.of(URI.create("http://127.0.0.1:2379")));
     private static final LoadSpec SECURE = LoadSpec.of(List.of(URI.create("https://127.0.0.1:2379")));
-    private static final ClientPemFiles TLS = ClientPemFiles.serverOnly(Path.of("ca.crt"));
+    private static final ClientPemFiles TLS = new ClientPemFiles(Path.of("ca.crt"), Optional.empty());
 
     @Test
     void the_defaults_are_good_and_two_runs_never_share_a_prefix() {
         assertThatCode(GOOD::check).doesNotThrowAnyException();
         assertThatCode(SECURE.tls(TLS)::check).doesNotThrowAnyException();
         assertThat(LoadSpec.of(GOOD.endpoints()).prefix()).isNotEqualTo(GOOD.prefix());
-        assertThat(GOOD.perSecond(100)
-                        .timeout(Duration.ofMillis(5))
-                        .keepKeys(true)
-                        .prefix())
-                .isEqualTo(GOOD.prefix());
+        assertThat(GOOD.perSecond(100).keepKeys(true).prefix()).isEqualTo(GOOD.prefix());
     }
 
     @Test

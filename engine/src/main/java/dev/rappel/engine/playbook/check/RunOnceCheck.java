@@ -22,28 +22,15 @@ import java.util.Optional;
  * Warns about {@code run_once} tasks that might not run exactly once. As in Ansible, such a task runs on the first
  * host of each batch and {@code when} is evaluated only for that host, so the task may be skipped entirely or run
  * once per batch.
+ *
+ * @param hosts the play's hosts; empty without an inventory
  */
-public final class RunOnceCheck {
+public record RunOnceCheck(
+        VariablesSetByTasks setByTasks, List<Host> hosts, Strategy strategy, DiagnosticCollector problems) {
     private enum Answer {
         YES,
         NO,
         LATER
-    }
-
-    private final VariablesSetByTasks setByTasks;
-    private final List<Host> hosts;
-    private final Strategy strategy;
-    private final DiagnosticCollector problems;
-
-    /**
-     * @param hosts the play's hosts; empty without an inventory
-     */
-    public RunOnceCheck(
-            VariablesSetByTasks setByTasks, List<Host> hosts, Strategy strategy, DiagnosticCollector problems) {
-        this.setByTasks = setByTasks;
-        this.hosts = hosts;
-        this.strategy = strategy;
-        this.problems = problems;
     }
 
     /**

@@ -94,41 +94,4 @@ public final class TypeInference {
             default -> Optional.empty();
         };
     }
-
-    /** Whether a value of the given type may be convertible to the wanted type. */
-    static boolean canBe(ValueType given, ValueType wanted) {
-        ValueType actual = open(given);
-        ValueType expected = open(wanted);
-        if (actual == ValueType.Simple.ANY || expected == ValueType.Simple.ANY) {
-            return true;
-        }
-        return switch (expected) {
-            case ValueType.Items items ->
-                actual instanceof ValueType.Items list
-                        ? canBe(list.of(), items.of())
-                        : isScalar(actual) && isScalar(items.of());
-            case ValueType.Table _ -> actual instanceof ValueType.Table || actual instanceof ValueType.Fields;
-            case ValueType.Fields _ -> actual instanceof ValueType.Table || actual instanceof ValueType.Fields;
-            case ValueType.Simple _, ValueType.Choice _ -> isScalar(actual) && scalar(actual, expected);
-            case ValueType.Secret _ -> true;
-        };
-    }
-
-    /**
-     * Whether one scalar type may be convertible to another. Any scalar converts to a string, and a string may parse
-     * as any scalar.
-     */
-    private static boolean scalar(ValueType actual, ValueType expected) {
-        if (expected == ValueType.Simple.BOOL) {
-            return actual == ValueType.Simple.BOOL || actual == ValueType.Simple.TEXT;
-        }
-        if (expected == ValueType.Simple.WHOLE || expected == ValueType.Simple.DECIMAL) {
-            return actual != ValueType.Simple.BOOL;
-        }
-        return true;
-    }
-
-    private static boolean isScalar(ValueType type) {
-        return type instanceof ValueType.Choice || type instanceof ValueType.Simple;
-    }
 }

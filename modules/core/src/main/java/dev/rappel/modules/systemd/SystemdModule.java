@@ -25,23 +25,11 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /** Brings a systemd unit into the desired state. */
-public final class SystemdModule implements UnitController<SystemdArguments, UnitState> {
+public record SystemdModule(ModuleSpec<SystemdArguments> spec) implements UnitController<SystemdArguments, UnitState> {
     private static final Duration QUERY_TIMEOUT = Duration.ofMinutes(2);
 
     /** The number of InvocationID digits shown to distinguish invocations. */
     private static final int INVOCATION_ID_DIGITS = 8;
-
-    private final ModuleSpec<SystemdArguments> spec;
-
-    /** Creates the module for one of the specs in {@link SystemdSpec}. */
-    public SystemdModule(ModuleSpec<SystemdArguments> spec) {
-        this.spec = spec;
-    }
-
-    @Override
-    public ModuleSpec<SystemdArguments> spec() {
-        return spec;
-    }
 
     private static String unit(ModuleCall<SystemdArguments> call) {
         return UnitChangePlanner.unit(call.args());

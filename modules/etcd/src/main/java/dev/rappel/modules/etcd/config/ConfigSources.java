@@ -76,27 +76,6 @@ public record ConfigSources(
         scripts = List.copyOf(scripts);
     }
 
-    /** Creates sources without symbolic links, scripts or a pod manifest. */
-    public ConfigSources(
-            String unit,
-            List<TextFile> unitFiles,
-            List<TextFile> environmentFiles,
-            Map<String, String> configFiles,
-            Optional<Running> process,
-            Map<String, String> specifiers) {
-        this(
-                unit,
-                unitFiles,
-                environmentFiles,
-                configFiles,
-                process,
-                specifiers,
-                Map.of(),
-                List.of(),
-                Optional.empty(),
-                Optional.empty());
-    }
-
     /** Returns the content of every file that may define the member's container, by path. */
     Map<String, String> containerFiles() {
         Map<String, String> files =

@@ -38,8 +38,14 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Adds a host to the cluster as a voting member. */
-public final class JoinModule implements ResultlessModule<JoinArguments, JoinModule.State> {
+/**
+ * Adds a host to the cluster as a voting member.
+ *
+ * @param discovery finds the binaries and configuration of members
+ * @param start starts the new member
+ */
+public record JoinModule(MemberDiscovery discovery, MemberRestartModule start)
+        implements ResultlessModule<JoinArguments, JoinModule.State> {
     /**
      * The progress of a host's join.
      *
@@ -80,18 +86,6 @@ public final class JoinModule implements ResultlessModule<JoinArguments, JoinMod
     private static final Duration MEMBERSHIP_TIMEOUT = Duration.ofSeconds(60);
 
     private static final long MAX_BINARY_SIZE = 256 << 20;
-
-    private final MemberDiscovery discovery;
-    private final MemberRestartModule start;
-
-    /**
-     * @param discovery finds the binaries and configuration of members
-     * @param start starts the new member
-     */
-    public JoinModule(MemberDiscovery discovery, MemberRestartModule start) {
-        this.discovery = discovery;
-        this.start = start;
-    }
 
     @Override
     public ModuleSpec<JoinArguments> spec() {

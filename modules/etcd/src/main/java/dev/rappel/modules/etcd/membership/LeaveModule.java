@@ -36,7 +36,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /** Stops the member of a host, removes it from the cluster and keeps its data. */
-public final class LeaveModule implements ResultlessModule<RemovalArguments, LeaveModule.State> {
+public record LeaveModule(MemberDiscovery discovery) implements ResultlessModule<RemovalArguments, LeaveModule.State> {
     /**
      * The state of the leaving member's host; {@link #OTHER} for all other hosts.
      *
@@ -75,15 +75,6 @@ public final class LeaveModule implements ResultlessModule<RemovalArguments, Lea
                     member: etcd2
                   become: true
                 """);
-
-    private final MemberDiscovery discovery;
-
-    /**
-     * @param discovery finds the unit and directories of members
-     */
-    public LeaveModule(MemberDiscovery discovery) {
-        this.discovery = discovery;
-    }
 
     @Override
     public ModuleSpec<RemovalArguments> spec() {

@@ -49,6 +49,10 @@ final class HostChecks {
         return checks.found;
     }
 
+    /**
+     * Checks that the options can be translated. Skips a member whose previous configuration was backed up, because
+     * the backup is restored in full. A stopped member cannot be checked: the version of its options is unknown.
+     */
     private void options(HostReport seen, MinorVersion now) {
         seen.member()
                 .filter(m -> m.isUnit() && !now.equals(step.to()))

@@ -37,7 +37,8 @@ import java.util.OptionalLong;
 import java.util.Set;
 
 /** Checks that nothing blocks a change of version, and reports all problems at once. */
-public final class PreflightModule implements Module<PreflightArguments, PreflightModule.State> {
+public record PreflightModule(MemberDiscovery discovery, LocalReleaseCache releases)
+        implements Module<PreflightArguments, PreflightModule.State> {
     /** The observed state, opaque to other classes. */
     public static final class State {
         private final PreflightContext situation;
@@ -91,18 +92,6 @@ public final class PreflightModule implements Module<PreflightArguments, Preflig
                             "removed_metrics",
                             new ValueType.Items(ValueType.Simple.TEXT),
                             "The Prometheus metrics that the target version does not export."));
-
-    private final MemberDiscovery discovery;
-    private final LocalReleaseCache releases;
-
-    /**
-     * @param discovery finds the member on each host
-     * @param releases the local release archives
-     */
-    public PreflightModule(MemberDiscovery discovery, LocalReleaseCache releases) {
-        this.discovery = discovery;
-        this.releases = releases;
-    }
 
     @Override
     public ModuleSpec<PreflightArguments> spec() {

@@ -7,12 +7,7 @@ import io.etcd.jetcd.api.KVGrpc;
 import io.etcd.jetcd.api.RangeRequest;
 
 /** Determines whether authentication is enabled, without credentials where possible. */
-final class AuthProbe {
-    private final GrpcConnection connection;
-
-    AuthProbe(GrpcConnection connection) {
-        this.connection = connection;
-    }
+record AuthProbe(GrpcConnection connection) {
 
     AuthStatus answer() throws InterruptedException {
         try {

@@ -10,17 +10,9 @@ import java.util.Optional;
 import javax.net.ssl.SSLException;
 
 /** Converts a gRPC error into a failure with a typed reason and a readable message. */
-final class RpcFailureExplainer {
+record RpcFailureExplainer(String host, Endpoint endpoint) {
     /** The prefix of Java's message for an expired certificate. */
     private static final String EXPIRED = "NotAfter:";
-
-    private final String host;
-    private final Endpoint endpoint;
-
-    RpcFailureExplainer(String host, Endpoint endpoint) {
-        this.host = host;
-        this.endpoint = endpoint;
-    }
 
     String member() {
         return "etcd on " + host + " (" + endpoint.url() + ")";

@@ -11,8 +11,13 @@ import dev.rappel.modules.etcd.host.restart.MemberRestartModule;
 import java.util.List;
 import java.util.Optional;
 
-/** Reports the status of a cluster, whether or not it is healthy. */
-public final class StatusModule implements ReadOnlyModule<StatusArguments, StatusModule.State> {
+/**
+ * Reports the status of a cluster, whether or not it is healthy.
+ *
+ * @param restarts finds pending and unsafe restarts
+ */
+public record StatusModule(MemberRestartModule restarts)
+        implements ReadOnlyModule<StatusArguments, StatusModule.State> {
 
     /** The observed state, opaque to other classes. */
     public static final class State {
@@ -51,13 +56,6 @@ public final class StatusModule implements ReadOnlyModule<StatusArguments, Statu
           run_once: true
           register: status
         """).results(StatusResult.fields());
-
-    private final MemberRestartModule restarts;
-
-    /** @param restarts finds pending and unsafe restarts */
-    public StatusModule(MemberRestartModule restarts) {
-        this.restarts = restarts;
-    }
 
     @Override
     public ModuleSpec<StatusArguments> spec() {

@@ -30,7 +30,8 @@ import java.util.function.ToDoubleFunction;
 /**
  * Measures the network latency between members and the latency of their disks, and recommends suitable Raft timers.
  */
-public final class MeasureModule implements ReadOnlyModule<MeasureArguments, MeasureModule.State> {
+public record MeasureModule(MemberDiscovery discovery)
+        implements ReadOnlyModule<MeasureArguments, MeasureModule.State> {
     /**
      * The measurements of one member.
      *
@@ -93,17 +94,6 @@ public final class MeasureModule implements ReadOnlyModule<MeasureArguments, Mea
                     integer("election", "The recommended election timeout."),
                     integer("first_heartbeat", "The heartbeat interval of the first pass."),
                     integer("first_election", "The election timeout of the first pass."));
-
-    private final MemberDiscovery discovery;
-
-    /**
-     * Creates the module.
-     *
-     * @param discovery finds the member on each host
-     */
-    public MeasureModule(MemberDiscovery discovery) {
-        this.discovery = discovery;
-    }
 
     @Override
     public ModuleSpec<MeasureArguments> spec() {

@@ -547,8 +547,8 @@ final class ConfigTranslatorTest {
                 List.of("ETCD_NAME=m1", "ETCD_CLIENT_CERT_AUTH=true", "ETCD_DATA_DIR=/srv/data", "GOGC=50"),
                 "/srv",
                 "107:110");
-        MemberConfig running = MemberConfig.of(
-                new ConfigSources("etcd.service", unit, List.of(), Map.of(), Optional.of(process), Map.of()), V37);
+        MemberConfig running =
+                MemberConfig.of(TestSources.ofUnit(unit, List.of(), Map.of(), Optional.of(process), Map.of()), V37);
 
         ConfigTranslation done = ConfigTranslator.translate(running, V37, V36);
 
@@ -568,8 +568,7 @@ final class ConfigTranslatorTest {
     @Test
     void wrapper_options_override_the_units_variables() {
         MemberConfig running = MemberConfig.of(
-                new ConfigSources(
-                        "etcd.service",
+                TestSources.ofUnit(
                         texts(Map.of(
                                 UNIT,
                                 lines(
@@ -845,8 +844,7 @@ final class ConfigTranslatorTest {
             Map<String, String> files,
             Optional<List<String>> process) {
         return MemberConfig.of(
-                new ConfigSources(
-                        "etcd.service",
+                TestSources.ofUnit(
                         texts(units),
                         texts(environment),
                         files,

@@ -15,8 +15,7 @@ final class FileValueCheckTest {
     private static final MinorVersion MINOR = new MinorVersion(3, 7);
 
     private static Optional<String> mistake(String line) {
-        ConfigSources files = new ConfigSources(
-                "etcd.service",
+        ConfigSources files = TestSources.ofUnit(
                 List.of(new ConfigSources.TextFile("/u", "[Service]\nExecStart=/bin/etcd --config-file=/y\n")),
                 List.of(),
                 Map.of("/y", "data-dir: /d\n" + line.replace("|", "\n  ") + "\n"),

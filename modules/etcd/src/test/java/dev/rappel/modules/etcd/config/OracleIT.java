@@ -78,8 +78,7 @@ final class OracleIT {
             String given = "--" + flag.getKey() + "=" + value(flag.getValue());
             ConfigTranslation done = ConfigTranslator.translate(
                     MemberConfig.of(
-                            new ConfigSources(
-                                    "etcd.service",
+                            TestSources.ofUnit(
                                     List.of(new ConfigSources.TextFile(
                                             "/etc/systemd/system/etcd.service",
                                             "[Service]\nExecStart=/b/etcd '" + given + "'\n")),

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.etcd.config.ConfigSources;
 import dev.rappel.modules.etcd.config.MemberConfig;
+import dev.rappel.modules.etcd.config.TestSources;
 import dev.rappel.modules.etcd.version.MinorVersion;
 import java.util.List;
 import java.util.Map;
@@ -69,8 +70,7 @@ final class NewMemberConfigTest {
 
     private static MemberConfig config(String flags, String file) {
         return MemberConfig.of(
-                new ConfigSources(
-                        "etcd.service",
+                TestSources.ofUnit(
                         List.of(new ConfigSources.TextFile("/u", "[Service]\nExecStart=/bin/etcd " + flags + "\n")),
                         List.of(),
                         Map.of("/c", file),

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rappel.modules.etcd.config.ConfigSources;
 import dev.rappel.modules.etcd.config.MemberConfig;
+import dev.rappel.modules.etcd.config.TestSources;
 import dev.rappel.modules.etcd.version.MinorVersion;
 import java.util.List;
 import java.util.Map;
@@ -27,8 +28,7 @@ final class OptionConflictsTest {
 
     private static List<String> of(String lines, Map<String, String> configFiles) {
         String unit = "[Service]\n" + lines;
-        ConfigSources files = new ConfigSources(
-                "etcd.service",
+        ConfigSources files = TestSources.ofUnit(
                 List.of(new ConfigSources.TextFile("/u", unit + "\n")),
                 List.of(),
                 configFiles,
