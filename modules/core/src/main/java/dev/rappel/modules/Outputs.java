@@ -3,12 +3,16 @@ package dev.rappel.modules;
 import dev.rappel.engine.module.DeclaredOutput;
 import dev.rappel.engine.value.ValueType;
 
-/** Declares the result fields and facts that have a scalar type. */
+/** Declares result fields and facts of the common types. */
 public final class Outputs {
     private Outputs() {}
 
     public static DeclaredOutput text(String name, String doc) {
         return new DeclaredOutput(name, ValueType.Simple.TEXT, doc);
+    }
+
+    public static DeclaredOutput texts(String name, String doc) {
+        return new DeclaredOutput(name, new ValueType.Items(ValueType.Simple.TEXT), doc);
     }
 
     public static DeclaredOutput integer(String name, String doc) {

@@ -2,7 +2,6 @@ package dev.rappel.modules.command;
 
 import dev.rappel.engine.module.DeclaredOutput;
 import dev.rappel.engine.module.ModuleSpec;
-import dev.rappel.engine.value.ValueType;
 import dev.rappel.modules.Outputs;
 
 /** The declaration of {@code command}. */
@@ -14,10 +13,8 @@ public final class CommandSpec {
         Outputs.integer("rc", "The exit status."),
         Outputs.text("stdout", "Standard output, without the last line break."),
         Outputs.text("stderr", "Standard error, without the last line break."),
-        new DeclaredOutput(
-                "stdout_lines", new ValueType.Items(ValueType.Simple.TEXT), "Standard output as a list of lines."),
-        new DeclaredOutput(
-                "stderr_lines", new ValueType.Items(ValueType.Simple.TEXT), "Standard error as a list of lines."),
+        Outputs.texts("stdout_lines", "Standard output as a list of lines."),
+        Outputs.texts("stderr_lines", "Standard error as a list of lines."),
         Outputs.text("start", "The start time, in ISO 8601 format."),
         Outputs.decimal("seconds", "The run time in seconds.")
     };

@@ -2,7 +2,6 @@ package dev.rappel.modules.packages;
 
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Change;
-import dev.rappel.engine.module.DeclaredOutput;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.ModuleSpec;
@@ -14,8 +13,8 @@ import dev.rappel.engine.module.StepRunner;
 import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
-import dev.rappel.engine.value.ValueType;
 import dev.rappel.modules.DisruptingModule;
+import dev.rappel.modules.Outputs;
 import dev.rappel.modules.ResultBuilder;
 import dev.rappel.modules.ScriptFactory;
 import java.time.Duration;
@@ -47,10 +46,7 @@ public final class PackageModule
             update_cache: true
           become: true
         """)
-            .results(new DeclaredOutput(
-                    CHANGES,
-                    new ValueType.Items(ValueType.Simple.TEXT),
-                    "The packages that this task changed, each with its versions."));
+            .results(Outputs.texts(CHANGES, "The packages that this task changed, each with its versions."));
 
     @Override
     public ModuleSpec<PackageArguments> spec() {

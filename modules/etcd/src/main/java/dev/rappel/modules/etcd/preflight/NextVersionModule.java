@@ -2,7 +2,6 @@ package dev.rappel.modules.etcd.preflight;
 
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Change;
-import dev.rappel.engine.module.DeclaredOutput;
 import dev.rappel.engine.module.Effect;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.ModuleSpec;
@@ -86,10 +85,10 @@ public record NextVersionModule(MemberDiscovery discovery)
                       register: first
                     """)
             .results(
-                    text("from", "The minor version that the cluster runs."),
-                    text("to", "The next minor version; equal to `from` once the target is reached."),
-                    text("version", "The version to install in this step."),
-                    text("archive", "The local path of its release archive."),
+                    Outputs.text("from", "The minor version that the cluster runs."),
+                    Outputs.text("to", "The next minor version; equal to `from` once the target is reached."),
+                    Outputs.text("version", "The version to install in this step."),
+                    Outputs.text("archive", "The local path of its release archive."),
                     Outputs.bool(
                             "rollback",
                             "Whether the step abandons an unfinished downgrade: members return to their previous"
@@ -97,10 +96,6 @@ public record NextVersionModule(MemberDiscovery discovery)
                     Outputs.bool(
                             "needed",
                             "Whether the step is needed: true for a rollback, or if any member runs a different version."));
-
-    private static DeclaredOutput text(String name, String doc) {
-        return Outputs.text(name, doc);
-    }
 
     @Override
     public ModuleSpec<NextVersionArguments> spec() {

@@ -2,7 +2,6 @@ package dev.rappel.modules.etcd.preflight;
 
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Change;
-import dev.rappel.engine.module.DeclaredOutput;
 import dev.rappel.engine.module.FileContent;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.Module;
@@ -13,7 +12,6 @@ import dev.rappel.engine.module.Parallel;
 import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
-import dev.rappel.engine.value.ValueType;
 import dev.rappel.modules.Outputs;
 import dev.rappel.modules.ResultBuilder;
 import dev.rappel.modules.etcd.cluster.ClusterProblem;
@@ -81,17 +79,12 @@ public record PreflightModule(MemberDiscovery discovery, LocalReleaseCache relea
                       run_once: true
                     """)
             .results(
-                    new DeclaredOutput(
-                            "rewrites",
-                            new ValueType.Items(ValueType.Simple.TEXT),
-                            "The rewrites that will be applied to the members' configuration."),
+                    Outputs.texts("rewrites", "The rewrites that will be applied to the members' configuration."),
                     Outputs.integer("left", "How many members do not run the target version yet."),
                     Outputs.text("version", "The target version, with the release's patch if it is known."),
                     Outputs.bool("authentication", "False if authentication is known to be disabled."),
-                    new DeclaredOutput(
-                            "removed_metrics",
-                            new ValueType.Items(ValueType.Simple.TEXT),
-                            "The Prometheus metrics that the target version does not export."));
+                    Outputs.texts(
+                            "removed_metrics", "The Prometheus metrics that the target version does not export."));
 
     @Override
     public ModuleSpec<PreflightArguments> spec() {

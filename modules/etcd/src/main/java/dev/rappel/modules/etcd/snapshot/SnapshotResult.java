@@ -3,7 +3,6 @@ package dev.rappel.modules.etcd.snapshot;
 import dev.rappel.engine.module.DeclaredOutput;
 import dev.rappel.engine.text.QuantityText;
 import dev.rappel.engine.value.Value;
-import dev.rappel.engine.value.ValueType;
 import dev.rappel.modules.Outputs;
 import dev.rappel.modules.ResultBuilder;
 import java.nio.file.Path;
@@ -41,10 +40,7 @@ record SnapshotResult(
             Outputs.text("cluster_id", "The ID of the cluster."),
             Outputs.text("source", "The host of the member that the snapshot was taken from."),
             Outputs.bool("tested", "Whether the snapshot has passed a test restore."),
-            new DeclaredOutput(
-                    "pruned",
-                    new ValueType.Items(ValueType.Simple.TEXT),
-                    "The paths of the snapshots that were deleted.")
+            Outputs.texts("pruned", "The paths of the snapshots that were deleted.")
         };
     }
 

@@ -33,10 +33,7 @@ final class StatusResult {
             Outputs.text("summary", "The state of the cluster in one line."),
             Outputs.text("cluster_id", "The cluster id, in hexadecimal; empty if unknown."),
             Outputs.text("leader", "The name of the leader; empty if there is none."),
-            new DeclaredOutput(
-                    "versions",
-                    new ValueType.Items(ValueType.Simple.TEXT),
-                    "The versions that the members run, oldest first."),
+            Outputs.texts("versions", "The versions that the members run, oldest first."),
             Outputs.integer("healthy_members", "How many members have a leader and serve reads."),
             new DeclaredOutput("keys", ValueType.Simple.ANY, "The number of keys; null if unknown."),
             new DeclaredOutput(

@@ -2,7 +2,6 @@ package dev.rappel.modules.etcd.host.binary;
 
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Change;
-import dev.rappel.engine.module.DeclaredOutput;
 import dev.rappel.engine.module.Effect;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.Module;
@@ -13,7 +12,6 @@ import dev.rappel.engine.module.Step;
 import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
-import dev.rappel.engine.value.ValueType;
 import dev.rappel.engine.value.VersionNumber;
 import dev.rappel.modules.Outputs;
 import dev.rappel.modules.ResultBuilder;
@@ -54,10 +52,7 @@ public final class BinaryModule implements Module<BinaryArguments, BinaryState> 
                     Outputs.text("path", "The path of the etcd binary, or the name of the image."),
                     Outputs.text("runs_as", "How the member is run: `binary`, `static_pod` or `container`."),
                     Outputs.text("installed", "The installed version."),
-                    new DeclaredOutput(
-                            "shared",
-                            new ValueType.Items(ValueType.Simple.TEXT),
-                            "Other units that run the same binary."));
+                    Outputs.texts("shared", "Other units that run the same binary."));
 
     /** Declares that the binaries of a version are staged on the host. */
     private record Staged(String version) implements Effect {}
