@@ -6,6 +6,7 @@ import dev.rappel.ansible.jinja.runtime.JinjaErrorCode;
 import dev.rappel.cli.help.Examples;
 import dev.rappel.cli.help.OptionGroup;
 import dev.rappel.cli.help.OptionGroup.Heading;
+import dev.rappel.cli.session.GuardSecrets;
 import dev.rappel.cli.session.LoadedPlaybooks;
 import dev.rappel.cli.session.PlaybookOptions;
 import dev.rappel.cli.terminal.CommandOutput;
@@ -74,6 +75,7 @@ public final class CheckCommand implements Callable<Integer> {
     @Override
     public Integer call() throws Failure, InterruptedException {
         LoadedPlaybooks loaded = LoadedPlaybooks.of(files, options);
+        GuardSecrets.register(loaded, secrets);
         if (!loaded.problems().hasErrors()) {
 
             CallResolver calls = new CallResolver(loaded.request().modules(), Map.of(), false, secrets);

@@ -7,7 +7,7 @@ import dev.rappel.cli.terminal.CommandOutput;
 import dev.rappel.cli.terminal.OutputCapabilities;
 import dev.rappel.engine.module.ServiceGuard;
 import dev.rappel.engine.registry.DeclaredGuard;
-import dev.rappel.engine.registry.GuardFile;
+import dev.rappel.engine.registry.LoadedGuardFile;
 import dev.rappel.engine.registry.Modules;
 import dev.rappel.engine.report.OutputSanitizer;
 import dev.rappel.engine.text.DiagnosticCollector;
@@ -99,7 +99,7 @@ final class GuardCatalog {
     }
 
     /** @param name the name or path by which the file is enabled */
-    void describe(String name, GuardFile file) {
+    void describe(String name, LoadedGuardFile file) {
         List<DeclaredGuard> guards = file.guards();
         boolean bundled = file.bundledName().isPresent();
         if (output.json()) {

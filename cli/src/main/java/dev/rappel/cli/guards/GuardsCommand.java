@@ -15,7 +15,7 @@ import dev.rappel.cli.terminal.ExitCode;
 import dev.rappel.cli.terminal.OutputCapabilities;
 import dev.rappel.engine.module.ServiceGuard;
 import dev.rappel.engine.registry.DeclaredGuard;
-import dev.rappel.engine.registry.GuardFile;
+import dev.rappel.engine.registry.LoadedGuardFile;
 import dev.rappel.engine.registry.Modules;
 import dev.rappel.engine.text.DiagnosticCollector;
 import dev.rappel.engine.text.Failure;
@@ -122,7 +122,7 @@ public final class GuardsCommand implements Callable<Integer> {
             return ExitCode.DONE;
         }
         DiagnosticCollector problems = new DiagnosticCollector();
-        Optional<GuardFile> file = modules.guardFiles()
+        Optional<LoadedGuardFile> file = modules.guardFiles()
                 .find(name, List.of(Path.of("")), new SourceText("the command line", name).all(), problems);
         output.problems(problems);
         if (file.isEmpty()) {

@@ -1,5 +1,6 @@
 package dev.rappel.cli.rehearse;
 
+import dev.rappel.cli.session.GuardSecrets;
 import dev.rappel.cli.session.LoadedPlaybooks;
 import dev.rappel.cli.session.PlaybookOptions;
 import dev.rappel.cli.terminal.CommandOutput;
@@ -27,7 +28,7 @@ record PlaybookInputs(List<Path> playbooks, Optional<Path> rollback, PlaybookOpt
     /**
      * Reports errors in the playbooks before time is spent on a twin.
      *
-     * @return the variables that the plays list as secrets
+     * @return the variables that the plays or their guards declare as secrets
      */
     Set<String> check() throws Failure, InterruptedException, ReportedFailure {
         if (playbooks.isEmpty()) {
@@ -39,8 +40,9 @@ record PlaybookInputs(List<Path> playbooks, Optional<Path> rollback, PlaybookOpt
             loaded.misplaced().forEach(loaded.problems()::add);
         }
         ReportedFailure.throwIfErrors(loaded.problems(), output);
-        return loaded.plays().stream()
-                .flatMap(play -> play.names().secrets().stream())
+        return Stream.concat(
+                        loaded.plays().stream().flatMap(play -> play.names().secrets().stream()),
+                        GuardSecrets.names(loaded).stream())
                 .collect(Collectors.toSet());
     }
 

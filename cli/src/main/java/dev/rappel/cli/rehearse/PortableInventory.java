@@ -36,7 +36,7 @@ final class PortableInventory {
     private final Set<String> declaredSecrets;
     private final Map<String, SequencedMap<String, VariableLayers.Definition>> effective = new HashMap<>();
 
-    /** @param declaredSecrets the variables that plays list as {@code secrets} */
+    /** @param declaredSecrets the variables that plays or guards declare as secrets */
     PortableInventory(Inventory inventory, Set<String> declaredSecrets) {
         this.inventory = inventory;
         this.declaredSecrets = Set.copyOf(declaredSecrets);

@@ -2,6 +2,7 @@ package dev.rappel.cli.rehearse;
 
 import dev.rappel.cli.progress.CommandProgress;
 import dev.rappel.cli.session.ConnectingCommandOptions;
+import dev.rappel.cli.session.GuardSecrets;
 import dev.rappel.cli.session.HostScope;
 import dev.rappel.cli.session.PlanCreation;
 import dev.rappel.cli.terminal.CommandOutput;
@@ -11,6 +12,8 @@ import dev.rappel.engine.report.BlockedPlanText;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.lab.process.ProgressListener;
 import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.Set;
 
 /** The cluster to copy, as the command line describes it. */
 record Production(
@@ -33,7 +36,9 @@ record Production(
                     .help("name the hosts of the cluster with --members PATTERN");
         }
         Inventory inventory = members.loaded().request().inventory().orElseThrow();
-        return new Production(members, new PortableInventory(inventory, inputs.check()), connectionOptions, output);
+        Set<String> secrets = new HashSet<>(inputs.check());
+        secrets.addAll(GuardSecrets.names(members.loaded()));
+        return new Production(members, new PortableInventory(inventory, secrets), connectionOptions, output);
     }
 
     /**

@@ -80,6 +80,7 @@ public record LoadedPlaybooks(
 
     /** Registers the secrets that the files hold, as far as they can be found without a host. */
     void registerSecrets(KnownSecrets secrets) throws Failure {
+        GuardSecrets.register(this, secrets);
         if (request.inventory().isPresent()) {
             Inventory inventory = request.inventory().get();
             ConnectionSettingsByHost connections =

@@ -202,6 +202,7 @@ public final class PlanCreation implements AutoCloseable {
         DiagnosticCollector problems = loaded.problems();
         Optional<Inventory> inventory = loaded.request().inventory();
         loaded.request().extra().forEach(extra -> NamedSecrets.register(extra.name(), extra.value(), output.secrets()));
+        GuardSecrets.register(loaded, output.secrets());
         if (problems.hasErrors()) {
             output.problems(problems);
             return Optional.empty();

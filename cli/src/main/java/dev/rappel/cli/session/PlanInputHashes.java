@@ -4,6 +4,7 @@ import dev.rappel.engine.inventory.Inventory;
 import dev.rappel.engine.inventory.VariableLayers;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.FileContent;
+import dev.rappel.engine.module.Sha256;
 import dev.rappel.engine.module.Step;
 import dev.rappel.engine.plan.Plan;
 import dev.rappel.engine.plan.PlannedOutcome;
@@ -12,7 +13,9 @@ import dev.rappel.engine.plan.TaskPlan;
 import dev.rappel.engine.plan.resolve.LocalFileDigestCache;
 import dev.rappel.engine.playbook.model.Play;
 import dev.rappel.engine.playbook.model.Task;
+import dev.rappel.engine.registry.LoadedGuardFile;
 import dev.rappel.engine.text.SourceSpan;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
@@ -24,6 +27,9 @@ import java.util.TreeMap;
 
 /** Hashes the local files that a plan depends on. */
 final class PlanInputHashes {
+    /** Precedes the name of a bundled guard, which has no path. */
+    private static final String BUNDLED_GUARD = "bundled:";
+
     private final LocalFileDigestCache digests = new LocalFileDigestCache();
     private final SortedMap<String, String> hashes = new TreeMap<>();
     private final Set<String> names = new HashSet<>();
@@ -31,6 +37,12 @@ final class PlanInputHashes {
     private PlanInputHashes() {}
 
     static List<Plan.FileHash> of(LoadedPlaybooks loaded, Inventory inventory, List<PlayPlan> plays) {
+        PlanInputHashes files = collect(loaded, inventory, plays);
+        loaded.plays().forEach(play -> play.guards().files().forEach(files::add));
+        return files.sorted();
+    }
+
+    private static PlanInputHashes collect(LoadedPlaybooks loaded, Inventory inventory, List<PlayPlan> plays) {
         PlanInputHashes files = new PlanInputHashes();
         loaded.kinds().sequencedKeySet().forEach(files::add);
         inventory.hosts().forEach(h -> files.add(h.declared()));
@@ -49,14 +61,16 @@ final class PlanInputHashes {
                 .flatMap(p -> p.tasks().stream())
                 .flatMap(TaskPlan::outcomes)
                 .forEach(files::add);
-        return files.sorted();
+        return files;
     }
 
-    /** Returns the files of the playbooks, and those of a whole inventory of which they may see only a part. */
+    /**
+     * Returns the files of the playbooks, and those of a whole inventory of which they may see only a part. Omits
+     * the guard files, which may differ between the parts.
+     */
     static List<Plan.FileHash> offline(LoadedPlaybooks loaded, Inventory whole) {
-        PlanInputHashes files = new PlanInputHashes();
+        PlanInputHashes files = collect(loaded, whole, List.of());
         whole.hosts().forEach(host -> files.add(whole.vars(host)));
-        of(loaded, whole, List.of()).forEach(file -> files.hashes.put(file.path(), file.sha256()));
         return files.sorted();
     }
 
@@ -64,6 +78,15 @@ final class PlanInputHashes {
         return hashes.entrySet().stream()
                 .map(e -> new Plan.FileHash(e.getKey(), e.getValue()))
                 .toList();
+    }
+
+    private void add(LoadedGuardFile file) {
+        if (file.bundledName().isPresent()) {
+            hashes.put(
+                    BUNDLED_GUARD + file.name(), Sha256.of(file.source().text().getBytes(StandardCharsets.UTF_8)));
+        } else {
+            add(file.name());
+        }
     }
 
     private void add(VariableLayers vars) {

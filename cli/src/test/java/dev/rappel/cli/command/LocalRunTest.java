@@ -90,6 +90,32 @@ final class LocalRunTest {
     }
 
     @Test
+    void a_saved_plan_depends_on_its_guard_files_and_omits_their_secrets() throws Exception {
+        write("ledger.yml", GuardVariableTest.GUARD);
+        write("site.yml", "- {hosts: localhost, tasks: [{copy: {dest: " + directory + "/conf, content: new}}]}\n");
+        assertThat(rappel(
+                        directory,
+                        "plan",
+                        "site.yml",
+                        "--out",
+                        "plan.json",
+                        "-e",
+                        "rappel_guards=ledger.yml",
+                        "-e",
+                        "ledger_key=open-sesame"))
+                .as(output)
+                .isZero();
+        assertThat(output + Files.readString(directory.resolve("plan.json"))).doesNotContain("sesame");
+
+        write("ledger.yml", GuardVariableTest.GUARD.replace("> 0", "> 1"));
+
+        assertThat(rappel(directory, "run", "plan.json", "-y", "-e", "ledger_key=open-sesame"))
+                .as(output)
+                .isEqualTo(5);
+        assertThat(output).contains("ledger.yml has changed");
+    }
+
+    @Test
     void a_plan_that_was_saved_without_allowances_runs() throws Exception {
         Path released = Path.of("src/test/resources/released/without-allowances");
         Files.copy(released.resolve("site.yml"), directory.resolve("site.yml"));

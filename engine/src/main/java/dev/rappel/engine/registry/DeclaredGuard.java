@@ -1,7 +1,9 @@
 package dev.rappel.engine.registry;
 
+import dev.rappel.engine.module.Disruption;
 import dev.rappel.engine.module.GuardSettings;
 import dev.rappel.engine.module.HostAccess;
+import dev.rappel.engine.module.ScriptResult;
 import dev.rappel.engine.module.ServiceGuard;
 import dev.rappel.engine.text.Failure;
 import java.util.List;
@@ -17,6 +19,13 @@ public interface DeclaredGuard extends ServiceGuard {
 
     /** Returns those of the {@link #variables} whose values must be masked. */
     List<String> secretVariables();
+
+    /**
+     * Whether the targets include a server or a unit of this service, even one that is stopped or not clustered.
+     *
+     * @param detected the result of {@link #detection}
+     */
+    boolean recognizes(List<Disruption.Target> targets, ScriptResult detected);
 
     /** Queries each member of the service on a host, without waiting. Read-only. */
     List<GuardReport> inspect(HostAccess host, GuardSettings settings) throws Failure, InterruptedException;

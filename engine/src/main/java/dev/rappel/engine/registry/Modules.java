@@ -55,14 +55,14 @@ public final class Modules {
     private final Supplier<SortedMap<String, AnsibleModule>> ansibleModules;
 
     private final List<Plugin> plugins;
-    private final GuardFiles guardFiles;
+    private final GuardFileLoader guardFiles;
 
     private Modules(
             SortedMap<String, ModuleRegistration> byName,
             Supplier<List<ServiceGuard>> guards,
             Supplier<SortedMap<String, AnsibleModule>> ansibleModules,
             List<Plugin> plugins,
-            GuardFiles guardFiles) {
+            GuardFileLoader guardFiles) {
         this.guardFiles = guardFiles;
         this.byName = Collections.unmodifiableSortedMap(byName);
         this.guards = guards;
@@ -74,7 +74,7 @@ public final class Modules {
     public static Modules installed() {
         Modules found = from(ServiceLoader.load(ModuleSource.class));
         return new Modules(
-                found.byName, () -> InstalledGuards.ALL, found.ansibleModules, List.of(), GuardFiles.installed());
+                found.byName, () -> InstalledGuards.ALL, found.ansibleModules, List.of(), GuardFileLoader.installed());
     }
 
     /**
@@ -170,10 +170,10 @@ public final class Modules {
 
     /** Returns the same modules and guards with this format of guard files. */
     public Modules with(GuardFileFormat format) {
-        return new Modules(byName, guards, ansibleModules, plugins, GuardFiles.of(format));
+        return new Modules(byName, guards, ansibleModules, plugins, GuardFileLoader.of(format));
     }
 
-    public GuardFiles guardFiles() {
+    public GuardFileLoader guardFiles() {
         return guardFiles;
     }
 
@@ -214,7 +214,7 @@ public final class Modules {
                 origin.put(name, source.name());
             }
         }
-        return new Modules(found, List::of, () -> InstalledAnsibleModules.BY_NAME, List.of(), GuardFiles.none());
+        return new Modules(found, List::of, () -> InstalledAnsibleModules.BY_NAME, List.of(), GuardFileLoader.none());
     }
 
     /** Looks up a module by its name or an Ansible name such as {@code ansible.builtin.copy}. */

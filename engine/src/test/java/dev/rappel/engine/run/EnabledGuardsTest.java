@@ -3,6 +3,7 @@ package dev.rappel.engine.run;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.rappel.engine.event.RecordedRun;
 import dev.rappel.engine.module.GuardSettings;
 import dev.rappel.engine.plan.GuardedCluster;
 import dev.rappel.engine.plan.PlayPlan;
@@ -137,5 +138,59 @@ final class EnabledGuardsTest {
                         Failure.class, failure -> assertThat(failure.why()).contains("missing"));
         assertThat(settings.variable("db_key", "h1", true)).isPresent();
         assertThat(trial.secrets.mask("open-sesame")).doesNotContain("sesame");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "  serial: 1\n"})
+    void a_plan_warns_once_about_a_bundled_guard_that_is_not_enabled(String strategy) throws Exception {
+        trial.inventoryText = "h1 rappel_guards=empty\nh2 rappel_guards=empty\nh3 rappel_guards=db\n";
+
+        trial.run(play("all", strategy, RESTART));
+
+        assertThat(plan().warnings())
+                .containsExactly(
+                        "not guarded: the play interrupts db on h1, h2; to enable the bundled guard, set `rappel_guards: [empty, db]`");
+        assertThat(format.detections)
+                .as("one for each host, and none during the run")
+                .hasValue(3);
+    }
+
+    @Test
+    void it_does_not_look_for_bundled_guards_if_an_outage_is_allowed() throws Exception {
+        trial.run(play("all", "  allow_outage: true\n", RESTART));
+
+        assertThat(plan().warnings()).isEmpty();
+        assertThat(format.detections).hasValue(0);
+    }
+
+    @Test
+    void a_unit_that_no_file_knows_gets_the_general_warning() throws Exception {
+        trial.run(play("all", "", "  - keep: {key: pid, value: new, mode: restarts web}\n"));
+
+        assertThat(plan().warnings()).singleElement().asString().contains("web may be down on 3 hosts");
+    }
+
+    @Test
+    void a_guarded_service_without_members_gets_no_warning() throws Exception {
+        List.of("h1", "h2", "h3").forEach(host -> trial.hosts.of(host).remove("member"));
+
+        trial.run(play("all", ENABLED, RESTART));
+
+        assertThat(plan().warnings()).isEmpty();
+    }
+
+    @Test
+    void a_run_is_not_resumed_without_its_guard() throws Exception {
+        String rest = "  serial: 1\n";
+        trial.rollsBack = false;
+        trial.run(play("all", ENABLED + rest, RESTART + FAIL));
+        trial.resumed = RecordedRun.read(trial.journal).orElseThrow().ledger(trial.secrets);
+        Files.delete(trial.journal);
+
+        assertThatThrownBy(() -> trial.run(play("all", rest, RESTART)))
+                .isInstanceOfSatisfying(
+                        Failure.class,
+                        failure -> assertThat(failure.what()).isEqualTo("the guard of db is no longer enabled on h2"));
+        assertThat(trial.run(play("all", ENABLED + rest, RESTART)).failure()).isEmpty();
     }
 }

@@ -75,6 +75,11 @@ final class MemoryGuard implements DeclaredGuard {
     }
 
     @Override
+    public boolean recognizes(List<Disruption.Target> targets, ScriptResult detected) {
+        return targets.contains(new Disruption.Unit("db"));
+    }
+
+    @Override
     public List<GuardReport> inspect(HostAccess host, GuardSettings settings) {
         return List.of();
     }

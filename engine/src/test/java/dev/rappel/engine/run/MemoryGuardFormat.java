@@ -1,5 +1,6 @@
 package dev.rappel.engine.run;
 
+import dev.rappel.engine.host.Hosts;
 import dev.rappel.engine.module.Disruption;
 import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.ScriptResult;
@@ -42,11 +43,12 @@ final class MemoryGuardFormat implements GuardFileFormat {
     @Override
     public Script bundledDetection(List<String> names, List<Disruption.Target> targets) {
         detections.incrementAndGet();
-        return Script.of(":", Duration.ofMinutes(1));
+        // Any script with output can stand for one that finds the process.
+        return Script.of(names.contains("db") ? Hosts.UPTIME_SCRIPT : ":", Duration.ofMinutes(1));
     }
 
     @Override
     public List<String> affectedBundled(List<Disruption.Target> targets, ScriptResult detected) {
-        return targets.contains(new Disruption.Unit("db")) ? List.of("db") : List.of();
+        return !detected.out().isEmpty() && targets.contains(new Disruption.Unit("db")) ? List.of("db") : List.of();
     }
 }

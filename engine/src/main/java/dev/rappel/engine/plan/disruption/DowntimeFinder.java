@@ -35,6 +35,36 @@ record DowntimeFinder(PlayPlan plan, MemberFinder finder, DisruptionPlanner.Acce
     /** @param steps the steps that change one host, in order */
     List<Downtime> find(List<PlannedStep> steps) throws Failure, InterruptedException {
         List<Downtime> downtimes = new ArrayList<>();
+        forEachAct(steps, (step, act, tentative) -> {
+            add(step, act, tentative, downtimes);
+            examine(step, act);
+        });
+        return downtimes;
+    }
+
+    /** Only records what the steps of a host interrupt, for a batch in which no downtimes can coincide. */
+    boolean examine(List<PlannedStep> steps) throws Failure, InterruptedException {
+        forEachAct(steps, (step, act, _) -> examine(step, act));
+        return true;
+    }
+
+    private void examine(PlannedStep step, Act act) throws Failure, InterruptedException {
+        List<Disruption.Target> targets = MemberFinder.guardedTargets(act);
+        if (!targets.isEmpty() && !act.effects().contains(new Disruption.Reload())) {
+            finder.interrupted()
+                    .orElseThrow()
+                    .examine(
+                            access.to(step.on(), privileges(step)),
+                            targets,
+                            finder.settings(step.evaluation().task()));
+        }
+    }
+
+    private interface ActVisitor {
+        void visit(PlannedStep step, Act act, boolean tentative) throws Failure, InterruptedException;
+    }
+
+    private void forEachAct(List<PlannedStep> steps, ActVisitor visitor) throws Failure, InterruptedException {
         List<Act> earlier = new ArrayList<>();
         for (PlannedStep planned : steps) {
             boolean tentative = planned.call().isEmpty();
@@ -42,7 +72,7 @@ record DowntimeFinder(PlayPlan plan, MemberFinder finder, DisruptionPlanner.Acce
                 PlannedStep step = tentative ? withTentativeActs(planned, earlier) : planned;
                 earlier.addAll(step.acts());
                 for (Act act : step.acts()) {
-                    add(step, CommandRules.withInferredEffects(act), tentative, downtimes);
+                    visitor.visit(step, CommandRules.withInferredEffects(act), tentative);
                 }
             } catch (Failure failure) {
                 // Any other failure is reported by the task's own plan, or by the run if the task is reached.
@@ -51,7 +81,6 @@ record DowntimeFinder(PlayPlan plan, MemberFinder finder, DisruptionPlanner.Acce
                 }
             }
         }
-        return downtimes;
     }
 
     private void add(PlannedStep step, Act act, boolean tentative, List<Downtime> downtimes)
@@ -81,6 +110,13 @@ record DowntimeFinder(PlayPlan plan, MemberFinder finder, DisruptionPlanner.Acce
                 && plan.turns().stream().anyMatch(turns -> turns.hosts().contains(step.on()));
     }
 
+    private RunAs privileges(PlannedStep step) {
+        return step.call()
+                .map(CallResolution.Ready::privileges)
+                .orElseGet(() -> finder.calls()
+                        .elevatedPrivileges(finder.play(), step.evaluation().host()));
+    }
+
     private boolean mayBeGuarded(PlannedStep step) {
         return plan.clusters().stream().anyMatch(cluster -> cluster.hosts().contains(step.on()))
                 || plan.tasks().get(step.task()).iterations(step.host()).get(step.iteration())
@@ -89,10 +125,7 @@ record DowntimeFinder(PlayPlan plan, MemberFinder finder, DisruptionPlanner.Acce
 
     List<AffectedMember> members(PlannedStep step, Act act) throws Failure, InterruptedException {
         Task task = step.evaluation().task();
-        RunAs privileges = step.call()
-                .map(CallResolution.Ready::privileges)
-                .orElseGet(() -> finder.calls()
-                        .elevatedPrivileges(finder.play(), step.evaluation().host()));
+        RunAs privileges = privileges(step);
         GuardSettings settings =
                 step.call().map(ready -> finder.settings(task, ready)).orElseGet(() -> finder.settings(task));
         return finder.affectedBy(act, access.to(step.on(), privileges), privileges, settings);

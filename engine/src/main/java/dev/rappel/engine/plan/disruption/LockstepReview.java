@@ -64,6 +64,7 @@ public final class LockstepReview {
                 access,
                 host -> byTarget.getOrDefault(host, List.of()),
                 host -> pending.getOrDefault(host, List.of()));
+        List<List<PlannedStep>> alone = new ArrayList<>();
         for (List<String> batch : batches(plan, finder.play().strategy(), partitions)) {
             Map<String, List<PlannedStep>> own = byTarget(batch.stream()
                     .flatMap(host -> byHost.getOrDefault(host, List.of()).stream())
@@ -75,8 +76,11 @@ public final class LockstepReview {
                         .toList();
                 unguarded.add(found);
                 rolled.add(found);
+            } else {
+                alone.addAll(own.values());
             }
         }
+        var _ = parallel.map(alone, downtimes::examine);
         steps.forEach(this::carryOver);
         List<HandoverPlanner.Result> handovers =
                 parallel.map(List.copyOf(byTarget.values()), new HandoverPlanner(plan, finder, access)::plan);
@@ -89,7 +93,7 @@ public final class LockstepReview {
                 .withRewritingMembers(handovers.stream()
                         .flatMap(host -> host.members().stream())
                         .toList())
-                .withAddedWarnings(Stream.concat(rolled.warnings().stream(), unguarded.warning().stream())
+                .withAddedWarnings(Stream.concat(rolled.warnings().stream(), unguarded.warnings().stream())
                         .toList());
     }
 

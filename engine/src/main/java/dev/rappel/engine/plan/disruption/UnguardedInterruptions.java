@@ -2,16 +2,21 @@ package dev.rappel.engine.plan.disruption;
 
 import dev.rappel.engine.module.Disruption;
 import dev.rappel.engine.plan.observe.MemberFinder;
+import dev.rappel.engine.playbook.model.EnabledGuards;
 import dev.rappel.engine.registry.Modules;
+import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedSet;
+import java.util.SortedSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/** Collects what a play interrupts on several hosts at once without a guard, for a single warning. */
+/** Warns about what a play interrupts without a guard: services whose guard is not enabled, and any other on several hosts at once. */
 final class UnguardedInterruptions {
     private static final int MAX_NAMES = 5;
 
@@ -48,6 +53,9 @@ final class UnguardedInterruptions {
         Modules modules = finder.calls().modules();
         String module = downtime.begin().evaluation().task().module().name();
         return (module.contains(".") && modules.findAnsible(module).isEmpty() && !modules.isFromPlugin(module))
+                || finder.interrupted()
+                        .orElseThrow()
+                        .isRecognized(downtime.begin().on(), downtime.target())
                 || finder.guardsOn(downtime.begin().on()).stream()
                         .anyMatch(guard -> downtime.target().equals(new Disruption.Unit(guard.service() + ".service")));
     }
@@ -70,14 +78,49 @@ final class UnguardedInterruptions {
         };
     }
 
-    Optional<String> warning() {
+    List<String> warnings() {
+        return Stream.concat(notEnabledWarnings(), simultaneousWarning().stream())
+                .toList();
+    }
+
+    /** Returns one warning for all hosts that need the same line. */
+    private Stream<String> notEnabledWarnings() {
+        record Remedy(List<String> enabled, SortedSet<String> missing) {}
+        Map<Remedy, List<String>> hosts = new LinkedHashMap<>();
+        finder.interrupted().orElseThrow().notEnabled().forEach((host, missing) -> {
+            List<String> enabled = finder.play().guards().entriesOn(host).stream()
+                    .map(EnabledGuards.Entry::written)
+                    .toList();
+            hosts.computeIfAbsent(new Remedy(enabled, missing), _ -> new ArrayList<>())
+                    .add(host);
+        });
+        return hosts.entrySet().stream()
+                .map(group -> "not guarded: the play interrupts %s on %s; to enable the bundled %s, set `%s: [%s]`"
+                        .formatted(
+                                String.join(" and ", group.getKey().missing()),
+                                abbreviate(group.getValue()),
+                                group.getKey().missing().size() == 1 ? "guard" : "guards",
+                                EnabledGuards.VARIABLE,
+                                Stream.concat(group.getKey().enabled().stream(), group.getKey().missing().stream())
+                                        .map(UnguardedInterruptions::yamlScalar)
+                                        .collect(Collectors.joining(", "))));
+    }
+
+    private static String yamlScalar(String entry) {
+        return entry.matches("[\\w./][\\w./-]*") ? entry : "'" + entry.replace("'", "''") + "'";
+    }
+
+    private static String abbreviate(Collection<String> names) {
+        return names.stream().limit(MAX_NAMES).collect(Collectors.joining(", "))
+                + (names.size() > MAX_NAMES ? " and " + (names.size() - MAX_NAMES) + " more" : "");
+    }
+
+    private Optional<String> simultaneousWarning() {
         if (targets.isEmpty()) {
             return Optional.empty();
         }
-        String names = targets.stream().limit(MAX_NAMES).collect(Collectors.joining(", "))
-                + (targets.size() > MAX_NAMES ? " and " + (targets.size() - MAX_NAMES) + " more" : "");
         return Optional.of(
                 "not guarded: %s may be down on %d hosts at once; if they form a cluster, set `serial: 1` on the play"
-                        .formatted(names, mostHosts));
+                        .formatted(abbreviate(targets), mostHosts));
     }
 }

@@ -37,8 +37,17 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Queries every service guard for the members that a disruption in a play takes down. */
-public record MemberFinder(CallResolver calls, Play play, LearnedValues values) {
+/**
+ * Queries every service guard for the members that a disruption in a play takes down.
+ *
+ * @param interrupted present during planning; its detection shares the guards' round trip
+ */
+public record MemberFinder(
+        CallResolver calls, Play play, LearnedValues values, Optional<InterruptedServices> interrupted) {
+
+    public MemberFinder(CallResolver calls, Play play, LearnedValues values) {
+        this(calls, play, values, Optional.empty());
+    }
 
     /**
      * Returns the cluster members that an act takes down, or an empty list if the play allows an outage.
@@ -130,7 +139,10 @@ public record MemberFinder(CallResolver calls, Play play, LearnedValues values) 
         List<ServiceGuard> guards = guardsOn(host.name()).stream()
                 .filter(guard -> !(reload && guard.survivesReload()))
                 .toList();
-        return find(guards, targets, host, privileges, settings);
+        InterruptedServices.Detection extra = reload || targets.isEmpty() || play.allowOutage() || interrupted.isEmpty()
+                ? InterruptedServices.Detection.NONE
+                : interrupted.get().detection(host.name(), targets, settings);
+        return find(guards, targets, host, privileges, settings, extra);
     }
 
     /** Finds a member that an earlier run has interrupted; empty if it is down and its guard cannot wait for it. */
@@ -225,15 +237,27 @@ public record MemberFinder(CallResolver calls, Play play, LearnedValues values) 
             RunAs privileges,
             GuardSettings settings)
             throws Failure, InterruptedException {
+        return find(guards, targets, host, privileges, settings, InterruptedServices.Detection.NONE);
+    }
+
+    private List<AffectedMember> find(
+            List<ServiceGuard> guards,
+            List<Disruption.Target> targets,
+            HostAccess host,
+            RunAs privileges,
+            GuardSettings settings,
+            InterruptedServices.Detection extra)
+            throws Failure, InterruptedException {
         if (targets.isEmpty() || play.allowOutage()) {
             return List.of();
         }
         List<AffectedMember> found = new ArrayList<>();
-        List<Script> scripts = new ArrayList<>();
+        List<Script> scripts = new ArrayList<>(extra.scripts());
         for (ServiceGuard guard : guards) {
             scripts.add(guard.detection(host.name(), targets, settings));
         }
         ObservationBatch detections = new ObservationBatch(host, scripts, System::nanoTime);
+        extra.reader().read(detections);
         for (ServiceGuard guard : guards) {
             for (ServiceMember member : guard.affectedMembers(host, targets, settings, detections.next())) {
                 found.add(new AffectedMember(guard.service(), member, host.name(), privileges));

@@ -24,6 +24,7 @@ import dev.rappel.engine.plan.disruption.TurnPlanner;
 import dev.rappel.engine.plan.observe.CommandRules;
 import dev.rappel.engine.plan.observe.HostAccessWithPeers;
 import dev.rappel.engine.plan.observe.HostObserver;
+import dev.rappel.engine.plan.observe.InterruptedServices;
 import dev.rappel.engine.plan.observe.MemberFinder;
 import dev.rappel.engine.plan.observe.MemberHosts;
 import dev.rappel.engine.plan.order.HostPartitions;
@@ -183,7 +184,7 @@ public final class Planner {
                 }
             }
         }
-        MemberFinder finder = new MemberFinder(calls, play, values);
+        MemberFinder finder = new MemberFinder(calls, play, values, Optional.of(new InterruptedServices(calls, play)));
         DisruptionPlanner.Access access =
                 (host, privileges) -> PrefetchedHost.empty(hosts(List.of(host)).getFirst())
                         .wrap(

@@ -120,10 +120,12 @@ public final class CallResolver {
     /**
      * Returns a resolver for a run that continues this ledger.
      *
-     * @throws Failure of kind REFUSED if the playbooks have been edited so that its tasks cannot be identified
+     * @throws Failure of kind REFUSED if the playbooks have been edited so that its tasks cannot be identified,
+     *     or if a guard that it needs is no longer enabled
      */
     public CallResolver resuming(Ledger ledger) throws Failure {
         Ledger aligned = Alignment.align(ledger, Outlines.of(plays, secrets.key()));
+        RecordedGuards.requireEnabled(aligned, plays, this);
         return new CallResolver(
                 modules,
                 connections,

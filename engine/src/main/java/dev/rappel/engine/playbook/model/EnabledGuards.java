@@ -3,7 +3,7 @@ package dev.rappel.engine.playbook.model;
 import dev.rappel.engine.inventory.InventoryVariable;
 import dev.rappel.engine.registry.DeclaredGuard;
 import dev.rappel.engine.registry.GuardErrorCode;
-import dev.rappel.engine.registry.GuardFile;
+import dev.rappel.engine.registry.LoadedGuardFile;
 import dev.rappel.engine.text.Diagnostic;
 import dev.rappel.engine.text.SourceSpan;
 import java.util.Comparator;
@@ -21,7 +21,7 @@ public record EnabledGuards(Map<String, List<Entry>> byHost) {
     public static final EnabledGuards NONE = new EnabledGuards(Map.of());
 
     /** An element of the variable as the user wrote it, and the file that it names. */
-    public record Entry(String written, GuardFile file) {}
+    public record Entry(String written, LoadedGuardFile file) {}
 
     public EnabledGuards {
         byHost = Map.copyOf(byHost);
@@ -38,12 +38,12 @@ public record EnabledGuards(Map<String, List<Entry>> byHost) {
     }
 
     /** Returns the files that apply to any host, sorted by name. */
-    public List<GuardFile> files() {
+    public List<LoadedGuardFile> files() {
         return byHost.values().stream()
                 .flatMap(List::stream)
                 .map(Entry::file)
                 .distinct()
-                .sorted(Comparator.comparing(GuardFile::name))
+                .sorted(Comparator.comparing(LoadedGuardFile::name))
                 .toList();
     }
 

@@ -5,7 +5,7 @@ import static dev.rappel.engine.playbook.model.EnabledGuards.VARIABLE;
 import dev.rappel.engine.module.ServiceGuard;
 import dev.rappel.engine.playbook.model.EnabledGuards;
 import dev.rappel.engine.registry.GuardErrorCode;
-import dev.rappel.engine.registry.GuardFile;
+import dev.rappel.engine.registry.LoadedGuardFile;
 import dev.rappel.engine.registry.Modules;
 import dev.rappel.engine.text.Diagnostic;
 import dev.rappel.engine.text.DiagnosticCollector;
@@ -117,11 +117,11 @@ final class GuardEntryReader {
         }
         Map<String, String> owners = new HashMap<>();
         modules.guards().forEach(guard -> owners.put(guard.service(), "a guard that is always enabled"));
-        List<GuardFile> files = entries.stream()
+        List<LoadedGuardFile> files = entries.stream()
                 .map(EnabledGuards.Entry::file)
-                .sorted(Comparator.comparing(GuardFile::name))
+                .sorted(Comparator.comparing(LoadedGuardFile::name))
                 .toList();
-        for (GuardFile file : files) {
+        for (LoadedGuardFile file : files) {
             for (ServiceGuard guard : file.guards()) {
                 String other = owners.putIfAbsent(guard.service(), "`" + file.name() + "`");
                 if (other != null) {

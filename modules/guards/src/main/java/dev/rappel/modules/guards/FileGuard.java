@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The service guard that one document of a guard file declares. */
 record FileGuard(GuardDefinition file) implements DeclaredGuard {
@@ -62,6 +63,19 @@ record FileGuard(GuardDefinition file) implements DeclaredGuard {
             HostAccess host, List<Disruption.Target> targets, GuardSettings settings, ScriptResult detected)
             throws Failure, InterruptedException {
         return List.copyOf(members(host, targets, settings, ServerProcesses.parse(service(), host.name(), detected)));
+    }
+
+    @Override
+    public boolean recognizes(List<Disruption.Target> targets, ScriptResult detected) {
+        try {
+            ServerProcesses processes = ServerProcesses.parse(service(), "", detected);
+            return Stream.concat(
+                            processes.running().stream(),
+                            processes.states().stream().map(ServerProcesses.UnitState::id))
+                    .anyMatch(unit -> ServerProcesses.isAffected(unit, targets, processes.affectedUnits()));
+        } catch (Failure reportedByAffectedMembers) {
+            return false;
+        }
     }
 
     @Override

@@ -18,28 +18,28 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /** Finds guard files by name or path. A file is parsed once for each content that it has. Thread-safe. */
-public final class GuardFiles {
+public final class GuardFileLoader {
     private final Supplier<Optional<GuardFileFormat>> format;
     private final Map<Content, Parsed> parsed = new ConcurrentHashMap<>();
 
     private record Content(String name, String text) {}
 
-    private record Parsed(Optional<GuardFile> file, DiagnosticCollector problems) {}
+    private record Parsed(Optional<LoadedGuardFile> file, DiagnosticCollector problems) {}
 
-    private GuardFiles(Supplier<Optional<GuardFileFormat>> format) {
+    private GuardFileLoader(Supplier<Optional<GuardFileFormat>> format) {
         this.format = format;
     }
 
-    static GuardFiles none() {
-        return new GuardFiles(Optional::empty);
+    static GuardFileLoader none() {
+        return new GuardFileLoader(Optional::empty);
     }
 
-    static GuardFiles of(GuardFileFormat format) {
-        return new GuardFiles(() -> Optional.of(format));
+    static GuardFileLoader of(GuardFileFormat format) {
+        return new GuardFileLoader(() -> Optional.of(format));
     }
 
-    static GuardFiles installed() {
-        return new GuardFiles(() -> InstalledFormat.FORMAT);
+    static GuardFileLoader installed() {
+        return new GuardFileLoader(() -> InstalledFormat.FORMAT);
     }
 
     private static final class InstalledFormat {
@@ -67,7 +67,7 @@ public final class GuardFiles {
      * @param directories where to look for a relative path, in order
      * @param span where the entry is written
      */
-    public Optional<GuardFile> find(
+    public Optional<LoadedGuardFile> find(
             String entry, List<Path> directories, SourceSpan span, DiagnosticCollector problems) {
         if (format().isEmpty()) {
             problems.add(Diagnostic.error(GuardErrorCode.UNKNOWN_GUARD, "cannot load the guard `" + entry + "`", span)
@@ -112,11 +112,12 @@ public final class GuardFiles {
         }
     }
 
-    private Optional<GuardFile> parse(SourceText source, Optional<String> bundledName, DiagnosticCollector problems) {
+    private Optional<LoadedGuardFile> parse(
+            SourceText source, Optional<String> bundledName, DiagnosticCollector problems) {
         Parsed result = parsed.computeIfAbsent(new Content(source.name(), source.text()), _ -> {
             DiagnosticCollector found = new DiagnosticCollector();
-            GuardFile file =
-                    new GuardFile(source, bundledName, format().orElseThrow().read(source, found));
+            LoadedGuardFile file = new LoadedGuardFile(
+                    source, bundledName, format().orElseThrow().read(source, found));
             return new Parsed(found.hasErrors() ? Optional.empty() : Optional.of(file), found);
         });
         problems.addAll(result.problems());

@@ -9,9 +9,9 @@ import java.util.Optional;
  *
  * @param bundledName empty for a user's file, whose path is the name of its source
  */
-public record GuardFile(SourceText source, Optional<String> bundledName, List<DeclaredGuard> guards) {
+public record LoadedGuardFile(SourceText source, Optional<String> bundledName, List<DeclaredGuard> guards) {
 
-    public GuardFile {
+    public LoadedGuardFile {
         guards = List.copyOf(guards);
     }
 
