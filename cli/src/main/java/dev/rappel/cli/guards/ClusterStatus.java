@@ -79,11 +79,13 @@ record ClusterStatus(String service, String id, List<View> views) {
         }
     }
 
-    /** Returns every member that any view lists, in the order of their first mention. */
+    /** Returns the queried members in inventory order, and then the others that any view lists. */
     List<MemberStatus> members() {
-        return views.stream()
-                .flatMap(view -> view.state().members().stream())
-                .map(GuardReport.Member::name)
+        return Stream.concat(
+                        views.stream().map(view -> view.state().self()),
+                        views.stream()
+                                .flatMap(view -> view.state().members().stream())
+                                .map(GuardReport.Member::name))
                 .distinct()
                 .map(this::member)
                 .toList();

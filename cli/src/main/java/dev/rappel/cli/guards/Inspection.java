@@ -81,11 +81,11 @@ record Inspection(List<String> hosts, List<Finding> findings, SequencedMap<Strin
             return Optional.empty();
         }
         Failure.Kind kind = unreachable > 0 ? Failure.Kind.UNREACHABLE : Failure.Kind.REFUSED;
+        boolean lacksRemedy = findings.stream()
+                .anyMatch(finding -> finding.report().state() instanceof GuardReport.Unknown(Failure failure)
+                        && failure.help().isEmpty());
         return Optional.of(Failure.of(kind, String.join(", ", causes))
-                .help(
-                        findings(GuardReport.Unknown.class).isEmpty()
-                                ? ""
-                                : "check the guard's variables; -v shows the probe's output"));
+                .help(lacksRemedy ? "check the guard's variables; -v shows the probe's output" : ""));
     }
 
     private static void count(long number, String noun, String state, List<String> causes) {

@@ -263,7 +263,7 @@ final class InspectionText {
         others.addAll(units("STOPPED: ", inspection.findings(GuardReport.Stopped.class)));
         List<String> without = inspection.hostsWithoutService();
         if (!without.isEmpty()) {
-            others.addAll(wrap("no such process: ", HostNameRanges.brief(without)));
+            others.addAll(wrap("no matching process: ", HostNameRanges.brief(without)));
         }
         paragraph(others);
         failures(inspection);

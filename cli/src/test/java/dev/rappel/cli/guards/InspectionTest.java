@@ -86,7 +86,7 @@ final class InspectionTest {
             b       h2    yes      -       yes    follower
             c       -     yes      -       -      follower
 
-            no such process: h3
+            no matching process: h3
             """);
     }
 
