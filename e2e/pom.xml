@@ -29,6 +29,11 @@
     </dependency>
     <dependency>
       <groupId>dev.rappel</groupId>
+      <artifactId>rappel-ansible</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.rappel</groupId>
       <artifactId>rappel-lab</artifactId>
       <scope>test</scope>
     </dependency>

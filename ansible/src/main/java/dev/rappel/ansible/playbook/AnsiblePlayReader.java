@@ -63,6 +63,7 @@ final class AnsiblePlayReader {
         rejectUnsupported();
         PlaybookContext context = playbook.context();
         Path directory = YamlFiles.directoryOf(file);
+        playbook.variables().bridge().addPlaybookDirectory(directory);
         Optional<Inventory> inventory = context.inventory()
                 .map(all -> all.withPlaybookVars(directory, playbook.problems()))
                 .map(this::withLocalConnection);

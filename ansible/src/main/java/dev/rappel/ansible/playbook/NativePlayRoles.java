@@ -34,6 +34,7 @@ final class NativePlayRoles {
     static List<TaskSequence.Handler> add(AnsibleFrontEnd.NativePlay play, TaskSequence tasks, PlaybookState playbook) {
         SourceSpan span = Nodes.start(play.node());
         Path directory = play.directory().toAbsolutePath().normalize();
+        playbook.variables().bridge().addPlaybookDirectory(directory);
         PlayVariables variables = new PlayVariables(
                 playbook.variables(), play.inventory(), MagicVariables.ofRun(playbook.context(), directory));
         variables.add(nativeVariables(play.names()));

@@ -1,5 +1,6 @@
 package dev.rappel.ansible.playbook;
 
+import dev.rappel.ansible.bridge.AnsibleBridge;
 import dev.rappel.ansible.jinja.LocalFiles;
 import dev.rappel.ansible.vars.PlaybookVariables;
 import dev.rappel.engine.inventory.ConnectionVariables;
@@ -42,7 +43,8 @@ final class PlaybookState {
         this.context = context;
         this.knownTags = knownTags;
         this.problems = problems;
-        this.variables = new PlaybookVariables(context.extra(), new LocalFiles(Vault.current()));
+        this.variables = new PlaybookVariables(
+                context.extra(), new LocalFiles(Vault.current()), new AnsibleBridge(context.ansible()));
         this.files = new YamlFiles(variables::addSource);
     }
 

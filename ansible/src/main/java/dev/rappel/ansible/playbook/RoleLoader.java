@@ -77,6 +77,9 @@ record RoleLoader(RoleFinder finder, PlaybookState playbook, StaticValues static
             Place place,
             List<Path> dependents)
             throws Refusal {
+        if (role.collection().isEmpty()) {
+            playbook.variables().bridge().addRoleDirectory(role.path());
+        }
         RoleUse.EntryFiles entryFiles = fromTask.orElse(RoleUse.EntryFiles.DEFAULT);
         YamlNode.Mapping meta = metadata(role, "main").orElse(Nodes.emptyMapping(entry.span()));
         List<Path> chain =

@@ -1,5 +1,6 @@
 package dev.rappel.ansible.vars;
 
+import dev.rappel.ansible.bridge.AnsibleBridge;
 import dev.rappel.ansible.jinja.LocalFiles;
 import dev.rappel.engine.inventory.InventoryVariable;
 import java.nio.file.Path;
@@ -20,13 +21,15 @@ import java.util.concurrent.ConcurrentHashMap;
 public final class PlaybookVariables {
     private final Layer extra;
     private final LocalFiles files;
+    private final AnsibleBridge bridge;
     private final Map<InventoryVariable, Evaluable> compiled = Collections.synchronizedMap(new IdentityHashMap<>());
     private final List<Layer> included = new ArrayList<>();
     private final Set<String> assigned = new LinkedHashSet<>();
     private final Set<String> sources = ConcurrentHashMap.newKeySet();
 
     /** @param extra the {@code -e} variables */
-    public PlaybookVariables(List<InventoryVariable> extra, LocalFiles files) {
+    public PlaybookVariables(List<InventoryVariable> extra, LocalFiles files, AnsibleBridge bridge) {
+        this.bridge = bridge;
         this.extra = Layer.of(extra);
         this.files = files;
     }
@@ -37,6 +40,10 @@ public final class PlaybookVariables {
 
     public LocalFiles files() {
         return files;
+    }
+
+    public AnsibleBridge bridge() {
+        return bridge;
     }
 
     Evaluable compile(InventoryVariable variable) {

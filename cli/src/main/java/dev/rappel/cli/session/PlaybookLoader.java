@@ -57,7 +57,8 @@ final class PlaybookLoader {
                 config.rolesPath(),
                 config.collectionsPath(),
                 become || config.isTrue(AnsibleSetting.BECOME),
-                verbosity);
+                verbosity,
+                options.ansible().coreUse());
     }
 
     LoadedPlaybooks load() throws Failure, InterruptedException {

@@ -41,6 +41,11 @@ final class AnsibleCore {
         return new AnsibleCore(environment);
     }
 
+    /** Returns the directory of its commands. */
+    Path bin() {
+        return environment.resolve("bin");
+    }
+
     /** Runs a playbook on one host, and returns the number of tasks that reported a change. */
     int run(Path directory, String playbook, String host) throws Exception {
         LocalCommand.Result result = LocalCommand.of(

@@ -13,10 +13,16 @@ import java.util.List;
  * @param verbosity the number of {@code -v} options
  */
 public record AnsibleSettings(
-        boolean enabled, List<Path> rolesPath, List<Path> collectionsPath, boolean become, int verbosity) {
+        boolean enabled,
+        List<Path> rolesPath,
+        List<Path> collectionsPath,
+        boolean become,
+        int verbosity,
+        AnsibleCoreUse core) {
 
     /** Native playbooks, with no installed roles or collections. */
-    public static final AnsibleSettings NONE = new AnsibleSettings(false, List.of(), List.of(), false, 0);
+    public static final AnsibleSettings NONE = new AnsibleSettings(
+            false, List.of(), List.of(), false, 0, new AnsibleCoreUse(AnsibleCoreUse.Mode.FORBIDDEN, List.of()));
 
     public AnsibleSettings {
         rolesPath = List.copyOf(rolesPath);
@@ -25,6 +31,10 @@ public record AnsibleSettings(
 
     /** Returns the same settings for reading an Ansible playbook. */
     public AnsibleSettings enable() {
-        return new AnsibleSettings(true, rolesPath, collectionsPath, become, verbosity);
+        return new AnsibleSettings(true, rolesPath, collectionsPath, become, verbosity, core);
+    }
+
+    public AnsibleSettings with(AnsibleCoreUse other) {
+        return new AnsibleSettings(enabled, rolesPath, collectionsPath, become, verbosity, other);
     }
 }

@@ -1,7 +1,7 @@
 package dev.rappel.modules.probe;
 
+import dev.rappel.engine.value.JsonValues;
 import dev.rappel.engine.value.Value;
-import dev.rappel.modules.JsonValues;
 import dev.rappel.modules.ResultBuilder;
 import dev.rappel.modules.net.HttpReply;
 import java.time.Duration;

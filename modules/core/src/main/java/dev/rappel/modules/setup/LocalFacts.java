@@ -1,7 +1,7 @@
 package dev.rappel.modules.setup;
 
+import dev.rappel.engine.value.JsonValues;
 import dev.rappel.engine.value.Value;
-import dev.rappel.modules.JsonValues;
 import dev.rappel.modules.ResultBuilder;
 import java.util.LinkedHashMap;
 import java.util.Locale;

@@ -3,9 +3,9 @@ package dev.rappel.modules.setup;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rappel.engine.module.ModuleCall;
+import dev.rappel.engine.value.JsonValues;
 import dev.rappel.engine.value.Value;
 import dev.rappel.modules.Arguments;
-import dev.rappel.modules.JsonValues;
 import dev.rappel.modules.ResultBuilder;
 import dev.rappel.testkit.LocalHost;
 import dev.rappel.testkit.Rounds;

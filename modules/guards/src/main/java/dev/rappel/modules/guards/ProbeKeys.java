@@ -2,9 +2,9 @@ package dev.rappel.modules.guards;
 
 import dev.rappel.engine.value.DefaultValue;
 import dev.rappel.engine.value.Doc;
+import dev.rappel.engine.value.JsonValues;
 import dev.rappel.engine.value.Value;
 import dev.rappel.engine.value.ValueType;
-import dev.rappel.modules.JsonValues;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;

@@ -2,9 +2,9 @@ package dev.rappel.modules.guards;
 
 import dev.rappel.engine.expr.Expression;
 import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.value.JsonValues;
 import dev.rappel.engine.value.NameBindings;
 import dev.rappel.engine.value.Value;
-import dev.rappel.modules.JsonValues;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;

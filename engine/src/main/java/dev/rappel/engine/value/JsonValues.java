@@ -1,4 +1,4 @@
-package dev.rappel.modules;
+package dev.rappel.engine.value;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
@@ -7,7 +7,6 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.rappel.engine.value.Value;
 import java.math.BigInteger;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -43,7 +42,7 @@ public final class JsonValues {
         }
     }
 
-    private static Value value(JsonNode node) {
+    public static Value value(JsonNode node) {
         if (node.isObject()) {
             SequencedMap<String, Value> fields = new LinkedHashMap<>();
             node.properties().forEach(f -> fields.put(f.getKey(), value(f.getValue())));
@@ -73,7 +72,8 @@ public final class JsonValues {
         return node(value).toString();
     }
 
-    private static JsonNode node(Value value) {
+    /** Converts a value, revealing its secrets. */
+    public static JsonNode node(Value value) {
         return switch (value) {
             case Value.Int(long number, String _) -> JSON.numberNode(number);
             case Value.Decimal decimal when decimal.isLongWhole() -> JSON.numberNode(new BigInteger(decimal.written()));

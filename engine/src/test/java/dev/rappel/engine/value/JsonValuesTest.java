@@ -1,4 +1,4 @@
-package dev.rappel.modules;
+package dev.rappel.engine.value;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,0 +1,88 @@
+package dev.rappel.ansible.bridge;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.rappel.engine.playbook.read.AnsibleCoreUse;
+import dev.rappel.engine.playbook.read.AnsibleSettings;
+import dev.rappel.engine.text.Failure;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CopyOnWriteArraySet;
+import java.util.stream.Stream;
+
+/** One playbook's access to ansible-core, with the plugins of its directories and roles. It is thread-safe. */
+public final class AnsibleBridge {
+    /** The timeout of a request that only loads code. */
+    public static final Duration LOAD_TIMEOUT = Duration.ofMinutes(2);
+
+    private final AnsibleSettings settings;
+    private final Set<Path> playbookDirectories = new CopyOnWriteArraySet<>();
+    private final Set<Path> roleDirectories = new CopyOnWriteArraySet<>();
+
+    public AnsibleBridge(AnsibleSettings settings) {
+        this.settings = settings;
+    }
+
+    /** Adds the plugins and the collections next to a playbook. */
+    public void addPlaybookDirectory(Path directory) {
+        playbookDirectories.add(directory.toAbsolutePath());
+    }
+
+    /** Adds the plugins of a role. As in Ansible, they are then available to the whole playbook. */
+    public void addRoleDirectory(Path directory) {
+        roleDirectories.add(directory.toAbsolutePath());
+    }
+
+    /** Whether this is a rehearsal, in which every request is refused. */
+    public boolean isRehearsal() {
+        return settings.core().mode() == AnsibleCoreUse.Mode.REHEARSAL;
+    }
+
+    /** Returns what the user must do before requests can be sent; empty if they can. Starts no process. */
+    public Optional<String> remedy() {
+        return switch (settings.core().mode()) {
+            case FORBIDDEN -> Optional.of("without `--no-ansible-core`, an installed ansible-core would execute it");
+            case REHEARSAL -> Optional.of("a rehearsal does not start ansible-core");
+            case ALLOWED ->
+                launcher().isPresent()
+                        ? Optional.empty()
+                        : Optional.of("install ansible-core on this machine (`pipx install --include-deps ansible`),"
+                                + " and it will execute it; `ansible-playbook` must be on the PATH");
+        };
+    }
+
+    /** Sends one request to a new worker. */
+    public JsonNode call(ObjectNode request, Duration timeout) throws Failure, InterruptedException {
+        try (AnsibleWorker worker = openWorker()) {
+            return worker.call(request, timeout);
+        }
+    }
+
+    /**
+     * Forks a worker that has the plugins added so far. The first call starts ansible-core.
+     *
+     * @throws Failure of kind REFUSED if there is a {@link #remedy}
+     */
+    public AnsibleWorker openWorker() throws Failure, InterruptedException {
+        Optional<String> remedy = remedy();
+        if (remedy.isPresent()) {
+            throw Failure.of(Failure.Kind.REFUSED, "ansible-core is not available")
+                    .help(remedy.get());
+        }
+        AnsibleProcess process = AnsibleProcess.shared(launcher().orElseThrow(), settings.collectionsPath());
+        settings.core().recordVersion(process.version());
+        ObjectNode setup = AnsibleWorker.request("rappel_plugins.configure");
+        playbookDirectories.stream().map(Path::toString).forEach(setup.putArray("playbook_directories")::add);
+        roleDirectories.stream().map(Path::toString).forEach(setup.putArray("role_directories")::add);
+        return AnsibleWorker.connect(process.socket(), setup);
+    }
+
+    private Optional<Path> launcher() {
+        Stream<Path> candidates =
+                settings.core().searchPath().stream().map(directory -> directory.resolve("ansible-playbook"));
+        return candidates.filter(Files::isExecutable).findFirst();
+    }
+}
