@@ -28,6 +28,7 @@ final class ManualFactsTest {
             "ansible",
             "modules/core",
             "modules/etcd",
+            "modules/guards",
             "modules/kubernetes",
             "modules/patroni",
             "lab",

@@ -54,9 +54,9 @@ final class InspectionText {
         }
 
         Failure failure() {
-            // A script's failure gives its last line of stderr as the reason.
+            // The reason for a script's failure repeats the last line of its evidence.
             return Failure.of(Failure.Kind.FAILED, what)
-                    .why(evidence.contains(why) ? "" : why)
+                    .why(evidence.isEmpty() ? why : "")
                     .evidence(evidence)
                     .help(help);
         }
