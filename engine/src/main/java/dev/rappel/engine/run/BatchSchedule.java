@@ -359,8 +359,9 @@ final class BatchSchedule {
                 .findFirst()
                 .map(Interruption::member)
                 .map(member -> Failure.of(Failure.Kind.FAILED, member.service() + " is still down on " + member.host())
-                        .why("the service was interrupted and no later task started it")
-                        .help("start the service on that host; after a reboot, check that its unit is enabled"));
+                        .why("it has exited since its restart, or no task has started it again")
+                        .help("see the log of " + member.unit()
+                                + " on that host; after a reboot, check that the unit is enabled"));
     }
 
     /**

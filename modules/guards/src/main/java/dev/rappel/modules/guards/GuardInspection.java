@@ -7,7 +7,7 @@ import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
+import java.util.Map;
 import java.util.Set;
 
 /** Describes what a guard file sees on one host. */
@@ -44,7 +44,9 @@ record GuardInspection(ServerQuery query) {
         SparePolicy.Phase phase = view.isDown() ? SparePolicy.Phase.REPAIR : SparePolicy.Phase.SERVING;
         GuardVerdict verdict = new SparePolicy(view, Set.of(), 0, phase).verdict();
         List<GuardReport.Rule> rules = new ArrayList<>();
-        view.file().spare().forEach((sentence, rule) -> rules.add(new GuardReport.Rule(sentence, valueOf(view, rule))));
+        for (Map.Entry<String, Expression> rule : view.file().spare().entrySet()) {
+            rules.add(new GuardReport.Rule(rule.getKey(), view.holds(rule.getValue(), Set.of())));
+        }
         List<GuardReport.Member> members = view.members().stream()
                 .map(member -> new GuardReport.Member(
                         member.name(),
@@ -54,13 +56,5 @@ record GuardInspection(ServerQuery query) {
                         new Value.MapValue(member.listed().keys())))
                 .toList();
         return new GuardReport.Clustered(view.id(), view.list().self(), members, rules, verdict);
-    }
-
-    private static Optional<Boolean> valueOf(ClusterView view, Expression rule) {
-        try {
-            return view.holds(rule, Set.of());
-        } catch (Failure notReached) {
-            return Optional.empty(); // The verdict did not need this rule, or it would have failed too.
-        }
     }
 }

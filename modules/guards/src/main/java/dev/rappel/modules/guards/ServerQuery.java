@@ -5,7 +5,9 @@ import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.ScriptResult;
 import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.value.DurationText;
 import dev.rappel.engine.value.Value;
+import dev.rappel.modules.Countdown;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -17,7 +19,9 @@ import java.util.SequencedMap;
 record ServerQuery(GuardDefinition file, GuardSettings settings, HostAccess host) {
 
     /** The script is passed in the environment, where a search for the server's arguments does not find it. */
-    static final String RUN = "bash -euc 'eval \"unset rappel_script; $rappel_script\"' \"$1\" </dev/null";
+    private static final String RUN = """
+            bash -euc 'export -n rappel_functions rappel_script; eval "$rappel_functions"; eval "$rappel_script"' "$1" </dev/null
+            """;
 
     /** A plan examines each member several times. */
     private static final Duration PLANNING_MAX_AGE = Duration.ofSeconds(20);
@@ -59,10 +63,12 @@ record ServerQuery(GuardDefinition file, GuardSettings settings, HostAccess host
         List<String> output = List.of();
         try {
             Script script = script("probe", file.document().probe(), variables, processes, unit, Map.of());
-            ScriptResult result = host.run(script.withImpact(
-                    host.isPlanning()
-                            ? new Script.Impact.Shared("probe " + script.environment(), PLANNING_MAX_AGE)
-                            : Script.Impact.NONE));
+            ScriptResult result = run(
+                    "probe",
+                    script.withImpact(
+                            host.isPlanning()
+                                    ? new Script.Impact.Shared("probe " + script.environment(), PLANNING_MAX_AGE)
+                                    : Script.Impact.NONE));
             output = result.lines();
             requireSuccess("probe", result);
             Optional<MemberList> list = ProbeParser.parse(file, result.out());
@@ -92,13 +98,15 @@ record ServerQuery(GuardDefinition file, GuardSettings settings, HostAccess host
                 successor.address().orElse(""));
         requireSuccess(
                 "handover",
-                host.run(script(
+                run(
                         "handover",
-                        file.document().handover().orElseThrow(),
-                        variables(),
-                        processes(unit),
-                        unit,
-                        names)));
+                        script(
+                                "handover",
+                                file.document().handover().orElseThrow(),
+                                variables(),
+                                processes(unit),
+                                unit,
+                                names)));
     }
 
     private Script script(
@@ -121,8 +129,25 @@ record ServerQuery(GuardDefinition file, GuardSettings settings, HostAccess host
         environment.put("PID", new Value.Text(pids.getFirst()));
         environment.put("UNIT", new Value.Text(ServerProcesses.isUnit(unit) ? unit : ""));
         more.forEach((name, value) -> environment.put(name, new Value.Text(value)));
-        environment.put("rappel_script", new Value.Text(file.document().functions() + "\n" + text));
+        environment.put("rappel_functions", new Value.Text(file.document().functions()));
+        environment.put("rappel_script", new Value.Text(text));
         return new Script(RUN, List.of(new Value.Text(key)), environment, variables.probeTimeout());
+    }
+
+    private ScriptResult run(String key, Script script) throws Failure, InterruptedException {
+        Countdown time = new Countdown(script.deadline());
+        try {
+            return host.run(script);
+        } catch (Failure failure) {
+            if (failure.kind() != Failure.Kind.FAILED || !time.isOver()) {
+                throw failure;
+            }
+            throw Failure.of(
+                            Failure.Kind.FAILED,
+                            "the " + key + " did not finish within " + DurationText.print(script.deadline()))
+                    .help("if the service is just slow, raise " + file.service() + "_probe_timeout")
+                    .cause(failure);
+        }
     }
 
     private static void requireSuccess(String key, ScriptResult result) throws Failure {
