@@ -1,5 +1,6 @@
 package dev.rappel.engine.plan;
 
+import dev.rappel.engine.ledger.Interruption;
 import dev.rappel.engine.module.Act;
 import java.util.HashMap;
 import java.util.List;
@@ -141,9 +142,9 @@ public record PlayPlan(
     }
 
     /** Returns the {@link #rewritingMembers} of a member's cluster, including itself. */
-    public List<RewritingMember> rewritingPeers(RewritingMember member) {
+    public List<RewritingMember> rewritingPeers(Interruption.Member member) {
         return rewritingMembers.stream()
-                .filter(other -> other.member().mayShareClusterWith(member.member()))
+                .filter(other -> other.member().mayShareClusterWith(member))
                 .toList();
     }
 

@@ -214,7 +214,7 @@ public final class PlanText {
 
     private static String earlyHandover(PlayPlan play, RewritingMember leader) {
         // In a roll, the order of the batches decides who is done by then.
-        boolean waits = !play.rolls() && play.rewritingPeers(leader).size() > 1;
+        boolean waits = !play.rolls() && play.rewritingPeers(leader.member()).size() > 1;
         return "%s rewrites its configuration in a handover, so %s %s before %s"
                 .formatted(
                         leader.member().service(),

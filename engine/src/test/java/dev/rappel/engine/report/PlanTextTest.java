@@ -2,9 +2,11 @@ package dev.rappel.engine.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rappel.engine.ledger.Interruption;
 import dev.rappel.engine.plan.Plan;
 import dev.rappel.engine.plan.PlannedOutcome;
 import dev.rappel.engine.plan.PlayPlan;
+import dev.rappel.engine.plan.RewritingMember;
 import dev.rappel.engine.plan.TaskPlan;
 import dev.rappel.engine.text.TerminalCapabilities;
 import java.nio.charset.StandardCharsets;
@@ -58,6 +60,24 @@ final class PlanTextTest {
                 .contains("Write  all  ? known after earlier tasks  (3 times)")
                 .doesNotContain("Read")
                 .endsWith("1 task known later (and 1 read-only).");
+    }
+
+    @Test
+    void an_early_handover_is_shown_for_the_leader_only() {
+        PlayPlan play = new PlayPlan(0, "Play", "", false, HOSTS, List.of(task("Write", false, _ -> List.of(LATER))))
+                .withRewritingMembers(HOSTS.stream()
+                        .map(host -> new RewritingMember(
+                                new Interruption.Member("db", host, "db", Optional.of("a")),
+                                List.of(0),
+                                true,
+                                host.equals("h2")))
+                        .toList());
+
+        assertThat(text(
+                        Samples.plain(),
+                        new Plan("7K3", Instant.EPOCH, Samples.plan().request(), List.of(), List.of(play))))
+                .containsOnlyOnce("rewrites")
+                .containsIgnoringWhitespaces("h2 waits for the other members and hands over before its first change");
     }
 
     @Test

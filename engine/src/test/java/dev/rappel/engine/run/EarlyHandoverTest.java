@@ -9,6 +9,7 @@ import dev.rappel.engine.event.RecordedRun;
 import dev.rappel.engine.plan.PlannedOutcome;
 import dev.rappel.engine.plan.PlayPlan;
 import dev.rappel.engine.plan.RewritingMember;
+import dev.rappel.engine.plan.saved.PlanJson;
 import dev.rappel.engine.text.Failure;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -268,6 +269,14 @@ final class EarlyHandoverTest {
     }
 
     @Test
+    void an_unplanned_failover_after_the_handover_fails_the_former_leader() throws Exception {
+        failOverAfter("h1 edit", "h3");
+
+        assertThat(run(play("", COMMAND, RESTART_IF_EDITED)).orElseThrow().getMessage())
+                .contains("the leader has changed since \"Sed\" ran on h1");
+    }
+
+    @Test
     void an_unplanned_failover_after_a_command_fails_the_host() throws Exception {
         failOverAfter("h2 restart", "h2");
 
@@ -303,6 +312,47 @@ final class EarlyHandoverTest {
 
         assertThat(resume(playbook)).isEmpty();
         assertLive("size=2", HOSTS);
+    }
+
+    @Test
+    void another_service_may_rewrite_its_own_file_when_it_starts() throws Exception {
+        trial.putEverywhere("web.conf", "old");
+        trial.hosts.onPut = trial.hosts.onPut.andThen((host, key) -> {
+            if (key.equals("web")) {
+                trial.hosts.of(host).put("web.conf", "new, with state");
+            }
+        });
+
+        assertThat(run(play(
+                        "",
+                        EDIT,
+                        "keep: {key: web.conf, value: new, mode: shown}",
+                        "control: {verb: restart, unit: web}")))
+                .isEmpty();
+
+        assertLive("size=2", HOSTS);
+    }
+
+    @Test
+    void an_edit_is_still_checked_after_the_restart_of_another_service() throws Exception {
+        failOverAfter("h2 restart", "h2");
+
+        assertThat(run(play("", EDIT, "control: {verb: restart, unit: web}"))
+                        .orElseThrow()
+                        .getMessage())
+                .contains("conf on h3 has lost the edit");
+    }
+
+    @Test
+    void a_saved_plan_keeps_the_handover() throws Exception {
+        assertThat(run(play("", EDIT))).isEmpty();
+
+        assertThat(PlanJson.read(new PlanJson(trial.secrets).write(trial.plans.getFirst()))
+                        .plays()
+                        .getFirst()
+                        .rewritingMembers())
+                .hasSize(3)
+                .isEqualTo(plan().rewritingMembers());
     }
 
     @Test

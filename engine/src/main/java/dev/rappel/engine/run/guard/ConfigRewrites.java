@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -30,11 +31,12 @@ public final class ConfigRewrites {
 
     private final List<Attempt> attempts = new ArrayList<>();
     private final Set<MemberInPlay> ready = new HashSet<>();
-    private final Set<EditAfter> intact = new HashSet<>();
-    private final Map<Long, List<AffectedMember>> leaders = new HashMap<>();
+    private final Set<EditAfter> ruledOut = new HashSet<>();
+    private final Map<AffectedMember.ClusterKey, AffectedMember> successors = new HashMap<>();
 
     synchronized void add(Attempt attempt) {
         attempts.add(attempt);
+        successors.values().removeIf(former -> former.identity().mayShareClusterWith(attempt.leader()));
     }
 
     synchronized List<Attempt> attempts() {
@@ -50,21 +52,21 @@ public final class ConfigRewrites {
         return ready.contains(new MemberInPlay(member, play));
     }
 
-    /** Records that an edit was still in place after a later program. */
-    synchronized void markIntact(Entry edit, Entry program) {
-        intact.add(new EditAfter(edit.id(), program.id()));
+    /** Records that a later program must not be taken for the reason why an edit is gone. */
+    synchronized void ruleOut(Entry edit, Entry program) {
+        ruledOut.add(new EditAfter(edit.id(), program.id()));
     }
 
-    synchronized boolean wasIntact(Entry edit, Entry program) {
-        return intact.contains(new EditAfter(edit.id(), program.id()));
+    synchronized boolean isRuledOut(Entry edit, Entry program) {
+        return ruledOut.contains(new EditAfter(edit.id(), program.id()));
     }
 
-    /** Records who led a cluster when a program ended. */
-    synchronized void addLeader(Entry program, AffectedMember leader) {
-        leaders.computeIfAbsent(program.id(), _ -> new ArrayList<>()).add(leader);
+    synchronized void setSuccessor(AffectedMember leader) {
+        successors.put(leader.cluster(), leader);
     }
 
-    synchronized List<AffectedMember> leadersAfter(Entry program) {
-        return List.copyOf(leaders.getOrDefault(program.id(), List.of()));
+    /** Returns who led a member's cluster after this run's latest handover, if that is known. */
+    synchronized Optional<AffectedMember> successor(AffectedMember member) {
+        return Optional.ofNullable(successors.get(member.cluster()));
     }
 }

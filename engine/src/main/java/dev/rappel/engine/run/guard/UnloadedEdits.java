@@ -18,9 +18,9 @@ import dev.rappel.engine.run.state.RunLog;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -41,54 +41,50 @@ public record UnloadedEdits(RunLog log, RunGuards runGuards, PlayGuards play) {
         return runGuards.rewrites();
     }
 
-    /** Called before a member hands over at a task. */
+    /** Called before a member hands over at a task, to tell the effects of earlier programs from the handover's. */
     void beforeHandover(Event.TaskPlace place, AffectedMember leader) throws Failure, InterruptedException {
-        markIntact(leader);
+        Set<String> hosts = new LinkedHashSet<>(List.of(leader.host()));
+        play.plan().rewritingPeers(leader.identity()).forEach(peer -> hosts.add(peer.host()));
+        for (String host : hosts) {
+            List<Entry> changes = finished(host);
+            for (Entry edit : changes) {
+                Optional<Entry> program = lastProgramAfter(edit, changes);
+                if (program.isPresent()
+                        && !overwritten(edit).isEmpty()
+                        && (revertedFile(edit, changes).isEmpty() || hasFailedOver(leader))) {
+                    rewrites().ruleOut(edit, program.get());
+                }
+            }
+        }
         long lastChange = log.ledger().all().stream().mapToLong(Entry::id).max().orElse(-1);
         rewrites().add(new ConfigRewrites.Attempt(leader.identity(), place.inLedger(), lastChange));
     }
 
-    /** Called after a change, to tell the effects of a program from those of a later handover. */
-    public void afterChange(Event.TaskPlace place, Entry change) throws InterruptedException {
-        if (!change.ranProgram()) {
-            return;
-        }
-        try {
-            for (RewritingMember planned : play.plan().rewritingMembersOn(change.on())) {
-                Optional<AffectedMember> member = play.find(place, planned);
-                if (member.isPresent()) {
-                    markIntact(member.get());
-                }
-                if (planned.mayBeInterruptedFor(play.plan(), place.task())) {
-                    leaderOf(place, planned).ifPresent(leader -> rewrites().addLeader(change, leader));
-                }
-            }
-        } catch (Failure unknown) {
-            // The guard check before the interruption reports it if it persists.
-        }
-    }
-
-    private Optional<AffectedMember> leaderOf(Event.TaskPlace place, RewritingMember planned)
-            throws Failure, InterruptedException {
-        for (RewritingMember peer : play.plan().rewritingPeers(planned).stream()
-                .sorted(Comparator.comparing(other -> !other.leads()))
-                .toList()) {
+    /** Called after an early handover, so that a later change of leader can be noticed. */
+    public void afterHandover(Event.TaskPlace place, AffectedMember former) throws Failure, InterruptedException {
+        for (RewritingMember peer : play.plan().rewritingPeers(former.identity())) {
             Optional<AffectedMember> member = play.find(place, peer);
             if (member.isPresent() && play.leads(member.get())) {
-                return member;
+                rewrites().setSuccessor(member.get());
+                return;
             }
         }
-        return Optional.empty();
     }
 
-    private void markIntact(AffectedMember member) throws Failure, InterruptedException {
-        List<Entry> changes = unloaded(member);
-        for (Entry edit : changes) {
-            Optional<Entry> program = lastProgramAfter(edit, changes);
-            if (program.isPresent() && revertedFile(edit, changes).isEmpty()) {
-                rewrites().markIntact(edit, program.get());
+    /** Whether the member that should lead, by the plan or after this run's handover, does not. */
+    private boolean hasFailedOver(AffectedMember member) throws Failure, InterruptedException {
+        if (rewrites().attempts().stream()
+                .anyMatch(attempt -> attempt.leader().mayShareClusterWith(member.identity()))) {
+            Optional<AffectedMember> successor = rewrites().successor(member);
+            return successor.isPresent() && !play.leads(successor.get());
+        }
+        for (RewritingMember peer : play.plan().rewritingPeers(member.identity())) {
+            if (peer.leads()) {
+                Optional<AffectedMember> leader = play.find(play.placeOf(peer.host()), peer);
+                return leader.isEmpty() || !play.leads(leader.get());
             }
         }
+        return false;
     }
 
     /** Returns the denial for an interruption after which the member would start without an edit. */
@@ -153,33 +149,38 @@ public record UnloadedEdits(RunLog log, RunGuards runGuards, PlayGuards play) {
         List<Entry> changes = unloaded(member);
         List<Loss> losses = new ArrayList<>();
         for (Entry edit : changes) {
-            // A later program may have replaced the edit on purpose. Of an earlier run's program, that is not known.
-            if (lastProgramAfter(edit, changes)
-                    .map(program -> !log.ledger().isOwn(program) || rewrites().wasIntact(edit, program))
-                    .orElse(true)) {
-                revertedFile(edit, changes)
-                        .ifPresent(file -> losses.add(new Loss(
-                                edit,
-                                "%s on %s has lost the edit of \"%s\"; %s rewrites its configuration files when its leader changes"
-                                        .formatted(
-                                                file,
-                                                member.host(),
-                                                edit.place().title(),
-                                                member.service()))));
+            Optional<String> file = revertedFile(edit, changes);
+            if (file.isPresent() && !isReplacedByProgram(edit, changes, member)) {
+                losses.add(new Loss(
+                        edit,
+                        "%s on %s has lost the edit of \"%s\"; %s rewrites its configuration files when its leader changes"
+                                .formatted(
+                                        file.get(), member.host(), edit.place().title(), member.service())));
             }
         }
         return losses;
     }
 
+    /** Whether a later program, and no change of leader, explains a difference. Of an earlier run, that is not known. */
+    private boolean isReplacedByProgram(Entry edit, List<Entry> changes, AffectedMember member)
+            throws Failure, InterruptedException {
+        return lastProgramAfter(edit, changes)
+                        .filter(program ->
+                                log.ledger().isOwn(program) && !rewrites().isRuledOut(edit, program))
+                        .isPresent()
+                && !hasFailedOver(member);
+    }
+
     /** Returns the commands that may be the reason for this interruption, and that a change of leader has followed. */
-    private List<Loss> uncertainCommands(Event.TaskPlace place, AffectedMember member) throws InterruptedException {
+    private List<Loss> uncertainCommands(Event.TaskPlace place, AffectedMember member)
+            throws Failure, InterruptedException {
         List<Loss> losses = new ArrayList<>();
         for (Entry change : unloaded(member)) {
             if (change.ranProgram()
                     && !change.onlyRead()
                     && change.place().play() == place.play()
                     && play.plan().mayRunBecauseOf(place.task(), change.place().task())
-                    && hasLeaderChangedSince(change, member)) {
+                    && (hasHandedOverSince(change, member) || hasFailedOver(member))) {
                 losses.add(new Loss(
                         change,
                         "the leader has changed since \"%s\" ran on %s, so %s may have overwritten its changes"
@@ -189,21 +190,21 @@ public record UnloadedEdits(RunLog log, RunGuards runGuards, PlayGuards play) {
         return losses;
     }
 
-    private boolean hasLeaderChangedSince(Entry program, AffectedMember member) throws InterruptedException {
-        for (AffectedMember leader : rewrites().leadersAfter(program)) {
-            if (leader.mayShareClusterWith(member) && !play.leads(leader)) {
-                return true;
-            }
-        }
+    private boolean hasHandedOverSince(Entry change, AffectedMember member) {
         return rewrites().attempts().stream()
-                .anyMatch(attempt -> attempt.lastChange() >= program.id()
-                        && attempt.leader().mayShareClusterWith(member.identity()));
+                .anyMatch(attempt ->
+                        attempt.lastChange() >= change.id() && attempt.leader().mayShareClusterWith(member.identity()));
+    }
+
+    private List<Entry> finished(String host) {
+        return log.changesOn(host).stream()
+                .filter(change -> change.state() == Entry.State.DONE && change.reversal() == Entry.Reversal.NONE)
+                .toList();
     }
 
     /** Returns the finished changes on the member's host since the member was last started, oldest first. */
     private List<Entry> unloaded(AffectedMember member) {
-        return log.changesOn(member.host()).reversed().stream()
-                .filter(change -> change.state() == Entry.State.DONE && change.reversal() == Entry.Reversal.NONE)
+        return finished(member.host()).reversed().stream()
                 .takeWhile(change -> !hasStarted(change, member))
                 .filter(change -> !change.has(Entry.Mark.OUTDATED))
                 .toList()
@@ -218,9 +219,11 @@ public record UnloadedEdits(RunLog log, RunGuards runGuards, PlayGuards play) {
                         .anyMatch(start -> member.member().isStartedBy(start.target()));
     }
 
+    /** Another service counts as a program, because it may rewrite a file of its own when it starts. */
     private static Optional<Entry> lastProgramAfter(Entry edit, List<Entry> changes) {
         return changes.reversed().stream()
-                .filter(change -> change.id() > edit.id() && change.ranProgram() && !change.onlyRead())
+                .filter(change -> change.id() > edit.id() && !change.onlyRead())
+                .filter(change -> change.ranProgram() || change.loadsService())
                 .findFirst();
     }
 

@@ -153,10 +153,11 @@ record EarlyHandover(
             }
         }
         services.runGuards().rewrites().markReady(planned.member(), place().play());
+        services.unloadedEdits().afterHandover(place(), leader);
         precheck.afterHandover(
                 place(),
                 before,
-                services.play().plan().rewritingPeers(planned).stream()
+                services.play().plan().rewritingPeers(planned.member()).stream()
                         .map(RewritingMember::host)
                         .toList());
         return Optional.empty();

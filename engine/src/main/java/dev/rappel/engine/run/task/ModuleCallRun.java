@@ -329,9 +329,7 @@ final class ModuleCallRun<A extends Record, S> {
                 && failure.kind() == Failure.Kind.FAILED) {
             started().ifPresent(log::markFailed);
         }
-        if (verified instanceof AttemptResult.Succeeded && change.isPresent()) {
-            services.unloadedEdits().afterChange(place, change.get());
-        }
+
         return verified;
     }
 
