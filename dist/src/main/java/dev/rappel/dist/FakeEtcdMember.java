@@ -1,5 +1,6 @@
 package dev.rappel.dist;
 
+import com.google.protobuf.UnknownFieldSet;
 import com.sun.net.httpserver.HttpServer;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.lab.cluster.CertificateAuthority;
@@ -31,11 +32,13 @@ import java.util.Map;
  * Just enough of a healthy etcd member with mutual TLS for the training run: fixed responses on loopback ports, and an
  * idle process from whose environment Rappel discovers them.
  */
-record FakeEtcdMember(Server grpc, HttpServer http, Process process) implements AutoCloseable {
+record FakeEtcdMember(Server grpc, HttpServer http, Process process, Path unit, Path ca) implements AutoCloseable {
     private static final String LOOPBACK = "127.0.0.1";
     private static final String VERSION = "3.6.0";
+    private static final int QUOTA_FIELD = 12;
     private static final Map<String, String> PAGES =
             Map.of("/version", "{\"etcdcluster\":\"" + VERSION + "\"}", "/metrics", """
+            etcd_server_quota_backend_bytes 1073741824
             etcd_disk_wal_fsync_duration_seconds_bucket{le="0.001"} 1
             etcd_disk_wal_fsync_duration_seconds_bucket{le="+Inf"} 1
             """);
@@ -53,6 +56,11 @@ record FakeEtcdMember(Server grpc, HttpServer http, Process process) implements 
         HttpServer http = serveHttp();
         // Not named etcd, so that other runs on this machine do not take it for a member.
         Path binary = Files.copy(Path.of("/bin/sh"), directory.resolve("etcd-training"));
+        Path unit = Files.writeString(directory.resolve("etcd.service"), """
+            [Service]
+            Environment=ETCD_NAME=etcd
+            ExecStart=/nonexistent/etcd --listen-client-urls https://127.0.0.1:2379 --data-dir data
+            """);
         // The shell waits for input until this JVM closes the pipe.
         ProcessBuilder process = new ProcessBuilder(binary.toString()).directory(directory.toFile());
         process.environment().clear();
@@ -74,7 +82,7 @@ record FakeEtcdMember(Server grpc, HttpServer http, Process process) implements 
                         ca.ca().toString(),
                         "ETCD_CLIENT_CERT_AUTH",
                         "true"));
-        return new FakeEtcdMember(grpc, http, process.start());
+        return new FakeEtcdMember(grpc, http, process.start(), unit, ca.ca());
     }
 
     private static Server serveGrpc(TlsServerCredentials.Builder tls) throws IOException {
@@ -88,6 +96,10 @@ record FakeEtcdMember(Server grpc, HttpServer http, Process process) implements 
                 .setHeader(header)
                 .setVersion(VERSION)
                 .setLeader(1)
+                // Like a real member's, it has a field that jetcd lacks.
+                .setUnknownFields(UnknownFieldSet.newBuilder()
+                        .mergeVarintField(QUOTA_FIELD, 1 << 30)
+                        .build())
                 .build();
         MemberListResponse members = MemberListResponse.newBuilder()
                 .setHeader(header)
@@ -123,10 +135,13 @@ record FakeEtcdMember(Server grpc, HttpServer http, Process process) implements 
         return server;
     }
 
-    /** A shell command after which {@code systemctl} reports this member, and never one of the build machine. */
-    String systemctlAlias() {
-        return "alias systemctl='printf \"%s\\n\" Id=etcd.service LoadState=loaded ActiveState=active SubState=running"
-                + " MainPID=" + process.pid() + "; :'";
+    /** Shell commands after which discovery finds this member and its version, and never one of the build machine. */
+    String shellPrelude() {
+        return """
+            alias systemctl='printf "%%s\\n" Id=etcd.service LoadState=loaded ActiveState=active SubState=running \
+            MainPID=%d FragmentPath="%s"; :'
+            env() { case $* in *--version) echo etcd Version: %s ;; *) command env "$@" ;; esac; }
+            """.formatted(process.pid(), unit, VERSION);
     }
 
     @Override

@@ -54,7 +54,7 @@ final class StartupTraining {
             Files.setPosixFilePermissions(key, PosixFilePermissions.fromString("rw-------"));
             try (SshServer server = server(user, host, member)) {
                 server.start();
-                Path hosts = inventory(stage, server.getPort(), host.getPublic());
+                Path hosts = inventory(stage, server.getPort(), host.getPublic(), member.ca());
                 train(image, stage, "help.aot", "--help");
                 train(image, stage, "rappel.aot", "run", "--yes", stage + "/playbook.yml", "-i", hosts.toString());
             }
@@ -78,27 +78,27 @@ final class StartupTraining {
             String script = channel.getSession().getUsername().equals("member") && command.contains("/bin/sh -s")
                     ? "{ printf '%s\\n' \"$1\"; exec cat; } | { " + command + "; }"
                     : command;
-            return new ProcessShellFactory(command, "/bin/sh", "-c", script, "sh", member.systemctlAlias())
+            return new ProcessShellFactory(command, "/bin/sh", "-c", script, "sh", member.shellPrelude())
                     .createShell(channel);
         });
         return server;
     }
 
-    private static Path inventory(Path stage, int port, PublicKey key) throws IOException {
+    private static Path inventory(Path stage, int port, PublicKey key, Path ca) throws IOException {
         Path known = stage.resolve("known_hosts");
         Files.writeString(known, "[127.0.0.1]:" + port + " " + PublicKeyEntry.toString(key) + "\n");
-        return Files.writeString(
-                stage.resolve("hosts.yml"), """
+        return Files.writeString(stage.resolve("hosts.yml"), """
                     all:
                       hosts:
                         here: {ansible_host: 127.0.0.1, ansible_port: %1$d}
                         again: {ansible_host: 127.0.0.1, ansible_port: %1$d}
-                        member: {ansible_host: 127.0.0.1, ansible_port: %1$d, ansible_user: member}
+                        member: {ansible_host: 127.0.0.1, ansible_port: %1$d, ansible_user: member, etcd_client_cacert: '%5$s'}
                       vars:
                         folder: %2$s
                         ansible_ssh_private_key_file: %3$s
                         ansible_ssh_common_args: -F /dev/null -o UserKnownHostsFile=%4$s
-                    """.formatted(port, stage.resolve("wanted"), stage.resolve("key"), known));
+                    """.formatted(
+                        port, stage.resolve("wanted"), stage.resolve("key"), known, ca));
     }
 
     private static void train(Path image, Path stage, String cache, String... arguments)
