@@ -32,6 +32,7 @@ final class PlanInputHashes {
 
     private final LocalFileDigestCache digests = new LocalFileDigestCache();
     private final SortedMap<String, String> hashes = new TreeMap<>();
+    private final Set<String> guards = new HashSet<>();
     private final Set<String> names = new HashSet<>();
 
     private PlanInputHashes() {}
@@ -76,15 +77,17 @@ final class PlanInputHashes {
 
     private List<Plan.FileHash> sorted() {
         return hashes.entrySet().stream()
-                .map(e -> new Plan.FileHash(e.getKey(), e.getValue()))
+                .map(e -> new Plan.FileHash(e.getKey(), e.getValue(), guards.contains(e.getKey())))
                 .toList();
     }
 
     private void add(LoadedGuardFile file) {
         if (file.bundledName().isPresent()) {
+            guards.add(BUNDLED_GUARD + file.name());
             hashes.put(
                     BUNDLED_GUARD + file.name(), Sha256.of(file.source().text().getBytes(StandardCharsets.UTF_8)));
         } else {
+            guards.add(file.name());
             add(file.name());
         }
     }

@@ -63,8 +63,16 @@ public record Plan(
         return new Plan(id, made, request, files, plays, identities, ledger, legacy, pluginGuards);
     }
 
-    /** A local file used by the plan. */
-    public record FileHash(String path, String sha256) {}
+    /**
+     * A local file used by the plan.
+     *
+     * @param guard whether it is a guard file, without which even a part of the plan is not approved
+     */
+    public record FileHash(String path, String sha256, boolean guard) {
+        public FileHash(String path, String sha256) {
+            this(path, sha256, false);
+        }
+    }
 
     /** Returns the outcomes of all tasks on all hosts, in order. */
     public Stream<PlannedOutcome> outcomes() {

@@ -98,9 +98,9 @@ public final class PlanDifference {
                 lines.add(file.path() + " was not in use when the plan was created");
             }
         }
-        if (!allowsLess) {
-            unused.forEach(file -> lines.add(file.path() + " is no longer used"));
-        }
+        unused.stream()
+                .filter(file -> file.guard() || !allowsLess)
+                .forEach(file -> lines.add(file.path() + " is no longer used"));
     }
 
     /**

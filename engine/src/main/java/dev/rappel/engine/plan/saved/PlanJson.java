@@ -68,6 +68,9 @@ public final class PlanJson {
             ObjectNode file = files.addObject();
             file.set("path", texts.text(f.path()));
             file.put("sha256", f.sha256());
+            if (f.guard()) {
+                file.put("guard", true);
+            }
         });
         ArrayNode plays = node.putArray("plays");
         plan.plays().forEach(p -> plays.add(play(p)));
@@ -264,7 +267,12 @@ public final class PlanJson {
                     text(node, "id"),
                     Instant.parse(text(node, "made")),
                     readAsked(node.path("asked")),
-                    each(node.path("files"), f -> new Plan.FileHash(text(f, "path"), text(f, "sha256"))),
+                    each(
+                            node.path("files"),
+                            f -> new Plan.FileHash(
+                                    text(f, "path"),
+                                    text(f, "sha256"),
+                                    f.path("guard").asBoolean())),
                     plays,
                     each(node.path("identities"), PlanJson::readIdentity),
                     ResumeStateJson.read(node.path("resumed"), plays),
