@@ -110,6 +110,15 @@ final class EarlyHandoverTest {
     }
 
     @Test
+    void each_play_may_edit_and_restart() throws Exception {
+        assertThat(run(play("", EDIT) + play("", SECOND_EDIT))).isEmpty();
+
+        assertThat(plan().warnings()).isEmpty();
+        assertLive("size=2", HOSTS);
+        assertLive("mode=fast", HOSTS);
+    }
+
+    @Test
     void one_fork_is_enough() throws Exception {
         trial.forks = 1;
 
@@ -309,6 +318,7 @@ final class EarlyHandoverTest {
         String playbook = PlayYaml.play("", "line: {text: size=2}", between) + PlayYaml.play("", RESTART);
 
         assertThat(run(playbook).orElseThrow().getMessage()).contains("conf on h1 has lost the edit");
+        assertThat(plan().warnings()).singleElement().asString().contains("reverts what earlier plays write", "on h1");
 
         assertThat(resume(playbook)).isEmpty();
         assertLive("size=2", HOSTS);
@@ -411,6 +421,8 @@ final class EarlyHandoverTest {
         };
 
         assertThat(run(play("", EDIT, FLUSH, FAIL_ON_H1)).orElseThrow().kind()).isEqualTo(Failure.Kind.STUCK);
+
+        assertThat(service.history).containsOnlyOnce("h1 restart");
     }
 
     private record Kill(String journal, Map<String, Map<String, String>> hosts) {}

@@ -229,6 +229,10 @@ final class KeyValueHosts implements Hosts {
                     return new ScriptResult(1, "", key + " does not stay up");
                 }
             }
+            case "inspect" -> {
+                String status = words.get(1).equals(of(host).get(key)) ? "reverted" : "modified";
+                return new ScriptResult(0, "rappel-undo " + status + " " + key + "\n", "");
+            }
             case "meet" -> {}
             case "flicker" -> {
                 if (flickered.add(host)) {

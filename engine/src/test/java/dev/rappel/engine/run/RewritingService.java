@@ -22,6 +22,7 @@ import dev.rappel.engine.module.ServiceStart;
 import dev.rappel.engine.module.Step;
 import dev.rappel.engine.module.StepRunner;
 import dev.rappel.engine.module.Undo;
+import dev.rappel.engine.module.UndoInspection;
 import dev.rappel.engine.module.UnitController;
 import dev.rappel.engine.registry.Modules;
 import dev.rappel.engine.text.Failure;
@@ -255,7 +256,13 @@ final class RewritingService implements ServiceGuard {
         public Undo undo(String before, ModuleCall<Line> call, Change.Some<String> change) {
             return call.args().command()
                     ? new Undo.Impossible("it is a command")
-                    : new Undo.Steps(List.of(put("conf", before)));
+                    : new Undo.Steps(List.of(
+                            put("conf", before),
+                            UndoInspection.step(Script.of(
+                                    "inspect",
+                                    Duration.ofSeconds(5),
+                                    new Value.Text("conf"),
+                                    new Value.Text(before)))));
         }
 
         @Override

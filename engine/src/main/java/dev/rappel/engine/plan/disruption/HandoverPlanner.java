@@ -10,7 +10,9 @@ import dev.rappel.engine.plan.allowance.Operation;
 import dev.rappel.engine.plan.observe.AffectedMember;
 import dev.rappel.engine.plan.observe.CommandRules;
 import dev.rappel.engine.plan.observe.MemberFinder;
+import dev.rappel.engine.plan.resolve.ResultJudge;
 import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.text.QuantityText;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -84,6 +86,34 @@ record HandoverPlanner(PlayPlan plan, MemberFinder finder, DisruptionPlanner.Acc
             }
         }
         return found;
+    }
+
+    /** Warns of the steps of earlier plays that may have edited a file, since the handover comes after them. */
+    static Optional<String> warning(RewritingMember leader, List<PlannedStep> earlier) {
+        List<String> titles = earlier.stream()
+                .filter(HandoverPlanner::mayEdit)
+                .map(PlannedStep::title)
+                .distinct()
+                .toList();
+        return titles.stream()
+                .findFirst()
+                .map(first ->
+                        "the handover reverts what earlier plays write to the configuration of %s on %s (see \"%s\"%s); make such edits in the play that restarts it"
+                                .formatted(
+                                        leader.member().service(),
+                                        leader.host(),
+                                        first,
+                                        titles.size() == 1
+                                                ? ""
+                                                : " and " + QuantityText.count(titles.size() - 1, "more task")));
+    }
+
+    private static boolean mayEdit(PlannedStep step) {
+        return step.acts().stream().anyMatch(act -> Operation.of(act) == Operation.OVERWRITE)
+                || (!step.commands().isEmpty()
+                        && new ResultJudge(step.evaluation())
+                                .changedWithoutResult(Optional.empty())
+                                .orElse(true));
     }
 
     private static Optional<RolledOutageCheck.Block> block(Interrupted leader, List<PlannedStep> steps) {

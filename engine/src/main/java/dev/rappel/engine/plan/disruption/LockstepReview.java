@@ -3,6 +3,7 @@ package dev.rappel.engine.plan.disruption;
 import dev.rappel.engine.module.Parallel;
 import dev.rappel.engine.plan.PlannedOutcome;
 import dev.rappel.engine.plan.PlayPlan;
+import dev.rappel.engine.plan.RewritingMember;
 import dev.rappel.engine.plan.TaskPlan;
 import dev.rappel.engine.plan.observe.MemberFinder;
 import dev.rappel.engine.plan.order.HostPartitions;
@@ -32,6 +33,9 @@ public final class LockstepReview {
     /** The Ansible steps of earlier plays since the last start or interruption on each host. */
     private final Map<String, List<PlannedStep>> pending = new HashMap<>();
 
+    /** The steps of earlier plays on each host, since a play last interrupted a {@link RewritingMember} there. */
+    private final Map<String, List<PlannedStep>> unloaded = new HashMap<>();
+
     public LockstepReview(Parallel parallel) {
         this.parallel = parallel;
     }
@@ -53,6 +57,7 @@ public final class LockstepReview {
         recorded.clear();
         if (plan.allowsOutage()) {
             pending.clear();
+            unloaded.clear();
             return plan;
         }
         Map<String, List<PlannedStep>> byTarget = byTarget(steps);
@@ -84,15 +89,24 @@ public final class LockstepReview {
         steps.forEach(this::carryOver);
         List<HandoverPlanner.Result> handovers =
                 parallel.map(List.copyOf(byTarget.values()), new HandoverPlanner(plan, finder, access)::plan);
+        List<RewritingMember> members =
+                handovers.stream().flatMap(host -> host.members().stream()).toList();
+        List<String> earlierEdits = members.stream()
+                .filter(RewritingMember::leads)
+                .flatMap(leader ->
+                        HandoverPlanner.warning(leader, unloaded.getOrDefault(leader.host(), List.of())).stream())
+                .toList();
+        steps.forEach(step ->
+                unloaded.computeIfAbsent(step.on(), _ -> new ArrayList<>()).add(step));
+        members.forEach(member -> unloaded.remove(member.host()));
         return withBlocks(
                         plan,
                         Stream.concat(
                                         handovers.stream().flatMap(host -> host.blocks().stream()),
                                         rolled.blocks().stream())
                                 .toList())
-                .withRewritingMembers(handovers.stream()
-                        .flatMap(host -> host.members().stream())
-                        .toList())
+                .withRewritingMembers(members)
+                .withAddedWarnings(earlierEdits)
                 .withAddedWarnings(Stream.concat(rolled.warnings().stream(), unguarded.warnings().stream())
                         .toList());
     }
