@@ -54,8 +54,8 @@ final class ModulesManualTest {
         page.append("""
             # Ansible's modules
 
-            These are the modules of [roles and Ansible playbooks](ansible.md), and of `rappel exec`. An argument that is not listed is
-            refused. The last part of a name also selects the module, and [Rappel's own modules](modules.md), such as `etcd.health`, work
+            These are the modules of [roles and Ansible playbooks](ansible.md), and of `rappel exec`. An argument that is not listed needs
+            [ansible-core](ansible-core.md). The last part of a name also selects the module, and [Rappel's own modules](modules.md), such as `etcd.health`, work
             too. This page is generated from the modules' declarations, and `rappel modules --ansible NAME` prints the same.
 
             """);

@@ -8,8 +8,13 @@ import dev.rappel.engine.text.Failure;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArraySet;
 import java.util.stream.Stream;
 
@@ -21,6 +26,9 @@ public final class AnsibleBridge {
     private final AnsibleSettings settings;
     private final Set<Path> playbookDirectories = new CopyOnWriteArraySet<>();
     private final Set<Path> roleDirectories = new CopyOnWriteArraySet<>();
+    private final Map<ModuleName, InstalledModule> modules = new ConcurrentHashMap<>();
+
+    private record ModuleName(String name, List<String> collections) {}
 
     public AnsibleBridge(AnsibleSettings settings) {
         this.settings = settings;
@@ -34,6 +42,17 @@ public final class AnsibleBridge {
     /** Adds the plugins of a role. As in Ansible, they are then available to the whole playbook. */
     public void addRoleDirectory(Path directory) {
         roleDirectories.add(directory.toAbsolutePath());
+    }
+
+    /** @param collections the collections that a short name may be in */
+    public InstalledModule module(String name, List<String> collections) {
+        return modules.computeIfAbsent(
+                new ModuleName(name, collections), _ -> new InstalledModule(this, name, collections));
+    }
+
+    /** Returns the modules that the playbook leaves to Ansible. */
+    public Collection<InstalledModule> modules() {
+        return Collections.unmodifiableCollection(modules.values());
     }
 
     /** Whether this is a rehearsal, in which every request is refused. */

@@ -29,7 +29,13 @@ import java.util.regex.Pattern;
  * socket. Its standard input closes when this JVM exits in any way; it then kills its workers and deletes its directory.
  */
 record AnsibleProcess(Process process, Path socket, String version) {
-    private static final List<String> SOURCES = List.of("__main__.py", "rappel_channel.py", "rappel_plugins.py");
+    private static final List<String> SOURCES = List.of(
+            "__main__.py",
+            "rappel_channel.py",
+            "rappel_connection.py",
+            "rappel_tasks.py",
+            "rappel_variables.py",
+            "rappel_plugins.py");
 
     private static final Path MEMORY = Path.of("/dev/shm");
     private static final Pattern READY = Pattern.compile("rappel: ready (\\S+)");

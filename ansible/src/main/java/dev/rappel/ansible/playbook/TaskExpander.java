@@ -201,7 +201,15 @@ final class TaskExpander {
                                 "`include`, which ansible-core has removed,",
                                 task.action().span())
                         .help("use `include_tasks` or `import_tasks`");
-            default -> add(task.place(), context -> compiler.compile(task.node(), task.action(), task.loop(), context));
+            default ->
+                add(
+                        task.place(),
+                        context -> compiler.compile(
+                                task.node(),
+                                task.action(),
+                                task.loop(),
+                                context,
+                                task.place().collections()));
         }
     }
 
@@ -209,7 +217,10 @@ final class TaskExpander {
     void gatherFacts(Place place, SourceSpan span) {
         YamlNode.Mapping node = new YamlNode.Mapping(
                 List.of(new YamlNode.Entry(Nodes.string("name", span), Nodes.string("Gather facts", span))), span);
-        add(place, context -> compiler.compile(node, Action.implicit("setup", span), Optional.empty(), context));
+        add(
+                place,
+                context ->
+                        compiler.compile(node, Action.implicit("setup", span), Optional.empty(), context, List.of()));
     }
 
     /** Whether the tags select a task. They do not apply to handlers. */

@@ -20,7 +20,6 @@ import dev.rappel.engine.text.DidYouMean;
 import dev.rappel.engine.text.SourceSpan;
 import dev.rappel.engine.value.EvaluationResult;
 import dev.rappel.engine.value.NodeDecoder;
-import dev.rappel.engine.value.UntypedDecoder;
 import dev.rappel.engine.value.Value;
 import dev.rappel.engine.value.ValueType;
 import dev.rappel.engine.value.YamlNode;
@@ -31,13 +30,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Compiles the arguments of one task for its module. */
 final class ModuleArguments {
 
     /** The arguments that stay visible under {@code no_log}, because plans and rollbacks are keyed by them. */
-    private static final Set<String> SUBJECTS =
+    static final Set<String> SUBJECTS =
             Keywords.words("path dest src name owner group mode chdir creates removes executable");
 
     /** The magic variables that a module receives if it declares an argument with their name. */
@@ -52,11 +52,17 @@ final class ModuleArguments {
     private final SequencedMap<String, JinjaExpression> values = new LinkedHashMap<>();
     private final SequencedMap<String, TemplatedValue> arguments = new LinkedHashMap<>();
     private final List<Evaluable> parts = new ArrayList<>();
+    private final List<YamlNode.Entry> unimplemented = new ArrayList<>();
 
     /**
      * @param parts what the task evaluates, and a check of the decoded arguments
+     * @param unimplemented the arguments that the module does not have, which are left out
      */
-    record Compiled(SequencedMap<String, TemplatedValue> arguments, List<Evaluable> parts) {}
+    record Compiled(
+            ModuleSpec<?> spec,
+            SequencedMap<String, TemplatedValue> arguments,
+            List<Evaluable> parts,
+            List<YamlNode.Entry> unimplemented) {}
 
     private ModuleArguments(AnsibleModule module, Action action, Keywords keywords) {
         this.module = module;
@@ -93,18 +99,16 @@ final class ModuleArguments {
             parts.add(this::decode);
         }
         addFallbacks();
-        return new Compiled(arguments, parts);
+        return new Compiled(spec, arguments, parts, unimplemented);
     }
 
     /** Returns the module's innermost {@code module_defaults}, which replace those further out. */
-    private List<YamlNode.Entry> defaults() throws Refusal {
+    static List<YamlNode.Entry> defaults(Keywords keywords, Predicate<String> isModule) throws Refusal {
         List<YamlNode.Entry> found = List.of();
         for (YamlNode defaults : keywords.all("module_defaults")) {
             for (YamlNode.Entry entry :
                     Nodes.mapping(defaults, "`module_defaults`").entries()) {
-                String name = entry.key().text();
-                if (module.names().stream()
-                        .anyMatch(own -> own.equals(name) || own.endsWith("." + Action.shortName(name)))) {
+                if (isModule.test(entry.key().text())) {
                     found = Nodes.mapping(entry.value(), "the defaults of a module")
                             .entries();
                 }
@@ -114,7 +118,9 @@ final class ModuleArguments {
     }
 
     private void collect() throws Refusal {
-        for (YamlNode.Entry argument : defaults()) {
+        Predicate<String> isModule = name ->
+                module.names().stream().anyMatch(own -> own.equals(name) || own.endsWith("." + Action.shortName(name)));
+        for (YamlNode.Entry argument : defaults(keywords, isModule)) {
             collect(argument);
         }
         for (YamlNode.Entry argument : action.arguments().values()) {
@@ -140,16 +146,7 @@ final class ModuleArguments {
         } else if (spec.argument(name).isPresent() && !(isTemplate && name.equals("content"))) {
             given.put(name, argument.value());
         } else if (spec.anyName().isEmpty()) {
-            Refusal unknown = Refusal.unsupported(
-                    "the argument `" + written + "` of `" + action.name() + "`",
-                    argument.key().span());
-            throw DidYouMean.question(
-                            name,
-                            spec.arguments().stream()
-                                    .map(DeclaredArgument::name)
-                                    .toList())
-                    .map(unknown::help)
-                    .orElse(unknown);
+            unimplemented.add(argument);
         } else if (!name.matches("[A-Za-z_]\\w*")) {
             throw Refusal.unsupported(
                     "a variable name that is not a literal identifier",
@@ -158,6 +155,15 @@ final class ModuleArguments {
             Connection.rejectChange(argument);
             given.put(name, argument.value());
         }
+    }
+
+    static Refusal refusal(AnsibleModule module, Action action, YamlNode.Entry unimplemented) {
+        YamlNode.Scalar key = unimplemented.key();
+        Refusal unknown =
+                Refusal.unsupported("the argument `" + key.text() + "` of `" + action.name() + "`", key.span());
+        List<String> declared =
+                module.spec().arguments().stream().map(DeclaredArgument::name).toList();
+        return DidYouMean.question(key.text(), declared).map(unknown::help).orElse(unknown);
     }
 
     private void add(String name, YamlNode node) throws Refusal {
@@ -337,12 +343,7 @@ final class ModuleArguments {
         if ((SUBJECTS.contains(name) && spec.argument(name).isPresent()) || typeOf(name) instanceof ValueType.Choice) {
             return argument;
         }
-        return noLog.masking(argument)
-                .then((value, scope) -> new Binding.Known(
-                        noLog.applies(scope)
-                                ? UntypedDecoder.map(
-                                        value, leaf -> leaf instanceof Value.Text ? new Value.Secret(leaf) : leaf)
-                                : value));
+        return noLog.concealing(argument);
     }
 
     /** Decodes the arguments as the engine will, to find a value that the module rejects before the run. */

@@ -3,6 +3,7 @@ package dev.rappel.ansible.task;
 import dev.rappel.ansible.jinja.runtime.Binding;
 import dev.rappel.ansible.vars.Evaluable;
 import dev.rappel.ansible.vars.HostScope;
+import dev.rappel.engine.value.UntypedDecoder;
 import dev.rappel.engine.value.Value;
 import java.util.Optional;
 
@@ -35,6 +36,16 @@ public record NoLog(Evaluable condition) {
         return scope -> applies(scope)
                 ? masked.evaluate(scope.forNoLog())
                 : value.evaluate(scope).force();
+    }
+
+    /** Like {@link #masking(Evaluable)}, and also makes the value's strings secrets. */
+    Evaluable concealing(Evaluable argument) {
+        return masking(argument)
+                .then((value, scope) -> new Binding.Known(
+                        applies(scope)
+                                ? UntypedDecoder.map(
+                                        value, leaf -> leaf instanceof Value.Text ? new Value.Secret(leaf) : leaf)
+                                : value));
     }
 
     private static void mask(Value value, HostScope scope) {

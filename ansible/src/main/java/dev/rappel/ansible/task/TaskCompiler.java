@@ -15,7 +15,6 @@ import dev.rappel.engine.playbook.model.Task;
 import dev.rappel.engine.playbook.model.TemplatedValue;
 import dev.rappel.engine.registry.Modules;
 import dev.rappel.engine.text.Diagnostic;
-import dev.rappel.engine.text.DidYouMean;
 import dev.rappel.engine.text.SourceSpan;
 import dev.rappel.engine.value.Value;
 import dev.rappel.engine.value.ValueType;
@@ -42,22 +41,25 @@ public record TaskCompiler(Modules modules, boolean becomeByDefault, Constants c
      * Compiles a task that calls a module. If that is not supported, the task fails on the hosts that reach it.
      *
      * @param context includes the task's own keywords and variables
+     * @param collections the collections that a short module name may be in
      */
-    public Task compile(YamlNode.Mapping node, Action action, Optional<Loop> loop, TaskContext context) {
+    public Task compile(
+            YamlNode.Mapping node, Action action, Optional<Loop> loop, TaskContext context, List<String> collections) {
         TaskContext inner = loop.map(one -> context.with(context.variables().withMagic(one.layer())))
                 .orElse(context);
         try {
-            return call(node, action, loop, inner);
+            return call(node, action, loop, inner, collections);
         } catch (Refusal refusal) {
             return refused(refusal.diagnostic(), title(node, action), loop, inner);
         }
     }
 
-    private Task call(YamlNode.Mapping node, Action action, Optional<Loop> loop, TaskContext context) throws Refusal {
+    private Task call(
+            YamlNode.Mapping node, Action action, Optional<Loop> loop, TaskContext context, List<String> collections)
+            throws Refusal {
         Keywords keywords = context.keywords();
         rejectUnsupported(node, keywords);
-        AnsibleModule module = module(action);
-        ModuleArguments.Compiled arguments = ModuleArguments.compile(module, action, keywords);
+        ModuleArguments.Compiled arguments = arguments(action, context, collections);
         Optional<JinjaExpression> delegate = Connection.delegate(action, keywords);
         JinjaExpression user = Connection.user(keywords, delegate, becomeByDefault, action.span());
         List<JinjaExpression> when = Conditions.of(keywords.all("when"));
@@ -72,7 +74,7 @@ public record TaskCompiler(Modules modules, boolean becomeByDefault, Constants c
         Optional<YamlNode> register = Nodes.get(node, "register");
         return new Task(
                 Optional.of(title(node, action)),
-                module.spec(),
+                arguments.spec(),
                 arguments.arguments(),
                 context.includes(),
                 context.sections(),
@@ -91,7 +93,7 @@ public record TaskCompiler(Modules modules, boolean becomeByDefault, Constants c
                         parts,
                         action.span()),
                 new ResultRules(
-                        new AnsibleResultFormat(module.spec().name(), loop, !failedWhen.isEmpty()),
+                        new AnsibleResultFormat(arguments.spec().name(), loop, !failedWhen.isEmpty()),
                         List.copyOf(changedWhen),
                         List.copyOf(failedWhen),
                         flag(keywords, "ignore_errors"),
@@ -104,16 +106,20 @@ public record TaskCompiler(Modules modules, boolean becomeByDefault, Constants c
                 action.span());
     }
 
-    private AnsibleModule module(Action action) throws Refusal {
+    private ModuleArguments.Compiled arguments(Action action, TaskContext context, List<String> collections)
+            throws Refusal {
         Optional<AnsibleModule> found = modules.findAnsible(action.name())
                 .or(() -> modules.find(action.name())
                         .filter(spec ->
                                 spec.name().equals(action.name()) && spec.name().contains("."))
                         .map(spec -> AnsibleModule.of(spec, () -> modules.module(spec))));
-        return found.orElseThrow(() -> Refusal.unsupported("the module `" + action.name() + "`", action.span())
-                .help(DidYouMean.question(
-                                action.name(), modules.ansibleModules().keySet())
-                        .orElse("`rappel modules --ansible` lists the supported modules")));
+        if (found.isEmpty()) {
+            return new FallbackTask(modules, action, context, collections).ofUnknownModule();
+        }
+        ModuleArguments.Compiled own = ModuleArguments.compile(found.get(), action, context.keywords());
+        return own.unimplemented().isEmpty()
+                ? own
+                : new FallbackTask(modules, action, context, collections).ofUnknownArgument(found.get(), own);
     }
 
     private static void rejectUnsupported(YamlNode.Mapping node, Keywords keywords) throws Refusal {

@@ -1,7 +1,9 @@
 package dev.rappel.ansible.vars;
 
+import dev.rappel.ansible.bridge.InstalledModule;
 import dev.rappel.ansible.jinja.runtime.Binding;
 import dev.rappel.engine.inventory.ConnectionVariables;
+import dev.rappel.engine.module.ModuleSpec;
 import dev.rappel.engine.text.Diagnostic;
 import dev.rappel.engine.value.Value;
 import java.util.Collection;
@@ -22,6 +24,7 @@ public final class Facts {
     private static final String PREFIX = "ansible_";
     private static final String STORED = "the fact ";
     private static final String SETUP = "fact gathering";
+    private static final String OF_MODULE = "the facts of ";
     private static final String GETENT = "getent ";
 
     /** Unknown in a plan, and absent in a run. */
@@ -33,7 +36,10 @@ public final class Facts {
     static final Layer LAYER = new Layer() {
         @Override
         public Optional<Binding> find(String name, HostScope scope) {
-            if (!name.startsWith(PREFIX)) {
+            Optional<Binding> fromModule = scope.learned(STORED + name);
+            if (fromModule.isPresent()) {
+                return fromModule;
+            } else if (!name.startsWith(PREFIX)) {
                 return isOtherFact(name) ? other(name, scope) : Optional.empty();
             }
             return ConnectionVariables.NAMES.contains(name)
@@ -48,7 +54,27 @@ public final class Facts {
         }
     };
 
+    /** The weakest layer: until a module that sets facts has run through Ansible, any undefined name may be one. */
+    static final Layer PENDING = new Layer() {
+        @Override
+        public Optional<Binding> find(String name, HostScope scope) {
+            return pending(scope);
+        }
+
+        @Override
+        public Collection<String> names(HostScope scope) {
+            return List.of();
+        }
+    };
+
     private Facts() {}
+
+    private static Optional<Binding> pending(HostScope scope) {
+        return scope.play().playbook().bridge().modules().stream()
+                .filter(InstalledModule::maySetFacts)
+                .flatMap(module -> scope.learned(OF_MODULE + module.specName()).stream())
+                .findFirst();
+    }
 
     /** Returns the run-time names under which a module stores facts; empty if it has none. */
     public static Set<String> namesSetBy(String module) {
@@ -57,7 +83,7 @@ public final class Facts {
             case "package_facts" -> Set.of(STORED + "packages");
             case "service_facts" -> Set.of(STORED + "services");
             case "getent" -> Set.of(GETENT);
-            default -> Set.of();
+            default -> module.startsWith(ModuleSpec.THROUGH_ANSIBLE) ? Set.of(OF_MODULE + module) : Set.of();
         };
     }
 
@@ -84,7 +110,10 @@ public final class Facts {
         return new Binding.Mapping(
                 key -> (isOtherFact(key)
                                 ? other(key, scope)
-                                : gathered(key.equals("ansible_local") ? "local" : key, scope))
+                                : scope.learned(STORED + key)
+                                        .or(() -> scope.learned(STORED + PREFIX + key))
+                                        .or(() -> gathered(key.equals("ansible_local") ? "local" : key, scope)))
+                        .or(() -> pending(scope))
                         .orElseGet(() -> new Binding.Undefined("ansible_facts." + key)),
                 () -> Stream.concat(
                                 gatheredNames(scope).stream()

@@ -55,7 +55,7 @@ public record VariableStack(
     List<Layer> layers() {
         PlaybookVariables playbook = play.playbook();
         return Stream.of(
-                        List.of(HostLayers.CONNECTION_DEFAULTS),
+                        List.of(Facts.PENDING, HostLayers.CONNECTION_DEFAULTS),
                         play.publicDefaults(),
                         role.defaults(),
                         List.of(HostLayers.INVENTORY, Facts.LAYER),
@@ -77,7 +77,7 @@ public record VariableStack(
     List<Layer> hostLayers() {
         PlaybookVariables playbook = play.playbook();
         return Stream.of(
-                        List.of(HostLayers.INVENTORY, Facts.LAYER),
+                        List.of(Facts.PENDING, HostLayers.INVENTORY, Facts.LAYER),
                         playbook.included(),
                         List.of(HostLayers.ASSIGNED, playbook.extra(), play.settings(), HostLayers.MAGIC))
                 .flatMap(List::stream)

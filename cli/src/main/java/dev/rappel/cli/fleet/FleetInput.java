@@ -72,7 +72,8 @@ public record FleetInput(List<Path> playbooks, PlaybookOptions options, String e
                         List.of(),
                         Ledger.EMPTY,
                         false,
-                        InstalledModules.get().pluginGuards()),
+                        InstalledModules.get().pluginGuards(),
+                        Optional.empty()),
                 each,
                 clusters);
     }

@@ -37,8 +37,13 @@ record Observations(int voters, List<Run> runs, Coverage coverage, Data data, Lo
      * @param unplannable why production has no plan that could run
      * @param missing the planned changes that the twin did not perform
      * @param notRestarted the hosts whose pending restart the playbook would perform in production, but not on the twin
+     * @param needingAnsible the tasks that were skipped because only ansible-core can execute them
      */
-    record Coverage(Optional<Failure> unplannable, List<MissingChanges.Missing> missing, List<String> notRestarted) {}
+    record Coverage(
+            Optional<Failure> unplannable,
+            List<MissingChanges.Missing> missing,
+            List<String> notRestarted,
+            List<String> needingAnsible) {}
 
     /** The result of comparing the twin's data with production's snapshot. */
     sealed interface Data {

@@ -11,6 +11,7 @@ import dev.rappel.engine.event.RunState;
 import dev.rappel.engine.module.RollbackRecipe;
 import dev.rappel.engine.plan.Plan;
 import dev.rappel.engine.plan.PlanRequest;
+import dev.rappel.engine.plan.resolve.Confinement;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.text.KnownSecrets;
 import dev.rappel.engine.text.QuantityText;
@@ -24,6 +25,7 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -75,17 +77,27 @@ record Rehearsal(
                 bundle.manifest(),
                 outcomes,
                 clients,
-                coverage(outcomes.firstEntry().getValue()),
+                coverage(outcomes.firstEntry().getValue(), needingAnsible(outcomes.values())),
                 compareData(),
                 notes);
     }
 
+    private static List<String> needingAnsible(Collection<RunOutcome> outcomes) {
+        return outcomes.stream()
+                .flatMap(outcome -> outcome.skipped().stream())
+                .filter(task -> task.reason() == Confinement.Reason.ANSIBLE)
+                .map(Confinement.SkippedTask::title)
+                .distinct()
+                .toList();
+    }
+
     /** A run that failed is not compared with a plan: it is bound to lack changes. */
-    private Observations.Coverage coverage(RunOutcome playbook) throws Failure, InterruptedException {
+    private Observations.Coverage coverage(RunOutcome playbook, List<String> needingAnsible)
+            throws Failure, InterruptedException {
         Optional<Failure> unplannable =
                 production instanceof ProductionPlan.Unplannable(Failure cause) ? Optional.of(cause) : Optional.empty();
         if (!playbook.isDone()) {
-            return new Observations.Coverage(unplannable, List.of(), List.of());
+            return new Observations.Coverage(unplannable, List.of(), List.of(), needingAnsible);
         }
         Optional<RecordedRun> run = playbook.run().map(runs::unsealed);
         Optional<Plan> expected = production instanceof ProductionPlan.Planned(Plan plan)
@@ -94,7 +106,8 @@ record Rehearsal(
         return new Observations.Coverage(
                 unplannable,
                 expected.map(plan -> MissingChanges.of(plan, run)).orElse(List.of()),
-                run.isPresent() ? notRestarted(run.get()) : List.of());
+                run.isPresent() ? notRestarted(run.get()) : List.of(),
+                needingAnsible);
     }
 
     private List<String> notRestarted(RecordedRun run) throws Failure, InterruptedException {

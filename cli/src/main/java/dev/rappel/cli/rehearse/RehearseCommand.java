@@ -112,6 +112,7 @@ public final class RehearseCommand implements Callable<Integer> {
                 spec, connectionOptions.json(), StateDirectory.ofThisUser().newSecrets());
         return output.reportingFailures(() -> {
             checkUsage();
+            options.markRehearsal();
             try {
                 return (capture == null ? rehearse(output) : capture(capture, output)).number();
             } catch (ReportedFailure reported) {

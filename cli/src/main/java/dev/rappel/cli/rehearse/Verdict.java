@@ -138,6 +138,12 @@ record Verdict(List<Violation> violations) {
                             + " was not rehearsed")
                     .why("the twin started with the changed files, so the playbook had nothing to restart"));
         }
+        if (!coverage.needingAnsible().isEmpty()) {
+            failures.add(failure("tasks that need Ansible were not rehearsed")
+                    .why(coverage.needingAnsible().stream()
+                            .map(task -> "\"" + task + "\"")
+                            .collect(Collectors.joining("\n"))));
+        }
         observed.runs().stream()
                 .filter(Observations.Run::skippedEverything)
                 .forEach(run -> failures.add(

@@ -63,7 +63,8 @@ public final class AccessOptions {
                 inputs.passwordSources().stream()
                         .map(VaultId::repeatableArgument)
                         .toList(),
-                inputs.givenScriptTimeout());
+                inputs.givenScriptTimeout(),
+                inputs.forbidsAnsibleCore());
     }
 
     /** Returns the login options as variables. Each uses the alias that the variable's other aliases override. */

@@ -6,14 +6,11 @@ import dev.rappel.engine.inventory.config.AnsibleConfig;
 import dev.rappel.engine.inventory.config.AnsibleConfigReader;
 import dev.rappel.engine.inventory.config.AnsibleSetting;
 import dev.rappel.engine.plan.PlanRequest;
-import dev.rappel.engine.playbook.read.AnsibleCoreUse;
 import dev.rappel.engine.text.DiagnosticCollector;
-import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -59,15 +56,6 @@ public final class AnsibleOptions {
                                 .file()
                                 .equals(Optional.of(
                                         configFile.toAbsolutePath().normalize().toString())));
-    }
-
-    AnsibleCoreUse coreUse() {
-        return new AnsibleCoreUse(
-                AnsibleCoreUse.Mode.ALLOWED,
-                Stream.of(System.getenv().getOrDefault("PATH", "").split(File.pathSeparator))
-                        .map(Path::of)
-                        .filter(Path::isAbsolute)
-                        .toList());
     }
 
     AnsibleConfig config() {

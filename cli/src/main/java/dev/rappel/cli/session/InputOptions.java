@@ -5,9 +5,12 @@ import dev.rappel.cli.help.OptionGroup.Heading;
 import dev.rappel.engine.inventory.config.AnsibleConfig;
 import dev.rappel.engine.inventory.config.AnsibleSetting;
 import dev.rappel.engine.plan.AccessSettings;
+import dev.rappel.engine.playbook.read.AnsibleCoreUse;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.DurationText;
 import dev.rappel.engine.value.Vault;
+import java.io.File;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,7 +19,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** Options for reading encrypted files and running inventory scripts. */
+/** Options for reading encrypted files, and for running inventory scripts and ansible-core. */
 @OptionGroup(Heading.VAULT)
 public final class InputOptions {
     private static final String PASSWORD_FILE_VARIABLE = "ANSIBLE_VAULT_PASSWORD_FILE";
@@ -49,6 +52,14 @@ public final class InputOptions {
                     + DEFAULT_SCRIPT_TIMEOUT + ").")
     private @Nullable String scriptTimeout;
 
+    @OptionGroup(Heading.PLAYBOOK)
+    @Option(
+            names = "--no-ansible-core",
+            description =
+                    "Refuse what Rappel does not implement, instead of running it with the installed ansible-core.")
+    private boolean noAnsibleCore;
+
+    private boolean isRehearsal;
     private @Nullable Vault vault;
 
     /** Takes the options that were not given from an earlier command. */
@@ -57,6 +68,25 @@ public final class InputOptions {
             vaultIds = earlier.vaultIds();
         }
         scriptTimeout = givenScriptTimeout().or(earlier::scriptTimeout).orElse(null);
+        noAnsibleCore |= earlier.noAnsibleCore();
+    }
+
+    boolean forbidsAnsibleCore() {
+        return noAnsibleCore;
+    }
+
+    void markRehearsal() {
+        isRehearsal = true;
+    }
+
+    AnsibleCoreUse ansibleCore() {
+        AnsibleCoreUse.Mode allowed = isRehearsal ? AnsibleCoreUse.Mode.REHEARSAL : AnsibleCoreUse.Mode.ALLOWED;
+        return new AnsibleCoreUse(
+                noAnsibleCore ? AnsibleCoreUse.Mode.FORBIDDEN : allowed,
+                Stream.of(System.getenv().getOrDefault("PATH", "").split(File.pathSeparator))
+                        .map(Path::of)
+                        .filter(Path::isAbsolute)
+                        .toList());
     }
 
     /** Adds the password sources of Ansible's configuration, which Ansible also tries besides the given ones. */

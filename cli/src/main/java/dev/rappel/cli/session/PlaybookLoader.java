@@ -58,7 +58,7 @@ final class PlaybookLoader {
                 config.collectionsPath(),
                 become || config.isTrue(AnsibleSetting.BECOME),
                 verbosity,
-                options.ansible().coreUse());
+                options.hosts().access().inputs().ansibleCore());
     }
 
     LoadedPlaybooks load() throws Failure, InterruptedException {

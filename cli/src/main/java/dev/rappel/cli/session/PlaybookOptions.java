@@ -80,6 +80,11 @@ public final class PlaybookOptions {
         return options;
     }
 
+    /** Keeps the playbooks that are read with these options, or with copies of them, from starting ansible-core. */
+    public void markRehearsal() {
+        hosts.access().inputs().markRehearsal();
+    }
+
     /** Whether {@code -i} was given. */
     public boolean hasInventory() {
         return !hosts.inventories().isEmpty();

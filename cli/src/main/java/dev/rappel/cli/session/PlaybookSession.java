@@ -141,7 +141,8 @@ public record PlaybookSession(
                         new IdentityProbe(inventory, calls, connections).of(plays, forks),
                         calls.ledger(),
                         false,
-                        calls.modules().pluginGuards()),
+                        calls.modules().pluginGuards(),
+                        loaded.request().ansible().core().version()),
                 planned.values(),
                 planned.speaks(),
                 planned.observedResults());

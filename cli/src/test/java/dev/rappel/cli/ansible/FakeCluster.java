@@ -30,7 +30,9 @@ import dev.rappel.engine.plan.PlanRequest;
 import dev.rappel.engine.plan.PlayPlan;
 import dev.rappel.engine.plan.observe.IdentityProbe;
 import dev.rappel.engine.plan.resolve.CallResolver;
+import dev.rappel.engine.plan.resolve.Confinement;
 import dev.rappel.engine.playbook.model.Playbook;
+import dev.rappel.engine.playbook.read.AnsibleCoreUse;
 import dev.rappel.engine.playbook.read.AnsibleSettings;
 import dev.rappel.engine.playbook.read.PlaybookContext;
 import dev.rappel.engine.playbook.read.PlaybookReader;
@@ -76,6 +78,10 @@ final class FakeCluster implements Hosts, ServiceGuard, TimeSource {
     /** How long the processes of an unguarded unit live after a start. */
     volatile Duration lifetime = Duration.ofDays(1);
 
+    AnsibleCoreUse.Mode ansibleCore = AnsibleCoreUse.Mode.FORBIDDEN;
+
+    Optional<Confinement> confinement = Optional.empty();
+
     private final Map<String, Duration> startedAt = new ConcurrentHashMap<>();
     private final Set<String> stopped = ConcurrentHashMap.newKeySet();
     private final AtomicReference<Duration> clock = new AtomicReference<>(Duration.ZERO);
@@ -98,13 +104,16 @@ final class FakeCluster implements Hosts, ServiceGuard, TimeSource {
         Inventory inventory = InventoryReader.read(new SourceText("hosts.ini", "[db]\nh1\nh3\nh2\n"), problems);
         Modules modules = Modules.installed().guardedBy(List.of(this));
         Playbook playbook = new PlaybookReader(
-                        PlaybookContext.of(modules).with(inventory).with(AnsibleSettings.NONE.enable()), problems)
+                        PlaybookContext.of(modules)
+                                .with(inventory)
+                                .with(AnsibleSettings.NONE.enable().with(new AnsibleCoreUse(ansibleCore, List.of()))),
+                        problems)
                 .read(new SourceText("p.yml", text), directory.resolve("p.yml"));
         assertThat(problems.hasErrors()).as("%s", problems.sorted()).isFalse();
         Map<String, ConnectionSettings> connections = inventory.hosts().stream()
                 .collect(Collectors.toMap(
                         Host::name, host -> ConnectionSettings.of(host, inventory.vars(host), problems)));
-        CallResolver calls = new CallResolver(modules, connections, false, secrets, List.of(playbook), Optional.empty())
+        CallResolver calls = new CallResolver(modules, connections, false, secrets, List.of(playbook), confinement)
                 .resuming(resumed);
         Session session = new Session(inventory, calls, this, 4);
         List<PlayPlan> plays = session.plan(List.of(playbook)).plays();

@@ -27,7 +27,7 @@ final class VerdictTest {
     private int voters = 3;
     private Run playbook = served(Duration.ZERO, BRIEF);
     private Run rollback = playbook;
-    private Coverage coverage = new Coverage(Optional.empty(), List.of(), List.of());
+    private Coverage coverage = new Coverage(Optional.empty(), List.of(), List.of(), List.of());
     private Data data = compared(0, 0);
     private LoadReport.Verdict writes = LoadReport.Verdict.KEPT;
 
@@ -100,19 +100,28 @@ final class VerdictTest {
     @Test
     void is_incomplete_if_a_planned_change_was_not_performed() {
         coverage = new Coverage(
-                Optional.empty(), List.of(new MissingChanges.Missing("Restart", List.of("a", "b"))), List.of());
+                Optional.empty(),
+                List.of(new MissingChanges.Missing("Restart", List.of("a", "b"))),
+                List.of(),
+                List.of());
         assertIncomplete("\"Restart\" on a, b");
     }
 
     @Test
     void is_incomplete_if_a_pending_restart_was_left_out() {
-        coverage = new Coverage(Optional.empty(), List.of(), List.of("a"));
+        coverage = new Coverage(Optional.empty(), List.of(), List.of("a"), List.of());
         assertIncomplete("pending restart of a");
     }
 
     @Test
+    void is_incomplete_if_a_task_needs_ansible() {
+        coverage = new Coverage(Optional.empty(), List.of(), List.of(), List.of("Set the time zone"));
+        assertIncomplete("\"Set the time zone\"");
+    }
+
+    @Test
     void is_incomplete_if_production_would_refuse_the_playbook() {
-        coverage = new Coverage(Optional.of(cause), List.of(), List.of());
+        coverage = new Coverage(Optional.of(cause), List.of(), List.of(), List.of());
         assertIncomplete("the cause");
     }
 
@@ -124,7 +133,7 @@ final class VerdictTest {
 
     @Test
     void a_failure_outweighs_what_was_not_rehearsed() {
-        coverage = new Coverage(Optional.empty(), List.of(), List.of("a"));
+        coverage = new Coverage(Optional.empty(), List.of(), List.of("a"), List.of());
         writes = LoadReport.Verdict.LOST;
 
         assertThat(verdict().outcome()).isEqualTo(Outcome.FAILED);

@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.function.Supplier;
 
 /**
  * The declaration of a module: everything needed to validate a playbook that uses it and to
@@ -20,6 +21,7 @@ import java.util.SequencedMap;
  * @param result the fields of the registered result, in addition to the common ones
  * @param facts the host facts that it publishes, each prefixed with the module's name or its own
  *     namespace
+ * @param implementation supplies a module that exists for one task only, and so is in no registry
  * @param <A> the argument record
  */
 public record ModuleSpec<A extends Record>(
@@ -29,7 +31,11 @@ public record ModuleSpec<A extends Record>(
         String doc,
         String example,
         List<DeclaredOutput> result,
-        List<DeclaredOutput> facts) {
+        List<DeclaredOutput> facts,
+        Optional<Supplier<Module<?, ?>>> implementation) {
+
+    /** Prefixes the name of a module that the installed ansible-core executes. */
+    public static final String THROUGH_ANSIBLE = "ansible_core.";
 
     /** The fields of every registered result. */
     public static final List<DeclaredOutput> EVERY_RESULT = List.of(
@@ -42,6 +48,18 @@ public record ModuleSpec<A extends Record>(
         if (!name.matches("[a-z][a-z0-9_]*(\\.[a-z][a-z0-9_]*)*")) {
             throw new IllegalArgumentException("invalid module name: " + name);
         }
+    }
+
+    /** Creates the declaration of a registered module. */
+    public ModuleSpec(
+            String name,
+            Class<A> record,
+            ArgumentSchema<A> signature,
+            String doc,
+            String example,
+            List<DeclaredOutput> result,
+            List<DeclaredOutput> facts) {
+        this(name, record, signature, doc, example, result, facts, Optional.empty());
     }
 
     /**
@@ -60,6 +78,15 @@ public record ModuleSpec<A extends Record>(
     /** Returns a copy that publishes these facts. */
     public ModuleSpec<A> publishes(DeclaredOutput... published) {
         return new ModuleSpec<>(name, record, signature, doc, example, result, List.of(published));
+    }
+
+    /** Returns a copy with another name, for a module that is in no registry. */
+    public ModuleSpec<A> implementedBy(String otherName, Supplier<Module<?, ?>> module) {
+        return new ModuleSpec<>(otherName, record, signature, doc, example, result, facts, Optional.of(module));
+    }
+
+    public boolean isThroughAnsible() {
+        return name.startsWith(THROUGH_ANSIBLE);
     }
 
     /** Returns the schema that decodes the arguments into the record. */

@@ -11,11 +11,16 @@ import java.util.Optional;
  * @param privateKey {@code --private-key}
  * @param vaultIds the sources of the vault passwords, in the syntax of {@code --vault-id}
  * @param scriptTimeout {@code --script-timeout}, as given
+ * @param noAnsibleCore {@code --no-ansible-core}
  */
 public record AccessSettings(
-        Optional<String> user, Optional<String> privateKey, List<String> vaultIds, Optional<String> scriptTimeout) {
+        Optional<String> user,
+        Optional<String> privateKey,
+        List<String> vaultIds,
+        Optional<String> scriptTimeout,
+        boolean noAnsibleCore) {
     public static final AccessSettings NONE =
-            new AccessSettings(Optional.empty(), Optional.empty(), List.of(), Optional.empty());
+            new AccessSettings(Optional.empty(), Optional.empty(), List.of(), Optional.empty(), false);
 
     public AccessSettings {
         vaultIds = List.copyOf(vaultIds);
@@ -28,6 +33,9 @@ public record AccessSettings(
         privateKey.ifPresent(file -> arguments.addAll(List.of("--private-key", file)));
         vaultIds.forEach(id -> arguments.addAll(List.of("--vault-id", id)));
         scriptTimeout.ifPresent(timeout -> arguments.addAll(List.of("--script-timeout", timeout)));
+        if (noAnsibleCore) {
+            arguments.add("--no-ansible-core");
+        }
         return arguments;
     }
 }

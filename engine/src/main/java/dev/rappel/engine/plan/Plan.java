@@ -3,6 +3,7 @@ package dev.rappel.engine.plan;
 import dev.rappel.engine.ledger.Ledger;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -18,6 +19,7 @@ import java.util.stream.Stream;
  * @param legacy whether it was saved by a version that recorded neither identities nor the details
  *     of acts
  * @param pluginGuards the services that plug-ins guarded; running, resuming and undoing the plan require those guards
+ * @param ansibleCore the version of ansible-core, if the plan needs it
  */
 public record Plan(
         String id,
@@ -28,7 +30,8 @@ public record Plan(
         List<HostIdentity> identities,
         Ledger resumed,
         boolean legacy,
-        List<String> pluginGuards) {
+        List<String> pluginGuards,
+        Optional<String> ansibleCore) {
     public Plan {
         files = List.copyOf(files);
         plays = List.copyOf(plays);
@@ -41,7 +44,7 @@ public record Plan(
         this(id, made, request, files, plays, List.of(), Ledger.EMPTY, false);
     }
 
-    /** Creates a plan that needs no plug-in's guard. */
+    /** Creates a plan that needs neither a plug-in's guard nor ansible-core. */
     public Plan(
             String id,
             Instant made,
@@ -51,7 +54,7 @@ public record Plan(
             List<HostIdentity> identities,
             Ledger resumed,
             boolean legacy) {
-        this(id, made, request, files, plays, identities, resumed, legacy, List.of());
+        this(id, made, request, files, plays, identities, resumed, legacy, List.of(), Optional.empty());
     }
 
     /** Summarizes what the plan is for in one line. */
@@ -60,7 +63,7 @@ public record Plan(
     }
 
     public Plan resuming(Ledger ledger) {
-        return new Plan(id, made, request, files, plays, identities, ledger, legacy, pluginGuards);
+        return new Plan(id, made, request, files, plays, identities, ledger, legacy, pluginGuards, ansibleCore);
     }
 
     /**

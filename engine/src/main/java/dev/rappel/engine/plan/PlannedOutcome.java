@@ -15,6 +15,9 @@ public sealed interface PlannedOutcome {
      */
     String SIDE_EFFECTS = "what later tasks find there";
 
+    /** Why a task that the installed ansible-core executes cannot be rolled back. */
+    String EXECUTED_BY_ANSIBLE = "Ansible keeps no record of the previous state";
+
     /**
      * The host is already in the desired state.
      *

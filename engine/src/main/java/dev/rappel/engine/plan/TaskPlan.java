@@ -1,6 +1,7 @@
 package dev.rappel.engine.plan;
 
 import dev.rappel.engine.module.Act;
+import dev.rappel.engine.module.ModuleSpec;
 import dev.rappel.engine.plan.allowance.Allowance;
 import java.util.List;
 import java.util.Optional;
@@ -116,6 +117,11 @@ public record TaskPlan(
     /** Whether the task may change a host in a run in which nothing fails. */
     public boolean mayChange(String host) {
         return !onFailure && iterations(host).stream().anyMatch(PlannedOutcome::mayChange);
+    }
+
+    /** Whether the installed ansible-core executes the task. */
+    public boolean isThroughAnsible() {
+        return module.startsWith(ModuleSpec.THROUGH_ANSIBLE);
     }
 
     /** Whether an outcome is known later, in a run in which nothing fails. */

@@ -224,6 +224,9 @@ public final class Modules {
 
     /** Instantiates the module for a spec from this registry. */
     public Module<?, ?> module(ModuleSpec<?> spec) {
+        if (spec.implementation().isPresent()) {
+            return spec.implementation().get().get();
+        }
         ModuleRegistration own = byName.get(spec.name());
         return (own == null ? findAnsible(spec.name()).orElseThrow().registration() : own)
                 .maker()

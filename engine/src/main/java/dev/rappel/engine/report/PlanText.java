@@ -137,15 +137,28 @@ public final class PlanText {
     private static String uncertainties(Plan plan) {
         List<TaskPlan> later = plan.plays().stream()
                 .flatMap(play -> play.tasks().stream())
-                .filter(TaskPlan::hasLaterOutcome)
+                .filter(task -> task.hasLaterOutcome() || hasUnknownChanges(task))
                 .toList();
         long irreversible = plan.outcomes()
                 .filter(outcome -> outcome instanceof PlannedOutcome.Acts acts
                         && acts.cannotUndo().isPresent())
                 .mapToLong(outcome -> outcome.changingActs().size())
                 .sum();
+        irreversible += later.stream()
+                .filter(task -> task.isThroughAnsible() && !task.onFailure())
+                .flatMap(TaskPlan::outcomes)
+                .filter(PlannedOutcome.Later.class::isInstance)
+                .count();
         return knownLater(later)
                 + (irreversible == 0 ? "" : " " + QuantityText.count(irreversible, "act") + " cannot be rolled back.");
+    }
+
+    /** Whether Ansible executes a task that could not be previewed in check mode. */
+    private static boolean hasUnknownChanges(TaskPlan task) {
+        return task.isThroughAnsible()
+                && task.outcomes()
+                        .anyMatch(outcome -> outcome instanceof PlannedOutcome.Acts acts
+                                && acts.unknown().contains("changed"));
     }
 
     private static String knownLater(List<TaskPlan> tasks) {

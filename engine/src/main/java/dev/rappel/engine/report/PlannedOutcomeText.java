@@ -31,7 +31,7 @@ record PlannedOutcomeText(OutputSanitizer style, boolean verbose) {
         }
         List<List<String>> blocks = host.iterations().stream()
                 .filter(outcome -> verbose || !(task.readOnly() && outcome instanceof PlannedOutcome.Later))
-                .map(outcome -> lines(outcome, margin))
+                .map(outcome -> lines(task, outcome, margin))
                 .filter(block -> !block.isEmpty())
                 .toList();
         List<String> lines = new ArrayList<>();
@@ -46,7 +46,7 @@ record PlannedOutcomeText(OutputSanitizer style, boolean verbose) {
         return lines;
     }
 
-    private List<String> lines(PlannedOutcome outcome, int margin) {
+    private List<String> lines(TaskPlan task, PlannedOutcome outcome, int margin) {
         return switch (outcome) {
             case PlannedOutcome.Same(Optional<String> message)
             when message.isPresent() -> style.message(margin, style.paint(TextStyle.UNKNOWN, "·") + " ", message.get());
@@ -55,7 +55,10 @@ record PlannedOutcomeText(OutputSanitizer style, boolean verbose) {
             case PlannedOutcome.Skipped(String because) ->
                 verbose ? List.of("  " + style.paint(TextStyle.FAINT, "skipped: " + oneLine(because))) : List.of();
             case PlannedOutcome.Later(String because) ->
-                style.wrap(margin, style.paint(TextStyle.UNKNOWN, "?") + " ", known(because));
+                style.wrap(
+                        margin,
+                        style.paint(TextStyle.UNKNOWN, "?") + " ",
+                        known(because) + (task.isThroughAnsible() ? "; through Ansible, cannot be rolled back" : ""));
             case PlannedOutcome.Blocked _ -> List.of(style.paint(TextStyle.ERROR, "x") + " blocked, see below");
             case PlannedOutcome.Acts acts -> acts(acts, margin);
         };

@@ -1,6 +1,7 @@
 package dev.rappel.engine.plan.disruption;
 
 import dev.rappel.engine.module.Disruption;
+import dev.rappel.engine.module.ModuleSpec;
 import dev.rappel.engine.plan.observe.MemberFinder;
 import dev.rappel.engine.playbook.model.EnabledGuards;
 import dev.rappel.engine.registry.Modules;
@@ -52,7 +53,10 @@ final class UnguardedInterruptions {
     private boolean isKnown(Downtime downtime) {
         Modules modules = finder.calls().modules();
         String module = downtime.begin().evaluation().task().module().name();
-        return (module.contains(".") && modules.findAnsible(module).isEmpty() && !modules.isFromPlugin(module))
+        return (module.contains(".")
+                        && !module.startsWith(ModuleSpec.THROUGH_ANSIBLE)
+                        && modules.findAnsible(module).isEmpty()
+                        && !modules.isFromPlugin(module))
                 || finder.interrupted()
                         .orElseThrow()
                         .isRecognized(downtime.begin().on(), downtime.target())

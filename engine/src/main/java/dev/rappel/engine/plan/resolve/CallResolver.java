@@ -186,7 +186,9 @@ public final class CallResolver {
     }
 
     private Module<?, ?> module(ModuleSpec<?> spec) {
-        return instances.computeIfAbsent(spec.name(), _ -> modules.module(spec));
+        return spec.implementation().isPresent()
+                ? modules.module(spec)
+                : instances.computeIfAbsent(spec.name(), _ -> modules.module(spec));
     }
 
     /** A client for a service on a host, and the user it runs as. */
@@ -450,6 +452,9 @@ public final class CallResolver {
                             Confinement.Reason.OTHER_HOST,
                             !module(spec).isReadOnly());
         }
+        if (confinement.isPresent() && spec.isThroughAnsible()) {
+            return confinement.get().skip(title(task, names), on, Confinement.Reason.ANSIBLE, true);
+        }
         switch (task.become()
                 .user()
                 .map(user -> TemplatedValueEvaluator.evaluate(user, names))
@@ -470,7 +475,7 @@ public final class CallResolver {
         Module<?, ?> module = module(task.module());
         String here = on;
         return builder.ready(
-                module,
+                module instanceof VariableReader reader ? reader.withVariables(names) : module,
                 title(task, names),
                 on,
                 privileges,

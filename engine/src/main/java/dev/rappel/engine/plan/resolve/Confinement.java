@@ -15,7 +15,8 @@ public record Confinement(Set<String> hosts, Path outputDirectory, Consumer<Skip
     /** Why a task is skipped. */
     public enum Reason {
         OTHER_HOST("its host is not part of the rehearsal"),
-        LOCAL_OUTPUT("it writes to this machine");
+        LOCAL_OUTPUT("it writes to this machine"),
+        ANSIBLE("it needs Ansible, which a rehearsal does not start");
 
         private final String text;
 

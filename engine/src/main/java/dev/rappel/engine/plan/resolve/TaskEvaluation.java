@@ -139,7 +139,13 @@ public record TaskEvaluation(Play play, Task task, Host host, NameBindings learn
         failedTask.put("name", new Value.Text(CallResolver.title(task, names())));
         String module = Modules.plainName(task.module().name());
         String written = task.span().text();
-        failedTask.put("action", new Value.Text(Modules.plainName(written).equals(module) ? written : module));
+        failedTask.put(
+                "action",
+                new Value.Text(
+                        Modules.plainName(written).equals(module)
+                                        || task.module().isThroughAnsible()
+                                ? written
+                                : module));
         SequencedMap<String, Value> result =
                 new LinkedHashMap<>(registered(results).orElseThrow().fields());
         // The result of a native loop has neither field.

@@ -61,6 +61,7 @@ public final class PlanDifference {
         Plan after = PlanJson.read(json.write(hasDigests ? PlanJson.read(ValueJson.unseal(current, secrets)) : now));
         PlanDifference difference = new PlanDifference(allowsLess);
         difference.compareFiles(before, after);
+        difference.compareAnsibleCore(saved, now);
         difference.compareIdentities(saved, now);
         if (saved.legacy()) {
             difference.comparePlays(
@@ -111,6 +112,13 @@ public final class PlanDifference {
         return old.sha256().equals(file.sha256())
                 && Objects.equals(
                         Path.of(old.path()).getFileName(), Path.of(file.path()).getFileName());
+    }
+
+    private void compareAnsibleCore(Plan saved, Plan now) {
+        saved.ansibleCore()
+                .ifPresent(planned -> now.ansibleCore()
+                        .filter(installed -> !installed.equals(planned))
+                        .ifPresent(installed -> lines.add("ansible-core is now " + installed + ", not " + planned)));
     }
 
     private void compareIdentities(Plan saved, Plan now) {

@@ -86,6 +86,7 @@ public final class PlanJson {
         }
         plan.pluginGuards()
                 .forEach(service -> node.withArrayProperty("plugin_guards").add(service));
+        plan.ansibleCore().ifPresent(version -> node.put("ansible_core", version));
         if (plan.resumed().isResumed()) {
             node.set("resumed", ResumeStateJson.write(plan.resumed(), texts, acts));
         }
@@ -107,6 +108,9 @@ public final class PlanJson {
             list(node, "vault_ids", access.vaultIds());
         }
         access.scriptTimeout().ifPresent(timeout -> node.put("script_timeout", timeout));
+        if (access.noAnsibleCore()) {
+            node.put("no_ansible_core", true);
+        }
         if (request.ansible()) {
             node.put("ansible", true);
         }
@@ -277,7 +281,8 @@ public final class PlanJson {
                     each(node.path("identities"), PlanJson::readIdentity),
                     ResumeStateJson.read(node.path("resumed"), plays),
                     !node.has("identities"),
-                    strings(node.path("plugin_guards")));
+                    strings(node.path("plugin_guards")),
+                    optionalText(node, "ansible_core"));
         } catch (DateTimeParseException e) {
             throw new IllegalArgumentException("the plan has an invalid timestamp", e);
         }
@@ -305,7 +310,8 @@ public final class PlanJson {
                         optionalText(node, "user"),
                         optionalText(node, "private_key"),
                         strings(node.path("vault_ids")),
-                        optionalText(node, "script_timeout")),
+                        optionalText(node, "script_timeout"),
+                        node.path("no_ansible_core").asBoolean()),
                 node.path("ansible").asBoolean(),
                 readConfig(node),
                 Optional.ofNullable(node.get("task"))

@@ -1,9 +1,9 @@
 package dev.rappel.modules.command;
 
+import dev.rappel.engine.module.HostLocale;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.Script;
 import dev.rappel.engine.value.Value;
-import dev.rappel.modules.HostLocale;
 import dev.rappel.modules.ScriptFactory;
 import java.time.Duration;
 import java.util.ArrayList;

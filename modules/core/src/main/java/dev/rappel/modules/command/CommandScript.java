@@ -1,11 +1,11 @@
 package dev.rappel.modules.command;
 
+import dev.rappel.engine.module.HostLocale;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.ScriptResult;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
-import dev.rappel.modules.HostLocale;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,13 +1,13 @@
 package dev.rappel.modules.host;
 
 import dev.rappel.engine.module.HostAccess;
+import dev.rappel.engine.module.HostLocale;
 import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.ScriptResult;
 import dev.rappel.engine.module.StepRunner;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
 import dev.rappel.modules.Countdown;
-import dev.rappel.modules.HostLocale;
 import dev.rappel.modules.ScriptFactory;
 import java.time.Duration;
 import java.util.List;

@@ -1,10 +1,10 @@
 package dev.rappel.modules.file.path;
 
+import dev.rappel.engine.module.HostLocale;
 import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.Step;
 import dev.rappel.engine.value.FileMode;
 import dev.rappel.engine.value.Value;
-import dev.rappel.modules.HostLocale;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

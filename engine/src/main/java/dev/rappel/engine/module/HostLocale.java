@@ -1,11 +1,11 @@
-package dev.rappel.modules;
+package dev.rappel.engine.module;
 
 import java.util.Set;
 
 /** Makes user-supplied commands run in the host's locale. Rappel's own scripts run in the C locale. */
 public final class HostLocale {
     /** Defines the shell function {@code use_host_locale}. */
-    public static final String SCRIPT = ScriptFactory.text(HostLocale.class, "host-locale.sh");
+    public static final String SCRIPT = ShellResource.text(HostLocale.class, "host-locale.sh");
 
     private HostLocale() {}
 

@@ -1,0 +1,134 @@
+package dev.rappel.ansible.fallback;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.rappel.ansible.bridge.AnsibleWorker;
+import dev.rappel.ansible.bridge.InstalledModule;
+import dev.rappel.ansible.jinja.runtime.Binding;
+import dev.rappel.ansible.vars.HostScope;
+import dev.rappel.engine.host.LocalFileDigest;
+import dev.rappel.engine.module.FileContent;
+import dev.rappel.engine.module.HostAccess;
+import dev.rappel.engine.module.HostLocale;
+import dev.rappel.engine.module.ModuleCall;
+import dev.rappel.engine.module.Script;
+import dev.rappel.engine.module.ScriptResult;
+import dev.rappel.engine.module.ShellResource;
+import dev.rappel.engine.module.Upload;
+import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.value.JsonValues;
+import dev.rappel.engine.value.NamedSecrets;
+import dev.rappel.engine.value.SecretTexts;
+import dev.rappel.engine.value.Value;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Optional;
+
+/** Runs one call in an Ansible worker, and serves what it asks for: commands and files on the host, and variables. */
+record TaskExecution(InstalledModule module, HostAccess host, ModuleCall<FallbackArguments> call, HostScope variables) {
+
+    private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
+    private static final String SCRIPT = ShellResource.text(TaskExecution.class, "ansible-exec.sh")
+            .replace("\nuse_host_locale\n", "\n" + HostLocale.SCRIPT + "use_host_locale\n");
+    private static final long MAX_FETCHED_BYTES = 256L * 1024 * 1024;
+
+    /** The Python that Ansible has discovered on a host. */
+    private record Interpreter(String path) implements AutoCloseable {
+        @Override
+        public void close() {}
+    }
+
+    Value.MapValue run() throws Failure, InterruptedException {
+        return execute(false);
+    }
+
+    Value.MapValue check() throws Failure, InterruptedException {
+        return execute(true);
+    }
+
+    private Value.MapValue execute(boolean checkMode) throws Failure, InterruptedException {
+        Value arguments = new Value.MapValue(new LinkedHashMap<>(call.args().arguments()));
+        ObjectNode request = module.request("rappel_tasks.run")
+                .put("check_mode", checkMode)
+                .put("has_secrets", SecretTexts.isIn(NamedSecrets.conceal("", arguments)))
+                .put("is_controller", host.name().equals("localhost") && host.isLocal())
+                .put("interpreter", interpreter().orElse(null));
+        request.set("arguments", JsonValues.node(arguments));
+        JsonNode reply;
+        try (AnsibleWorker worker = module.bridge().openWorker()) {
+            reply = worker.call(request, call.args().deadline(), question -> answer(question, checkMode));
+        }
+        if (reply.hasNonNull("interpreter")) {
+            Interpreter found = new Interpreter(reply.path("interpreter").asText());
+            var _ = host.connectionCache().get(Interpreter.class, found, Interpreter.class, _ -> true, () -> found);
+        }
+        return (Value.MapValue) PrivateKeys.conceal(JsonValues.value(reply.path("result")));
+    }
+
+    private Optional<String> interpreter() throws Failure, InterruptedException {
+        Binding configured = variables
+                .on(host.name())
+                .orElse(variables)
+                .lookup("ansible_python_interpreter")
+                .force();
+        if (configured instanceof Binding.Failed(var error)) {
+            throw Failure.of(Failure.Kind.FAILED, "cannot evaluate `ansible_python_interpreter`")
+                    .why(error.title());
+        }
+        return configured instanceof Binding.Known(Value value)
+                        && SecretTexts.reveal(value) instanceof Value.Text(String path)
+                        && !path.startsWith("auto")
+                ? Optional.of(path)
+                : host.connectionCache()
+                        .find(Interpreter.class, Interpreter.class)
+                        .map(Interpreter::path);
+    }
+
+    private JsonNode answer(JsonNode question, boolean checkMode) throws Failure, InterruptedException {
+        String kind = question.path("ask").asText();
+        return switch (kind) {
+            case "exec" ->
+                exec(question.path("command").asText(), question.path("input").asText(), checkMode);
+            case "put" ->
+                put(
+                        Path.of(question.path("source").asText()),
+                        question.path("target").asText());
+            case "fetch" ->
+                host.read(question.path("source").asText(), MAX_FETCHED_BYTES)
+                        .<JsonNode>map(JSON::binaryNode)
+                        .orElse(JSON.nullNode());
+            case "variable" -> VariableAnswers.answer(question, variables::lookup);
+            default -> throw new IllegalStateException("unexpected question: " + kind);
+        };
+    }
+
+    private JsonNode exec(String command, String input, boolean checkMode) throws Failure, InterruptedException {
+        List<Value> parameters =
+                new ArrayList<>(List.of(new Value.Text(command), new Value.Secret(new Value.Text(input))));
+        call.args()
+                .environment()
+                .forEach((name, value) -> parameters.add(call.text("environment", name + "=" + value)));
+        ScriptResult reply = host.run(new Script(
+                SCRIPT,
+                parameters,
+                new LinkedHashMap<>(),
+                call.args().deadline(),
+                checkMode ? Script.Impact.NONE : Script.Impact.ANY));
+        return JSON.arrayNode().add(reply.status()).add(reply.out()).add(reply.err());
+    }
+
+    private JsonNode put(Path source, String target) throws Failure, InterruptedException {
+        try {
+            FileContent content = new FileContent.Local(source, LocalFileDigest.of(source), Files.size(source));
+            host.upload(new Upload(content, target, "600", Optional.empty(), true));
+            return JSON.nullNode();
+        } catch (IOException e) {
+            throw Failure.of(Failure.Kind.FAILED, "cannot read " + source).because(e);
+        }
+    }
+}

@@ -1,0 +1,72 @@
+"""The variables of a task, which Rappel evaluates when a plugin first reads them."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping
+from typing import Any
+
+from ansible.errors import AnsibleError
+from rappel_channel import ask
+
+try:
+    from ansible._internal._templating import _jinja_bits
+except ImportError:  # Before 2.19, every string is a template unless it is marked.
+    from ansible.utils.unsafe_proxy import wrap_var as untemplated
+else:
+    # The templar accepts no subclass of dict. It has nothing to template in this one.
+    _flatten = _jinja_bits._flatten_and_lazify_vars
+    _jinja_bits._flatten_and_lazify_vars = lambda layer: [layer] if isinstance(layer, Variables) else _flatten(layer)
+
+    def untemplated(value: Any) -> Any:
+        return value
+
+
+def _fetch(path: list[str]) -> Any:
+    answer = ask("variable", path=path)
+    if "error" in answer:
+        raise AnsibleError("%s: %s" % (".".join(path), answer["error"]))
+    if "keys" in answer:
+        return _RemoteMapping(path, answer["keys"])
+    if "value" not in answer:
+        raise KeyError(path[-1])
+    return untemplated(answer["value"])
+
+
+class _RemoteMapping(Mapping):
+    """hostvars, or the variables of one host in it."""
+
+    def __init__(self, path: list[str], keys: list[str]) -> None:
+        self._path = path
+        self._keys = keys
+
+    def __getitem__(self, key: str) -> Any:
+        return _fetch([*self._path, key])
+
+    def __iter__(self) -> Iterator[str]:
+        return iter(self._keys)
+
+    def __len__(self) -> int:
+        return len(self._keys)
+
+
+class Variables(dict):
+    """A dict, because Ansible requires one. Iterating over it yields only what has been read or set."""
+
+    def __missing__(self, name: str) -> Any:
+        self[name] = _fetch([name])
+        return self[name]
+
+    def __contains__(self, name: Any) -> bool:
+        return self.get(name, self) is not self
+
+    def __bool__(self) -> bool:
+        return True
+
+    def get(self, name: str, default: Any = None) -> Any:
+        try:
+            return self[name]
+        except KeyError:
+            return default
+
+    def copy(self) -> Variables:
+        return Variables(self)

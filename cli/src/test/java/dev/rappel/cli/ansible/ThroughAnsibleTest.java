@@ -1,0 +1,93 @@
+package dev.rappel.cli.ansible;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.rappel.engine.plan.PlannedOutcome;
+import dev.rappel.engine.plan.PlayPlan;
+import dev.rappel.engine.plan.resolve.Confinement;
+import dev.rappel.engine.playbook.read.AnsibleCoreUse;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Plans tasks that need ansible-core. The mode of a rehearsal accepts any module, and needs no installation. */
+final class ThroughAnsibleTest {
+    private final Path directory;
+    private final FakeCluster cluster;
+
+    ThroughAnsibleTest(@TempDir Path directory) {
+        this.directory = directory;
+        cluster = new FakeCluster(directory);
+        cluster.ansibleCore = AnsibleCoreUse.Mode.REHEARSAL;
+    }
+
+    private PlayPlan plan(String tasks) throws Exception {
+        return cluster.plan("- {hosts: db, gather_facts: false, tasks: [{" + tasks + "}]}\n")
+                .getFirst();
+    }
+
+    private static PlannedOutcome last(PlayPlan play) {
+        return play.tasks().getLast().iterations("h1").getFirst();
+    }
+
+    @Test
+    void a_task_cannot_be_rolled_back_and_shows_no_secret() throws Exception {
+        PlannedOutcome.Acts outcome = (PlannedOutcome.Acts) last(
+                plan("db_user: {name: app, password: abc, key: '-----BEGIN PRIVATE KEY-----x', gone: '{{ omit }}'}"));
+
+        assertThat(outcome.cannotUndo()).isPresent();
+        assertThat(outcome.acts().getFirst().line())
+                .isEqualTo(
+                        "db_user  through Ansible; what it changes is known later name=app password=•••••• key=••••••");
+    }
+
+    @Test
+    void a_declared_interruption_gets_the_guard() throws Exception {
+        assertThat(plan("db_tune: {disrupts: db}").clusters().getFirst().hosts())
+                .endsWith("h1");
+        assertThat(plan("db_tune: {disrupts: none}").clusters()).isEmpty();
+    }
+
+    @Test
+    void only_a_module_that_may_set_facts_makes_an_undefined_variable_known_later() throws Exception {
+        String use = "}, {debug: {msg: '{{ db_size }}'}";
+
+        assertThat(last(plan("db_facts: {}" + use))).isInstanceOf(PlannedOutcome.Later.class);
+        assertThat(last(plan("db_tune: {}" + use))).isInstanceOf(PlannedOutcome.Blocked.class);
+    }
+
+    @Test
+    void a_rehearsal_skips_the_task() throws Exception {
+        Queue<Confinement.SkippedTask> skipped = new ConcurrentLinkedQueue<>();
+        cluster.confinement = Optional.of(new Confinement(Set.of("h1", "h2", "h3"), directory, skipped::add));
+
+        assertThat(last(plan("db_tune: {}"))).isInstanceOf(PlannedOutcome.Skipped.class);
+        assertThat(skipped).contains(new Confinement.SkippedTask("db_tune", "h1", Confinement.Reason.ANSIBLE, true));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        ALLOWED   | db_tune: {}                                  | install ansible-core
+        FORBIDDEN | db_tune: {}                                  | --no-ansible-core
+        ALLOWED   | group: {name: a, gid_min: 1}                 | install ansible-core
+        REHEARSAL | reboot: {reboot_command: halt}               | the argument `reboot_command`
+        REHEARSAL | service: {name: db, state: restarted, x: 1}  | the argument `x`
+        REHEARSAL | ansible.posix.synchronize: {src: a, dest: b} | its own SSH connection
+        REHEARSAL | db_tune: {}, module_defaults: {group/db: {}} | an action group
+        REHEARSAL | db_tune: {}, check_mode: true                | `check_mode`
+        """)
+    void a_task_is_refused(AnsibleCoreUse.Mode mode, String task, String message) throws Exception {
+        cluster.ansibleCore = mode;
+
+        assertThat(last(plan(task)))
+                .isInstanceOf(PlannedOutcome.Blocked.class)
+                .asString()
+                .contains(message);
+    }
+}

@@ -1,0 +1,239 @@
+package dev.rappel.e2e.ansible;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.rappel.e2e.Launcher;
+import dev.rappel.e2e.commands.Site;
+import dev.rappel.engine.event.Event;
+import dev.rappel.lab.host.DebianPackages;
+import dev.rappel.lab.process.LocalCommand;
+import dev.rappel.lab.process.ProgressListener;
+import dev.rappel.testkit.LabTest;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tasks that Rappel leaves to the installed ansible-core. */
+@LabTest
+@Tag("slow")
+@Tag("modules")
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@SuppressWarnings("NullAway.Init")
+final class ThroughAnsibleIT {
+    private static final String ANSIBLE = "host1";
+    private static final String RAPPEL = "host2";
+    private static final String SECRET = "s3cret-" + "of-this-test";
+    private static final int REFUSED = 4;
+    private static final int INVALID = 65;
+
+    private static final String PREPARE = """
+        git init -q -b main /srv/origin && cd /srv/origin && echo one > file && git add file &&
+        git -c user.name=test -c user.email=test@example.com commit -qm one""";
+
+    private static final String STATE = """
+        cd /srv/through || exit
+        find . -path ./clone/.git -prune -o -printf '%p %u %m\\n' | sort
+        cat as-nobody again handler own.conf stamp clone/file *.calls; zcat own.conf.gz
+        readlink /etc/localtime; crontab -l; getent group through""";
+
+    private AnsibleCore ansible;
+    private Site site;
+
+    @BeforeAll
+    void boot(@TempDir Path directory) throws Exception {
+        ansible = AnsibleCore.install();
+        site = Site.up("it-through-ansible", 2, directory);
+        LocalCommand.of("cp", "-r", "src/test/resources/through-ansible/.", directory.toString())
+                .expect();
+        DebianPackages packages =
+                new DebianPackages("git", List.of("git", "cron", "tzdata", "python3", "python3-cryptography"));
+        try (var step = ProgressListener.NO_OP.start("installing Python")) {
+            for (String host : List.of(ANSIBLE, RAPPEL)) {
+                packages.install(site.host(host), step);
+                site.on(host, PREPARE);
+            }
+        }
+    }
+
+    @AfterAll
+    void stop() throws Exception {
+        site.down();
+    }
+
+    @Test
+    void both_leave_the_same_state_and_report_the_same_changes_twice() throws Exception {
+        String plan = rappel(0, "plan", "site.yml");
+        assertThat(plan).contains("through Ansible", "known later", "cannot be rolled back");
+        assertThat(site.on(RAPPEL, "ls -d /srv/through; crontab -l")).isEmpty();
+
+        for (String round : List.of("first run", "second run")) {
+            int expected = ansible.run(site.directory(), "site.yml", ANSIBLE);
+            rappel(0, "run", "site.yml", "-y");
+
+            assertThat(((Event.RunEnded) site.journal().getLast())
+                            .hosts()
+                            .getFirst()
+                            .changed())
+                    .as("changed tasks of the " + round)
+                    .isEqualTo(expected);
+            assertThat(site.on(RAPPEL, STATE))
+                    .as("state after the " + round)
+                    .contains(
+                            "./as-nobody nobody", "{{ 6 * 7 }} hello", "{{ 6 * 7 }} nobody", "colour=red system=Linux")
+                    .isEqualTo(site.on(ANSIBLE, STATE));
+        }
+    }
+
+    @Test
+    void a_plan_shows_the_diff_of_a_safe_check_mode_and_is_bound_to_the_version() throws Exception {
+        play("cron.yml", "cron: {name: nightly, user: nobody, hour: '3', job: /bin/false}");
+
+        assertThat(rappel(0, "plan", "cron.yml", "--out", "cron.json"))
+                .contains("+* 3 * * * /bin/false", "1 act cannot be rolled back")
+                .doesNotContain("known later");
+        assertThat(site.on(RAPPEL, "crontab -l -u nobody")).isEmpty();
+
+        site.write(
+                "old.json",
+                Files.readString(site.directory().resolve("cron.json")).replace("\"2.19.15\"", "\"2.18.1\""));
+        LocalCommand.Result stale =
+                withAnsible(site.rappel("run", "old.json", "-y")).run();
+        assertThat(stale.out() + stale.err()).contains("ansible-core is now 2.19.15, not 2.18.1");
+        assertThat(site.on(RAPPEL, "crontab -l -u nobody")).isEmpty();
+
+        withAnsible(site.rappel("run", "cron.json", "-y")).expect();
+        assertThat(rappel(0, "plan", "cron.yml")).contains("No changes.");
+    }
+
+    @Test
+    void mistakes_and_safety_refusals_stop_the_plan() throws Exception {
+        play("module.yml", "hostnam: {name: x}");
+        play("argument.yml", "group: {name: x, gid_mni: 1}");
+        play("unsafe.yml", "file: {path: /mnt, state: absent, attributes: '-i'}");
+        play("valid.yml", "hostname: {name: x}");
+
+        assertThat(rappel(INVALID, "check", "module.yml")).contains("does not have it either", "`hostname`");
+        assertThat(rappel(INVALID, "check", "argument.yml")).contains("does not have it either", "`gid_min`");
+        assertThat(rappel(REFUSED, "plan", "unsafe.yml")).contains("/mnt", "1 blocked");
+        assertThat(rappel(0, "check", "valid.yml")).doesNotContain("not supported");
+        assertThat(rappel(INVALID, "check", "valid.yml", "--no-ansible-core")).contains("is not supported");
+    }
+
+    @Test
+    void a_known_module_keeps_its_guard_with_an_argument_that_only_ansible_has() throws Exception {
+        site.on(RAPPEL, """
+            mkdir -p /etc/kubernetes/manifests
+            printf 'kind: Pod\\nspec:\\n  containers:\\n  - command:\\n    - etcd\\n' > /etc/kubernetes/manifests/etcd.yaml""");
+        play("pod.yml", "lineinfile: {path: /etc/kubernetes/manifests/etcd.yaml, line: '    - --a', attributes: '-i'}");
+
+        assertThat(rappel(0, "plan", "pod.yml"))
+                .contains("through Ansible", "restarts the static pod etcd", "1 restart,");
+    }
+
+    @Test
+    void a_module_that_needs_its_arguments_in_a_file_gets_no_secret() throws Exception {
+        play("file.yml", "acme.tools.stamp: {path: /srv/never, password: " + SECRET + "}");
+
+        LocalCommand.Result result = command("run", "file.yml", "-y").run();
+
+        assertThat(result.out() + result.err())
+                .contains("reads its arguments from a file")
+                .doesNotContain(SECRET);
+        assertThat(site.on(RAPPEL, "ls /srv/never")).isEmpty();
+    }
+
+    @Test
+    void a_killed_run_leaves_no_process_and_no_secret_and_resumes_at_its_task() throws Exception {
+        site.write("kill/secrets.yml", "db_password: " + SECRET + "\n");
+        site.write("kill.yml", """
+            - hosts: all
+              become: true
+              gather_facts: false
+              vars_files: [kill/secrets.yml]
+              tasks:
+                - import_role: {name: own, tasks_from: none}
+                - note: {path: /srv/first, text: one}
+                  register: first
+                - note: {path: /srv/second, text: "{{ first.text }}", password: "{{ db_password }}", wait_for: /srv/go}
+                  environment: {TOKEN: "{{ db_password }}"}
+            """);
+        site.write("roles/own/tasks/none.yml", "[]\n");
+        ProcessBuilder builder = new ProcessBuilder(
+                        Launcher.commandLine("run", "--ansible", "kill.yml", "-i", "hosts.yml", "-l", RAPPEL, "-y"))
+                .directory(site.directory().toFile())
+                .redirectErrorStream(true)
+                .redirectOutput(site.directory().resolve("kill.log").toFile());
+        builder.environment().put("PATH", path());
+        builder.environment()
+                .put("RAPPEL_STATE", site.directory().resolve("state").toString());
+        Process run = builder.start();
+        while (site.on(RAPPEL, "cat /srv/second.calls").isEmpty()) {
+            assertThat(run.waitFor(500, TimeUnit.MILLISECONDS))
+                    .as(Files.readString(site.directory().resolve("kill.log")))
+                    .isFalse();
+        }
+        List<ProcessHandle> python = run.descendants()
+                .filter(process -> process.info().commandLine().orElse("").contains("rappel-ansible-"))
+                .toList();
+        Path scratch = Path.of(python.getFirst().info().arguments().orElseThrow()[0]);
+
+        assertThat(python).as("the process and one worker").hasSize(2);
+        assertThat(run.descendants().map(process -> process.info().toString()))
+                .noneMatch(line -> line.contains(SECRET));
+        assertThat(site.on(RAPPEL, "cat /proc/[0-9]*/cmdline"))
+                .contains("python")
+                .doesNotContain(SECRET);
+        assertThat(site.on(RAPPEL, "grep -rlF " + SECRET + " /tmp /var/tmp /var/log /run /root /home /srv"))
+                .isEmpty();
+        assertThat(LocalCommand.of("grep", "-rlF", SECRET, scratch.toString(), "state", "kill.log")
+                        .in(site.directory())
+                        .run()
+                        .out())
+                .isEmpty();
+
+        run.destroyForcibly().waitFor();
+        for (ProcessHandle process : python) {
+            process.onExit().get();
+        }
+        assertThat(scratch).doesNotExist();
+
+        site.on(RAPPEL, "touch /srv/go");
+        withAnsible(site.rappel("resume", String.valueOf(site.lastRun().getFileName()), "-y"))
+                .expect();
+
+        assertThat(site.on(RAPPEL, "cat /srv/first.calls /srv/second").lines()).containsExactly("called", "one None");
+    }
+
+    private void play(String file, String task) throws Exception {
+        site.write(file, "- {hosts: all, become: true, gather_facts: false, tasks: [{" + task + "}]}\n");
+    }
+
+    private String rappel(int status, String... arguments) throws Exception {
+        LocalCommand.Result result = command(arguments).run();
+        assertThat(result.status()).as(result.out() + result.err()).isEqualTo(status);
+        return result.out() + result.err();
+    }
+
+    private LocalCommand command(String... arguments) {
+        return withAnsible(
+                site.rappel(Stream.concat(Stream.of(arguments), Stream.of("--ansible", "-i", "hosts.yml", "-l", RAPPEL))
+                        .toArray(String[]::new)));
+    }
+
+    private LocalCommand withAnsible(LocalCommand command) {
+        return command.with("PATH", path()).within(Duration.ofMinutes(10));
+    }
+
+    private String path() {
+        return ansible.bin() + ":" + System.getenv("PATH");
+    }
+}

@@ -1,0 +1,2 @@
+- name: noted
+  note: {path: "{{ base }}/handler", text: notified}
