@@ -16,8 +16,12 @@ final class SecretAssignments {
     private static final Pattern KEY = Pattern.compile(
             NAME + "(?:[\"']?\\]?[ \\t]*+(?:=>|:=|[:=])[ \\t]*+|>)" + "|(?<![\\w-])(--[\\w-]++)[ \\t]++(?!-)");
 
-    /** A line of two words, as in {@code requirepass VALUE}. A semicolon ends a directive such as nginx's proxy_pass. */
-    private static final Pattern DIRECTIVE = Pattern.compile("[ \\t]*+([\\w.-]++)[ \\t]++([^\\s:=]\\S*+)(?<!;)\\s*");
+    /**
+     * A line of two words, as in {@code requirepass VALUE}, or Sentinel's {@code sentinel auth-pass MASTER VALUE}. A
+     * semicolon ends a directive such as nginx's proxy_pass.
+     */
+    private static final Pattern DIRECTIVE = Pattern.compile(
+            "[ \\t]*+(?:sentinel[ \\t]++)?([\\w.-]++)(?:(?<=auth-pass)[ \\t]++\\S++)?[ \\t]++([^\\s:=]\\S*+)(?<!;)\\s*");
 
     private static final Pattern BEFORE_FIRST_KEY = Pattern.compile("[\\s#;-]*+(?:export\\s++)?");
     private static final Pattern BLOCK_SCALAR = Pattern.compile("[|>][-+0-9]*");
@@ -47,16 +51,22 @@ final class SecretAssignments {
     }
 
     private final List<Range> values = new ArrayList<>();
+
+    /** Whether the text has a JAAS section, in which {@code user_NAME} is that user's password. */
+    private final boolean jaas;
+
     private Block block = Block.NONE;
     private String previous = "";
     private int offset;
 
-    private SecretAssignments() {}
+    private SecretAssignments(boolean jaas) {
+        this.jaas = jaas;
+    }
 
     /** Returns the positions of the secret values, in order. */
     static List<Range> find(String text) {
-        SecretAssignments scan = new SecretAssignments();
-        if (SecretNames.mayOccurIn(text)) {
+        SecretAssignments scan = new SecretAssignments(text.contains("LoginModule"));
+        if (scan.jaas || SecretNames.mayOccurIn(text)) {
             for (String line : text.split("\n", -1)) {
                 scan.line(line.stripTrailing());
                 scan.previous = line;
@@ -106,6 +116,9 @@ final class SecretAssignments {
     }
 
     private String name(String key) {
+        if (jaas && key.startsWith("user_")) {
+            return "password";
+        }
         Matcher variable = ENV_NAME.matcher(previous);
         return key.equals("value") && variable.matches() ? variable.group(1) : SecretNames.ofEntry(block.name(), key);
     }

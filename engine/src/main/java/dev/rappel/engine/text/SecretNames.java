@@ -8,13 +8,13 @@ import java.util.regex.Pattern;
 /** Decides from the name of a variable or key whether its value is a secret. */
 public final class SecretNames {
     /** Rejects most names without splitting them. */
-    private static final Pattern HINT = Pattern.compile("pass|pwd|secret|token|key", Pattern.CASE_INSENSITIVE);
+    private static final Pattern HINT = Pattern.compile("pass|pwd|secret|token|key|auth", Pattern.CASE_INSENSITIVE);
 
     private static final Pattern WORD_BREAK = Pattern.compile("[^A-Za-z]+|(?<=[a-z])(?=[A-Z])");
 
     /** Matches a name in snake case up to the end of its last word that names a secret. */
     private static final Pattern SECRET_WORD = Pattern.compile(".*(?:(?:password|passwd|passphrase|secret|token)s?"
-            + "|(?<!by|com|sur)pass|_pwd|(?:api|private)_?key|client_key_data)(?=_|$)");
+            + "|(?<!by|com|sur)pass|_pwd|(?:api|private)_?key|client_key_data|masterauth|sst_auth)(?=_|$)");
 
     /** Words that make a name describe a secret instead of holding it, as in {@code password_file}. */
     private static final Set<String> ATTRIBUTES = Set.of("""

@@ -28,6 +28,11 @@ final class KnownSecretsTest {
             ExecStart=app --token abc --port 1       | ExecStart=app --token # --port 1
             <password>abc</password>                 | <password>#</password>
             requirepass abc                          | requirepass #
+            masterauth abc                           | masterauth #
+            sentinel auth-pass main abc              | sentinel auth-pass main #
+            sentinel sentinel-pass abc               | sentinel sentinel-pass #
+            wsrep_sst_auth=sst:abc                   | wsrep_sst_auth=#
+            j=PlainLoginModule required user_a="b";  | j=PlainLoginModule required user_a="#";
             client-key-data: LS0t                    | client-key-data: #
             client-certificate-data: LS0t            | client-certificate-data: LS0t
             password_file: secret.txt                | password_file: secret.txt
