@@ -204,7 +204,7 @@ public record MemberFinder(
 
     /** Returns the settings that the play's variables give, outside any task. */
     public GuardSettings settings() {
-        return new Settings(play.names().playScope(), _ -> Optional.empty());
+        return new Settings(play.names().playScope(), play.names().scopeWith(List.of()), _ -> Optional.empty());
     }
 
     /** Refuses an act that interrupts these members at a time that the guards cannot control. */
@@ -268,9 +268,18 @@ public record MemberFinder(
 
     private final class Settings implements GuardSettings {
         private final TaskScope scope;
+
+        /** Outside a task it also has the values that Ansible's {@code set_fact} has set. */
+        private final TaskScope recordScope;
+
         private final Function<String, Optional<Record>> arguments;
 
         Settings(TaskScope scope, Function<String, Optional<Record>> arguments) {
+            this(scope, scope, arguments);
+        }
+
+        Settings(TaskScope scope, TaskScope recordScope, Function<String, Optional<Record>> arguments) {
+            this.recordScope = recordScope;
             this.scope = scope;
             this.arguments = arguments;
         }
@@ -321,7 +330,7 @@ public record MemberFinder(
 
         @Override
         public <R extends Record> R fromVariables(Class<R> type, String host) throws Failure {
-            NameBindings names = bindings(scope, host);
+            NameBindings names = bindings(recordScope, host);
             RecordSchema<R> schema = RecordSchema.of(type);
             SequencedMap<String, Value> given = new LinkedHashMap<>();
             List<String> variables = new ArrayList<>();
