@@ -176,6 +176,7 @@ abstract class GuardScenario {
         variables.remove("rappel_guards");
 
         assertThat(rappel(0, "plan", play(nextValue()))).contains("rappel_guards: [" + service.guard() + "]");
+        assertThat(rappel(0, "guards", inventory(), service.guard(), "-v")).contains(" is healthy: 3 members");
     }
 
     @Test
@@ -188,6 +189,7 @@ abstract class GuardScenario {
 
         // A play that includes the stopped member would start it first.
         assertThat(assertRefused(play, "-l", "all:!" + stopped.name())).contains(" requires that ");
+        assertThat(rappel(REFUSED, "guards", inventory(), service.guard())).contains(" is UNHEALTHY");
     }
 
     @Test
