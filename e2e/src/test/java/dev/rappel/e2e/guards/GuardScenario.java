@@ -72,7 +72,7 @@ abstract class GuardScenario {
     private final StringBuilder transcript = new StringBuilder();
 
     @SuppressWarnings("NullAway.Init")
-    private Command command;
+    Command command;
 
     GuardScenario(Service service, Setting setting) {
         this.service = service;
@@ -335,7 +335,7 @@ abstract class GuardScenario {
         return output.replaceAll("\\s+", " ");
     }
 
-    private static List<String> arguments(String verb, List<String> play, String... options) {
+    static List<String> arguments(String verb, List<String> play, String... options) {
         List<String> arguments = new ArrayList<>(List.of(verb));
         arguments.addAll(play);
         arguments.addAll(List.of(options));
