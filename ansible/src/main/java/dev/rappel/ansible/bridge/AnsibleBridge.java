@@ -91,7 +91,10 @@ public final class AnsibleBridge {
             throw Failure.of(Failure.Kind.REFUSED, "ansible-core is not available")
                     .help(remedy.get());
         }
-        AnsibleProcess process = AnsibleProcess.shared(launcher().orElseThrow(), settings.collectionsPath());
+        AnsibleProcess process = AnsibleProcess.shared(new AnsibleProcess.Installation(
+                launcher().orElseThrow(),
+                settings.collectionsPath(),
+                settings.core().configFile()));
         settings.core().recordVersion(process.version());
         ObjectNode setup = AnsibleWorker.request("rappel_plugins.configure");
         playbookDirectories.stream().map(Path::toString).forEach(setup.putArray("playbook_directories")::add);

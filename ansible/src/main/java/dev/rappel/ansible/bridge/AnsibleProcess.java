@@ -43,34 +43,30 @@ record AnsibleProcess(Process process, Path socket, String version) {
     private static final Pattern REPORTED_PYTHON = Pattern.compile("\\s*python version = .* \\((/.*)\\)");
 
     private static final ReentrantLock LOCK = new ReentrantLock();
-    private static final Map<Key, AnsibleProcess> RUNNING = new HashMap<>();
+    private static final Map<Installation, AnsibleProcess> RUNNING = new HashMap<>();
 
-    private record Key(Path launcher, List<Path> collectionsPath) {}
+    /** @param launcher its {@code ansible-playbook} */
+    record Installation(Path launcher, List<Path> collectionsPath, Optional<String> configFile) {}
 
-    /**
-     * Returns the running process, and starts it if there is none.
-     *
-     * @param launcher the {@code ansible-playbook} of the installation
-     */
-    static AnsibleProcess shared(Path launcher, List<Path> collectionsPath) throws Failure, InterruptedException {
-        Key key = new Key(launcher, collectionsPath);
+    /** Returns the running process, and starts it if there is none. */
+    static AnsibleProcess shared(Installation installation) throws Failure, InterruptedException {
         LOCK.lockInterruptibly();
         try {
-            AnsibleProcess running = RUNNING.get(key);
+            AnsibleProcess running = RUNNING.get(installation);
             if (running == null || !running.process.isAlive()) {
-                running = start(launcher, collectionsPath);
-                RUNNING.put(key, running);
+                running = start(installation);
+                RUNNING.put(installation, running);
             }
             return running;
         } catch (IOException e) {
-            throw cannotStart(launcher).because(e);
+            throw cannotStart(installation.launcher()).because(e);
         } finally {
             LOCK.unlock();
         }
     }
 
-    private static AnsibleProcess start(Path launcher, List<Path> collectionsPath)
-            throws IOException, Failure, InterruptedException {
+    private static AnsibleProcess start(Installation installation) throws IOException, Failure, InterruptedException {
+        Path launcher = installation.launcher();
         String python = interpreter(launcher);
         // Action plugins put the content that they upload into temporary files, which should not reach a disk.
         Path directory =
@@ -82,8 +78,8 @@ record AnsibleProcess(Process process, Path socket, String version) {
                 }
             }
             List<String> command = new ArrayList<>(List.of(python, directory.toString()));
-            collectionsPath.forEach(path -> command.add(path.toString()));
-            Process process = spawn(command);
+            installation.collectionsPath().forEach(path -> command.add(path.toString()));
+            Process process = spawn(command, installation.configFile());
             return new AnsibleProcess(process, directory.resolve("socket"), await(process, READY, launcher));
         } catch (IOException | Failure | InterruptedException e) {
             DirectoryDeleter.delete(directory);
@@ -99,13 +95,14 @@ record AnsibleProcess(Process process, Path socket, String version) {
                 return shebang.group(1);
             }
         }
-        return await(spawn(List.of(launcher.toString(), "--version")), REPORTED_PYTHON, launcher);
+        return await(spawn(List.of(launcher.toString(), "--version"), Optional.empty()), REPORTED_PYTHON, launcher);
     }
 
-    private static Process spawn(List<String> command) throws IOException {
+    private static Process spawn(List<String> command, Optional<String> configFile) throws IOException {
         ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
         // Ansible refuses to start in any other encoding.
         builder.environment().put("LC_ALL", "C.UTF-8");
+        configFile.ifPresent(file -> builder.environment().put("ANSIBLE_CONFIG", file));
         return builder.start();
     }
 

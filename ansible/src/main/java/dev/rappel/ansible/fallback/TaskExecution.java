@@ -55,7 +55,7 @@ record TaskExecution(InstalledModule module, HostAccess host, ModuleCall<Fallbac
         Value arguments = new Value.MapValue(new LinkedHashMap<>(call.args().arguments()));
         ObjectNode request = module.request("rappel_tasks.run")
                 .put("check_mode", checkMode)
-                .put("has_secrets", SecretTexts.isIn(NamedSecrets.conceal("", arguments)))
+                .put("has_secrets", variables.containsSecret(NamedSecrets.conceal("", arguments)))
                 .put("is_controller", host.name().equals("localhost") && host.isLocal())
                 .put("interpreter", interpreter().orElse(null));
         request.set("arguments", JsonValues.node(arguments));
@@ -67,7 +67,7 @@ record TaskExecution(InstalledModule module, HostAccess host, ModuleCall<Fallbac
             Interpreter found = new Interpreter(reply.path("interpreter").asText());
             var _ = host.connectionCache().get(Interpreter.class, found, Interpreter.class, _ -> true, () -> found);
         }
-        return (Value.MapValue) PrivateKeys.conceal(JsonValues.value(reply.path("result")));
+        return (Value.MapValue) NamedSecrets.conceal("", PrivateKeys.conceal(JsonValues.value(reply.path("result"))));
     }
 
     private Optional<String> interpreter() throws Failure, InterruptedException {

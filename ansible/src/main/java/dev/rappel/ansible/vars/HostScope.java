@@ -11,10 +11,12 @@ import dev.rappel.engine.inventory.VariableLayers;
 import dev.rappel.engine.playbook.model.PlaybookErrorCode;
 import dev.rappel.engine.playbook.model.TaskScope;
 import dev.rappel.engine.text.Diagnostic;
+import dev.rappel.engine.text.KnownSecrets;
 import dev.rappel.engine.text.SecretSink;
 import dev.rappel.engine.value.NameBindings;
 import dev.rappel.engine.value.NamedSecrets;
 import dev.rappel.engine.value.SecretTexts;
+import dev.rappel.engine.value.UntypedDecoder;
 import dev.rappel.engine.value.Value;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -249,6 +251,16 @@ public final class HostScope implements NameBindings {
     /** Registers the secrets in a value for masking. */
     public void maskSecretsIn(Value value) {
         SecretTexts.maskSecrets(value, shared.mask::add);
+    }
+
+    /** Whether a value has a secret, also one that a template has put into a longer string. */
+    public boolean containsSecret(Value value) {
+        return UntypedDecoder.anyLeaf(
+                value,
+                leaf -> leaf instanceof Value.Secret
+                        || (leaf instanceof Value.Text(String text)
+                                && shared.mask instanceof KnownSecrets known
+                                && !known.mask(text).equals(text)));
     }
 
     /** Masks an argument of a {@code no_log} task in all output. */

@@ -79,14 +79,15 @@ public final class InputOptions {
         isRehearsal = true;
     }
 
-    AnsibleCoreUse ansibleCore() {
+    AnsibleCoreUse ansibleCore(AnsibleConfig config) {
         AnsibleCoreUse.Mode allowed = isRehearsal ? AnsibleCoreUse.Mode.REHEARSAL : AnsibleCoreUse.Mode.ALLOWED;
         return new AnsibleCoreUse(
                 noAnsibleCore ? AnsibleCoreUse.Mode.FORBIDDEN : allowed,
                 Stream.of(System.getenv().getOrDefault("PATH", "").split(File.pathSeparator))
                         .map(Path::of)
                         .filter(Path::isAbsolute)
-                        .toList());
+                        .toList(),
+                config.file());
     }
 
     /** Adds the password sources of Ansible's configuration, which Ansible also tries besides the given ones. */

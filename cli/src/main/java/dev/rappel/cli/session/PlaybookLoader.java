@@ -58,7 +58,7 @@ final class PlaybookLoader {
                 config.collectionsPath(),
                 become || config.isTrue(AnsibleSetting.BECOME),
                 verbosity,
-                options.hosts().access().inputs().ansibleCore());
+                options.hosts().access().inputs().ansibleCore(config));
     }
 
     LoadedPlaybooks load() throws Failure, InterruptedException {

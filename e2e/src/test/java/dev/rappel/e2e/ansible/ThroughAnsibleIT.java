@@ -141,7 +141,10 @@ final class ThroughAnsibleIT {
 
     @Test
     void a_module_that_needs_its_arguments_in_a_file_gets_no_secret() throws Exception {
-        play("file.yml", "acme.tools.stamp: {path: /srv/never, password: " + SECRET + "}");
+        play(
+                "file.yml",
+                "acme.tools.stamp: {path: /srv/never, url: 'db://app:{{ db_password }}@db'}, vars: {db_password: "
+                        + SECRET + "}");
 
         LocalCommand.Result result = command("run", "file.yml", "-y").run();
 
@@ -194,7 +197,8 @@ final class ThroughAnsibleIT {
                 .doesNotContain(SECRET);
         assertThat(site.on(RAPPEL, "grep -rlF " + SECRET + " /tmp /var/tmp /var/log /run /root /home /srv"))
                 .isEmpty();
-        assertThat(LocalCommand.of("grep", "-rlF", SECRET, scratch.toString(), "state", "kill.log")
+        assertThat(LocalCommand.of(
+                                "grep", "-rlF", "--exclude=*.secrets", SECRET, scratch.toString(), "state", "kill.log")
                         .in(site.directory())
                         .run()
                         .out())

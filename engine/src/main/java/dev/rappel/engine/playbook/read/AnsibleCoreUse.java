@@ -19,10 +19,19 @@ public final class AnsibleCoreUse {
 
     private final Mode mode;
     private final List<Path> searchPath;
+    private final Optional<String> configFile;
     private volatile Optional<String> version = Optional.empty();
 
-    /** @param searchPath the directories that are searched for {@code ansible-playbook} */
     public AnsibleCoreUse(Mode mode, List<Path> searchPath) {
+        this(mode, searchPath, Optional.empty());
+    }
+
+    /**
+     * @param searchPath the directories that are searched for {@code ansible-playbook}
+     * @param configFile the {@code ansible.cfg} that Rappel has read
+     */
+    public AnsibleCoreUse(Mode mode, List<Path> searchPath, Optional<String> configFile) {
+        this.configFile = configFile;
         this.mode = mode;
         this.searchPath = List.copyOf(searchPath);
     }
@@ -33,6 +42,10 @@ public final class AnsibleCoreUse {
 
     public List<Path> searchPath() {
         return searchPath;
+    }
+
+    public Optional<String> configFile() {
+        return configFile;
     }
 
     public void recordVersion(String used) {
