@@ -55,15 +55,20 @@ def run(
     interpreter: str | None,
 ) -> dict[str, Any]:
     """Returns the task's result, and the host's Python if it had to be discovered."""
-    variables = Variables(ansible_python_interpreter=interpreter or (sys.executable if is_controller else "auto_silent"))
+    python = interpreter or (sys.executable if is_controller else "auto_silent")
+    variables = Variables(ansible_python_interpreter=python)
     if "ansible_facts" not in variables:
         variables["ansible_facts"] = {}
-    task = Task()
+
+    class ResolvedTask(Task):
+        def get_search_path(self) -> list[str]:
+            return list(variables.get("ansible_search_path", []))
+
+    task = ResolvedTask()
     task.action = name
     task.args = untemplated(arguments)
     task.collections = _search_list(collections)
     task.check_mode = task.diff = check_mode
-    task.get_search_path = lambda: list(variables.get("ansible_search_path", []))
 
     action = _load_action(task, variables, has_secrets)
     try:
