@@ -27,6 +27,13 @@ public sealed interface Binding {
     record Failed(Diagnostic diagnostic) implements Binding {}
 
     /**
+     * The result of a false inline {@code if} without {@code else}. Another template can read it, but it cannot be stored.
+     *
+     * @param diagnostic the error of an attempt to store it
+     */
+    record NoElse(Diagnostic diagnostic) implements Binding {}
+
+    /**
      * A mapping whose entries are evaluated on demand.
      *
      * @param entries returns {@link Undefined} for a missing key
@@ -63,6 +70,6 @@ public sealed interface Binding {
             }
             return new Known(new Value.ListValue(values));
         }
-        return this;
+        return this instanceof NoElse(Diagnostic error) ? new Failed(error) : this;
     }
 }

@@ -93,7 +93,9 @@ public final class Evaluation {
     public Binding run(Supplier<Object> body, SourceSpan span, boolean allowUndefined) {
         try {
             Object result = budget.charge(Py.defined(body.get()));
-            Binding binding = new ResultExporter(!mutated).export(result);
+            Binding binding = result == Py.Constant.NO_ELSE
+                    ? new Binding.NoElse(JinjaException.missingElse().toDiagnostic(span, false))
+                    : new ResultExporter(!mutated).export(result);
             return secret ? conceal(binding.force()) : binding;
         } catch (JinjaException e) {
             return e.undefined()
@@ -174,6 +176,7 @@ public final class Evaluation {
             case Binding.Mapping mapping -> new LazyDict(mapping, binding, this);
             case Binding.Undefined(String name) -> new Py.Undefined(name);
             case Binding.Omitted _ -> Py.Constant.OMIT;
+            case Binding.NoElse _ -> Py.Constant.NO_ELSE;
             case Binding.Unknown _, Binding.Failed _ -> throw new Abort(binding);
         };
     }
