@@ -114,12 +114,11 @@ final class HandlerDefinitions {
         Optional<String> name = Nodes.get(node, "name").flatMap(written -> name(written, place));
         Set<String> topics = new HashSet<>();
         Nodes.elements(node, "listen").forEach(topic -> topics.add(topic.toString()));
-        name.ifPresent(own -> {
-            topics.add(own);
-            place.role()
-                    .map(RoleUse::role)
-                    .ifPresent(role ->
-                            topics.addAll(List.of(role.name() + " : " + own, role.qualifiedName() + " : " + own)));
+        name.ifPresent(topics::add);
+        place.role().map(RoleUse::role).ifPresent(role -> {
+            for (String topic : List.copyOf(topics)) {
+                topics.addAll(List.of(role.name() + " : " + topic, role.qualifiedName() + " : " + topic));
+            }
         });
         return new Definition(node, name, topics, place);
     }
