@@ -153,12 +153,17 @@ final class PlaybookLoader {
                 .read(new SourceText(directory.toString(), play), role.resolveSibling("role.yml"));
     }
 
-    private static Optional<Inventory> inventory(
-            List<String> sources, InventoryOptions options, Duration scriptTimeout, DiagnosticCollector problems) {
+    private Optional<Inventory> inventory(
+            List<String> sources, InventoryOptions hosts, Duration scriptTimeout, DiagnosticCollector problems) {
         // Only -i runs scripts: a script passed in place of a playbook is a mistake.
-        Inventory read = InventoryReader.read(sources, Set.copyOf(options.inventories()), scriptTimeout, problems)
-                .withDefaults(options.access().variables())
-                .withHostVars(options.hostVariables());
+        Inventory read = InventoryReader.read(
+                        sources,
+                        Set.copyOf(hosts.inventories()),
+                        scriptTimeout,
+                        options.ansible().config().list(AnsibleSetting.INVENTORY_IGNORE_EXTENSIONS),
+                        problems)
+                .withDefaults(hosts.access().variables())
+                .withHostVars(hosts.hostVariables());
         // An empty, invalid inventory would only cause follow-on errors about patterns that match
         // nothing.
         return read.hosts().isEmpty() && problems.hasErrors() ? Optional.empty() : Optional.of(read);

@@ -8,6 +8,8 @@ public enum AnsibleSetting {
     ROLES_PATH(Type.SEARCH_PATH, "defaults.roles_path ANSIBLE_ROLES_PATH"),
     COLLECTIONS_PATH(Type.SEARCH_PATH, "defaults.collections_path ANSIBLE_COLLECTIONS_PATH"),
     INVENTORY(Type.PATH_LIST, "defaults.inventory ANSIBLE_INVENTORY"),
+    INVENTORY_IGNORE_EXTENSIONS(
+            Type.LIST, "defaults.inventory_ignore_extensions inventory.ignore_extensions ANSIBLE_INVENTORY_IGNORE"),
     FORKS(Type.NUMBER, "defaults.forks ANSIBLE_FORKS"),
     REMOTE_USER(Type.TEXT, "defaults.remote_user ANSIBLE_REMOTE_USER"),
     REMOTE_PORT(Type.NUMBER, "defaults.remote_port ANSIBLE_REMOTE_PORT"),

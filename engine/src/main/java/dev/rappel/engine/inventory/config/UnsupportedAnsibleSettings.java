@@ -55,10 +55,6 @@ final class UnsupportedAnsibleSettings {
                     "never|ignore",
                     "rename the groups in the inventory"),
             refuse(
-                    "defaults.inventory_ignore_extensions inventory.ignore_extensions ANSIBLE_INVENTORY_IGNORE",
-                    NOTHING,
-                    "move those files out of the inventory directory"),
-            refuse(
                     "defaults.inventory_ignore_patterns inventory.ignore_patterns ANSIBLE_INVENTORY_IGNORE_REGEX",
                     "(artifacts|credentials|[, ])*",
                     "move those files out of the inventory directory"),

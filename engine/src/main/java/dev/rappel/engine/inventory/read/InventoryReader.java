@@ -61,8 +61,10 @@ public final class InventoryReader {
     private final List<Path> varsDirectories = new ArrayList<>();
 
     private final Duration scriptTimeout;
+    private final List<String> ignoredSuffixes;
 
-    private InventoryReader(Duration scriptTimeout, DiagnosticCollector problems) {
+    private InventoryReader(Duration scriptTimeout, List<String> ignoredSuffixes, DiagnosticCollector problems) {
+        this.ignoredSuffixes = ignoredSuffixes.isEmpty() ? IGNORED_SUFFIXES : ignoredSuffixes;
         this.scriptTimeout = scriptTimeout;
         this.problems = problems;
         this.draft = new InventoryDraft(problems);
@@ -85,12 +87,22 @@ public final class InventoryReader {
      */
     public static Inventory read(
             List<String> sources, Set<String> runnable, Duration scriptTimeout, DiagnosticCollector problems) {
-        return new InventoryReader(scriptTimeout, problems).all(sources, runnable);
+        return read(sources, runnable, scriptTimeout, List.of(), problems);
+    }
+
+    /** @param ignoredSuffixes the endings of the names to skip in a directory; empty for Ansible's default */
+    public static Inventory read(
+            List<String> sources,
+            Set<String> runnable,
+            Duration scriptTimeout,
+            List<String> ignoredSuffixes,
+            DiagnosticCollector problems) {
+        return new InventoryReader(scriptTimeout, ignoredSuffixes, problems).all(sources, runnable);
     }
 
     /** Reads an in-memory inventory, whose name determines its format. */
     public static Inventory read(SourceText source, DiagnosticCollector problems) {
-        InventoryReader reader = new InventoryReader(Duration.ZERO, problems);
+        InventoryReader reader = new InventoryReader(Duration.ZERO, List.of(), problems);
         reader.text(source, DirectoryListing.extension(source.name()), true);
         reader.draft.undefined.resolve(reader.draft);
         return reader.draft.build(List.of());
@@ -159,8 +171,11 @@ public final class InventoryReader {
                 : Diagnostic.warning(InventoryErrorCode.NO_HOSTS, title);
         problems.add(
                 Files.isDirectory(Path.of(source))
-                        ? none.note("in a directory, hidden files and names ending in .cfg, .bak, .txt, .md or ~ are"
-                                + " skipped")
+                        ? none.note("in a directory, hidden files and names ending in "
+                                + (ignoredSuffixes.equals(IGNORED_SUFFIXES)
+                                        ? ".cfg, .bak, .txt, .md or ~"
+                                        : String.join(", ", ignoredSuffixes))
+                                + " are skipped")
                         : none.help("list one host per line"));
     }
 
@@ -215,7 +230,7 @@ public final class InventoryReader {
         for (String name : DirectoryListing.of(directory, problems)) {
             if (name.startsWith(".")
                     || IGNORED_NAMES.contains(name)
-                    || IGNORED_SUFFIXES.stream().anyMatch(name::endsWith)) {
+                    || ignoredSuffixes.stream().anyMatch(name::endsWith)) {
                 continue;
             }
             Path path = directory.resolve(name);
