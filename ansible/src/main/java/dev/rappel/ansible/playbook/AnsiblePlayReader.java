@@ -172,7 +172,12 @@ final class AnsiblePlayReader {
 
     /** Returns the keywords that tasks inherit. The play's variables and login apply to its connections instead. */
     private Keywords keywords() {
-        Keywords keywords = Keywords.NONE;
+        // As in Ansible, a playbook's own collection is searched first.
+        Keywords keywords = RoleFinder.collectionOf(
+                        YamlFiles.directoryOf(file), playbook.context().ansible())
+                .map(name -> new YamlNode.Entry(Nodes.string("collections", span), Nodes.string(name, span)))
+                .map(entry -> Keywords.NONE.with(new YamlNode.Mapping(List.of(entry), span)))
+                .orElse(Keywords.NONE);
         for (YamlNode.Mapping source : sources()) {
             keywords = keywords.with(Nodes.only(
                     source,

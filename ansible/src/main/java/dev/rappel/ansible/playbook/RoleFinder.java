@@ -49,6 +49,22 @@ record RoleFinder(AnsibleSettings settings, Path playbookDirectory, YamlFiles fi
         }
     }
 
+    /** Returns the name of the installed collection that contains a directory. */
+    static Optional<String> collectionOf(Path directory, AnsibleSettings settings) {
+        Path absolute = directory.toAbsolutePath().normalize();
+        return settings.collectionsPath().stream()
+                .map(RoleFinder::namespaces)
+                .filter(absolute::startsWith)
+                .map(root -> root.relativize(absolute))
+                .filter(relative -> relative.getNameCount() >= 2)
+                .map(relative -> relative.getName(0) + "." + relative.getName(1))
+                .findFirst();
+    }
+
+    private static Path namespaces(Path root) {
+        return root.endsWith("ansible_collections") ? root : root.resolve("ansible_collections");
+    }
+
     private static Refusal missing(String name, List<Path> directories, SourceSpan span) {
         return new Refusal(Diagnostic.error(AnsibleErrorCode.NO_SUCH_ROLE, "role `" + name + "` was not found", span)
                 .note("searched: "
@@ -63,7 +79,7 @@ record RoleFinder(AnsibleSettings settings, Path playbookDirectory, YamlFiles fi
         }
         Stream<Path> installed = Stream.concat(
                         Stream.of(playbookDirectory.resolve("collections")), settings.collectionsPath().stream())
-                .map(root -> root.endsWith("ansible_collections") ? root : root.resolve("ansible_collections"))
+                .map(RoleFinder::namespaces)
                 .map(root -> root.resolve(parts[0]).resolve(parts[1]));
         Stream<Path> checkedOut = user.stream()
                 .map(role -> role.path().resolve("../..").normalize())
