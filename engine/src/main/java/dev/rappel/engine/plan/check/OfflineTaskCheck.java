@@ -7,6 +7,7 @@ import dev.rappel.engine.module.DeclaredArgument;
 import dev.rappel.engine.plan.order.HostPartitions;
 import dev.rappel.engine.plan.resolve.CallResolution;
 import dev.rappel.engine.plan.resolve.CallResolver;
+import dev.rappel.engine.plan.resolve.ResultJudge;
 import dev.rappel.engine.plan.resolve.TaskEvaluation;
 import dev.rappel.engine.playbook.model.Play;
 import dev.rappel.engine.playbook.model.Playbook;
@@ -125,6 +126,9 @@ public final class OfflineTaskCheck {
                 .filter(diagnostic -> diagnostic.code() != ModuleUseErrorCode.LOCAL_FILE)
                 .filter(diagnostic -> !diagnostic.code().isRescuable()
                         || (!task.isRescue() && play.rescuingBlock(task).isEmpty()))
+                .filter(diagnostic -> new ResultJudge(new TaskEvaluation(play, task, host, seen))
+                        .ignored(diagnostic)
+                        .isEmpty())
                 // A diagnostic may quote only part of a secret; the plan reports this one instead.
                 .filter(d -> !secrets.occurIn(d.title()))
                 .findFirst()

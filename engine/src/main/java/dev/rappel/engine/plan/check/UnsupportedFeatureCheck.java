@@ -3,6 +3,7 @@ package dev.rappel.engine.plan.check;
 import dev.rappel.engine.inventory.Host;
 import dev.rappel.engine.plan.resolve.CallResolution;
 import dev.rappel.engine.plan.resolve.CallResolver;
+import dev.rappel.engine.plan.resolve.ResultJudge;
 import dev.rappel.engine.plan.resolve.TaskEvaluation;
 import dev.rappel.engine.playbook.model.BlockSection;
 import dev.rappel.engine.playbook.model.Play;
@@ -57,7 +58,12 @@ public final class UnsupportedFeatureCheck {
                 .filter(iteration -> iteration.skipped().isEmpty())
                 .toList();
         Optional<Diagnostic> found = reached.stream()
-                .flatMap(iteration -> task.scope().findUnsupported(iteration.names()).stream())
+                .flatMap(iteration -> task
+                        .scope()
+                        .findUnsupported(iteration.names())
+                        .filter(error ->
+                                new ResultJudge(iteration).ignored(error).isEmpty())
+                        .stream())
                 .filter(error ->
                         !error.code().isRescuable() || play.rescuingBlock(task).isEmpty())
                 .findFirst()

@@ -17,6 +17,7 @@ import dev.rappel.engine.plan.resolve.RegisteredResultBuilder;
 import dev.rappel.engine.plan.resolve.ResultJudge;
 import dev.rappel.engine.plan.resolve.Resumption;
 import dev.rappel.engine.playbook.model.Task;
+import dev.rappel.engine.text.Diagnostic;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
 import java.util.ArrayList;
@@ -54,6 +55,13 @@ record PlannedCallResult(
     static PlannedCallResult rescued(PlannedOutcome.Blocked failure) {
         return later("known to fail, which the block rescues: "
                 + failure.why().lines().findFirst().orElse(failure.what()));
+    }
+
+    /** A call that cannot be evaluated; empty unless its task ignores that error. */
+    static Optional<PlannedCallResult> ignored(ResultJudge judge, Diagnostic error) {
+        return judge.ignored(error)
+                .map(result -> known(
+                        new PlannedOutcome.Same(Optional.of("ignored: " + judge.describe(error))), result, Map.of()));
     }
 
     PlannedCallResult with(PlannedOutcome other) {

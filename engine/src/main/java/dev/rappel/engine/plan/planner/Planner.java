@@ -447,7 +447,8 @@ public final class Planner {
                                     && diagnostic.code() != ModuleUseErrorCode.LOCAL_FILE
                                     && predicted.areUsedBy(play, task, host)
                             ? later(evaluation, diagnostic.title())
-                            : PlannedCallResult.of(blocked(task, diagnostic));
+                            : PlannedCallResult.ignored(new ResultJudge(evaluation), diagnostic)
+                                    .orElseGet(() -> PlannedCallResult.of(blocked(task, diagnostic)));
             };
             if (call.outcome() instanceof PlannedOutcome.Blocked failure && isRescued(evaluation, resolved)) {
                 call = deferred ? PlannedCallResult.later(deferredBy) : PlannedCallResult.rescued(failure);

@@ -2,6 +2,7 @@ package dev.rappel.engine.plan.resolve;
 
 import dev.rappel.engine.expr.Expression;
 import dev.rappel.engine.playbook.model.ResultRules;
+import dev.rappel.engine.text.Diagnostic;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.EvaluationResult;
 import dev.rappel.engine.value.NameBindings;
@@ -111,6 +112,18 @@ public record ResultJudge(TaskEvaluation iteration) {
         return !rules().ignoreErrors().isEmpty()
                 && ConditionEvaluator.firstUnmet(rules().ignoreErrors(), iteration.names())
                         .isEmpty();
+    }
+
+    /** Returns the result of an iteration that cannot be evaluated, if {@code ignore_errors} covers that error. */
+    public Optional<Value.MapValue> ignored(Diagnostic error) {
+        return error.code().isRescuable() && ignoresErrors()
+                ? Optional.of(RegisteredResultBuilder.failed(describe(error)))
+                : Optional.empty();
+    }
+
+    /** Returns an error of the task's templates as it may be shown. */
+    public String describe(Diagnostic error) {
+        return hidesResult() ? HIDDEN : error.title();
     }
 
     /** Whether the task has {@code no_log}. A condition that cannot be evaluated counts as true. */

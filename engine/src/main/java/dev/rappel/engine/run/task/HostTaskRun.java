@@ -248,12 +248,28 @@ public final class HostTaskRun {
                                 .help("the task that sets the variable did not run on " + host.name()),
                         Optional.empty(),
                         watch);
-            case CallResolution.Invalid(Diagnostic diagnostic) ->
-                diagnostic.code().isRescuable()
-                        ? failedRescuably(place, invalidTask(place, diagnostic), Optional.empty(), watch)
-                        : failed(place, invalidTask(place, diagnostic), watch);
+            case CallResolution.Invalid(Diagnostic diagnostic) -> endInvalid(place, iteration, diagnostic, watch);
             case CallResolution.Ready<?, ?> ready -> runAttempts(place, iteration, ready, watch);
         };
+    }
+
+    private HostResult endInvalid(
+            Event.TaskPlace place, CallResolver.Iteration iteration, Diagnostic error, TimeSource.Stopwatch watch) {
+        ResultJudge judge = new ResultJudge(new TaskEvaluation(play, task, host, iteration.bind(seenByIteration())));
+        Optional<Value.MapValue> ignored = judge.ignored(error);
+        if (ignored.isEmpty()) {
+            return error.code().isRescuable()
+                    ? failedRescuably(place, invalidTask(place, error), Optional.empty(), watch)
+                    : failed(place, invalidTask(place, error), watch);
+        }
+        Module.Message message = new Module.Message(new Value.Text("ignored: " + judge.describe(error)), 0);
+        reportSuccess(
+                place,
+                host.name(),
+                new AttemptResult.Succeeded(
+                        ignored.get(), false, ModuleCall.nothing(), Optional.of(message), Optional.empty()),
+                watch);
+        return new HostResult.Succeeded();
     }
 
     private Invocation invocation(CallResolution.Ready<?, ?> ready) {
