@@ -33,6 +33,13 @@ record AnsibleResultFormat(String module, Optional<Loop> loop, boolean hasFailed
     }
 
     @Override
+    public Value.MapValue ofSkipped(Value.MapValue result, String condition) {
+        SequencedMap<String, Value> fields = new LinkedHashMap<>(result.fields());
+        fields.put("false_condition", condition.matches("(?i)false|no|off") ? FALSE : new Value.Text(condition));
+        return new Value.MapValue(fields);
+    }
+
+    @Override
     public Value.MapValue ofLoop(Value.MapValue result) {
         List<Value.MapValue> iterations = result.fields().get("results") instanceof Value.ListValue(var all)
                 ? all.stream().map(Value.MapValue.class::cast).toList()

@@ -3,6 +3,7 @@ package dev.rappel.engine.plan.planner;
 import dev.rappel.engine.ledger.TaskOutcome;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Change;
+import dev.rappel.engine.module.FailedResult;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.Module;
 import dev.rappel.engine.module.ObservationMethod;
@@ -73,10 +74,10 @@ record PlannedCallResult(
     }
 
     /** A call that is skipped because of a condition. */
-    static PlannedCallResult skipped(String condition) {
+    static PlannedCallResult skipped(Task task, String condition) {
         return new PlannedCallResult(
                 new PlannedOutcome.Skipped(condition),
-                Optional.of(RegisteredResultBuilder.skipped()),
+                Optional.of(RegisteredResultBuilder.skipped(task, condition)),
                 Optional.of(Map.of()),
                 Optional.of(false),
                 false);
@@ -153,7 +154,7 @@ record PlannedCallResult(
             if (failure.kind() == Failure.Kind.UNREACHABLE) {
                 throw failure;
             }
-            return before.changes() ? later(EARLIER) : failed(blocked(failure), judge);
+            return before.changes() ? later(EARLIER) : failed(blocked(failure), FailedResult.of(failure), judge);
         }
         return switch (change) {
             case Change.None<S>() ->
@@ -164,7 +165,10 @@ record PlannedCallResult(
             case Change.Blocked<S>(String why, String help, Change.Lifted lifted) ->
                 before.lifts(lifted)
                         ? later(EARLIER)
-                        : failed(new PlannedOutcome.Blocked(ready.title(), why, help), judge);
+                        : failed(
+                                new PlannedOutcome.Blocked(ready.title(), why, help),
+                                module.blockedResult(state, ready.call()),
+                                judge);
         };
     }
 
@@ -190,10 +194,11 @@ record PlannedCallResult(
     }
 
     /** Plans a call whose module fails, which the task may tolerate. */
-    private static PlannedCallResult failed(PlannedOutcome.Blocked error, ResultJudge judge) {
+    private static PlannedCallResult failed(PlannedOutcome.Blocked error, Value.MapValue known, ResultJudge judge) {
         Task task = judge.iteration().task();
         if (task.results().toleratesFailure()) {
-            return withoutActs(error.what(), RegisteredResultBuilder.failed(error.why()), Map.of(), judge, () -> false);
+            return withoutActs(
+                    error.what(), RegisteredResultBuilder.failed(error.why(), known), Map.of(), judge, () -> false);
         }
         return of(judge.hidesResult() ? new PlannedOutcome.Blocked(error.what(), ResultJudge.HIDDEN, "") : error);
     }

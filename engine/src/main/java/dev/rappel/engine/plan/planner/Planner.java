@@ -432,7 +432,7 @@ public final class Planner {
             CallResolution resolved = iteration.prepare(learned);
             TaskEvaluation evaluation = new TaskEvaluation(play, task, host, iteration.bind(learned));
             PlannedCallResult call = switch (resolved) {
-                case CallResolution.Skipped(String condition) -> PlannedCallResult.skipped(condition);
+                case CallResolution.Skipped(String condition) -> PlannedCallResult.skipped(task, condition);
                 case CallResolution.Invalid(var diagnostic)
                 when deferred && !diagnostic.code().isRescuable() -> PlannedCallResult.of(blocked(task, diagnostic));
                 case CallResolution _ when deferred -> later(evaluation, deferredBy);

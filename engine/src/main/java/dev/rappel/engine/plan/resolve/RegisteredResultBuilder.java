@@ -2,6 +2,7 @@ package dev.rappel.engine.plan.resolve;
 
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.playbook.model.BuiltInNames;
+import dev.rappel.engine.playbook.model.Task;
 import dev.rappel.engine.value.Value;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -27,6 +28,11 @@ public final class RegisteredResultBuilder {
         fields.put("changed", new Value.Bool(false));
         fields.put("skipped", new Value.Bool(true));
         return new Value.MapValue(fields);
+    }
+
+    /** The result of a task that is skipped because of this condition, in the task's format. */
+    public static Value.MapValue skipped(Task task, String condition) {
+        return task.results().format().ofSkipped(skipped(), condition);
     }
 
     /**

@@ -61,8 +61,9 @@ public final class ReplayedValues {
                 task.failureVariables(results)
                         .forEach((name, value) -> values.put(task.host().name(), name, value));
             }
-        } else if (task.skipped().isPresent() && !task.keepsRegistered()) {
-            task.register(values, List.of(RegisteredResultBuilder.skipped()), true);
+        } else if (task.skipped().orElse(null) instanceof CallResolution.Skipped(String condition)
+                && !task.keepsRegistered()) {
+            task.register(values, List.of(RegisteredResultBuilder.skipped(task.task(), condition)), true);
         }
     }
 }

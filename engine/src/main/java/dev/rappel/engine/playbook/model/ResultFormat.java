@@ -14,6 +14,11 @@ public interface ResultFormat {
         return result;
     }
 
+    /** Completes the result of an iteration that is skipped because of this condition. */
+    default Value.MapValue ofSkipped(Value.MapValue result, String condition) {
+        return result;
+    }
+
     /** Converts the result of a loop, whose iterations have been converted and have their {@code item}. */
     default Value.MapValue ofLoop(Value.MapValue result) {
         return result;

@@ -1,5 +1,6 @@
 package dev.rappel.engine.run.task;
 
+import dev.rappel.engine.module.FailedResult;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.plan.resolve.CallResolution;
 import dev.rappel.engine.plan.resolve.ConditionEvaluator;
@@ -74,7 +75,8 @@ record AttemptJudge(
             when failed.tolerable() && task().results().toleratesFailure() ->
                 judge(
                         new AttemptResult.Succeeded(
-                                RegisteredResultBuilder.failed(message(failed.failure())),
+                                RegisteredResultBuilder.failed(
+                                        message(failed.failure()), FailedResult.of(failed.failure())),
                                 false,
                                 ModuleCall.nothing(),
                                 Optional.empty(),

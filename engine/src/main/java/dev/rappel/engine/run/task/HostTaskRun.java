@@ -236,7 +236,7 @@ public final class HostTaskRun {
         }
         return switch (resolution) {
             case CallResolution.Skipped(String condition) -> {
-                results.add(RegisteredResultBuilder.skipped());
+                results.add(RegisteredResultBuilder.skipped(task, condition));
                 end(place, Event.TaskEnd.SKIPPED, condition, watch);
                 yield new HostResult.Succeeded();
             }

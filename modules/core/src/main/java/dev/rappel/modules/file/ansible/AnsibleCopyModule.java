@@ -91,6 +91,7 @@ public final class AnsibleCopyModule extends PathModule<AnsibleCopyArguments, Co
     @Override
     void plan(PathPlan plan, CopyOperation operation, ModuleCall<AnsibleCopyArguments> call) throws BlockedException {
         operation.plan(plan);
+        call.args().src().ifPresent(src -> plan.result().put("src", src));
     }
 
     /** Returns JSON for a list or mapping, and Python's {@code str} otherwise; a secret if any part is one. */

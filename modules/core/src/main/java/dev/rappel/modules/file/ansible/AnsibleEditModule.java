@@ -6,6 +6,7 @@ import dev.rappel.engine.module.ModuleSpec;
 import dev.rappel.engine.module.ObservationMethod;
 import dev.rappel.engine.text.QuantityText;
 import dev.rappel.engine.value.Value;
+import dev.rappel.modules.ResultBuilder;
 import dev.rappel.modules.file.path.HostPath;
 import dev.rappel.modules.file.path.PathEntry;
 import dev.rappel.modules.file.path.PathQuery;
@@ -85,6 +86,9 @@ public final class AnsibleEditModule<A extends Record & TextEdit> extends PathMo
     void plan(PathPlan plan, HostPath path, ModuleCall<A> call) throws BlockedException {
         A args = call.args();
         PathQuery query = query(args, path);
+        if (args instanceof AnsibleLineinfileArguments || args instanceof AnsibleBlockinfileArguments) {
+            plan.result().put("diff", emptyDiff(path));
+        }
         Optional<String> before = content(path, plan.state(query).at());
         if (before.isEmpty() && args.missingFileMessage().isPresent()) {
             plan.result().put("msg", args.missingFileMessage().get());
@@ -123,6 +127,20 @@ public final class AnsibleEditModule<A extends Record & TextEdit> extends PathMo
             permissionsChange = plan.setPermissions(query, permissions);
         }
         plan.report().put("msg", args.message(Optional.of(outcome.message()).filter(_ -> writes), permissionsChange));
+    }
+
+    /** Returns the {@code diff} of Ansible's modules without {@code --diff}, which has only headers. */
+    private static Value emptyDiff(HostPath path) {
+        return new Value.ListValue(List.of(
+                diffHeaders(path.text() + " (content)")
+                        .put("before", "")
+                        .put("after", "")
+                        .fields(),
+                diffHeaders(path.text() + " (file attributes)").fields()));
+    }
+
+    private static ResultBuilder diffHeaders(String header) {
+        return new ResultBuilder().put("before_header", header).put("after_header", header);
     }
 
     private static TextEdit.Outcome edit(TextEdit edit, Optional<String> content) throws BlockedException {

@@ -197,10 +197,15 @@ public final class AnsibleFileModule extends PathModule<AnsibleFileArguments, An
         if (entry instanceof PathEntry.RegularFile || entry instanceof PathEntry.Other) {
             return Optional.of(target.subject());
         }
+        plan.result().put("path", target.path().text());
+        plan.describe(target.subject());
         throw new BlockedException(
-                "file (%s) is %s, cannot continue"
-                        .formatted(target.path().text(), entry instanceof PathEntry.Absent ? "absent" : entry.noun()),
-                "correct `path` or `state`, or create the file in an earlier task");
+                        "file (%s) is %s, cannot continue"
+                                .formatted(
+                                        target.path().text(),
+                                        entry instanceof PathEntry.Absent ? "absent" : entry.noun()),
+                        "correct `path` or `state`, or create the file in an earlier task")
+                .returning(plan.result().fields());
     }
 
     private static Optional<PathQuery> touch(PathPlan plan, Target target, AnsibleFileArguments args)

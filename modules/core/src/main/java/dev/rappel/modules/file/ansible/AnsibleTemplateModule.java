@@ -65,5 +65,6 @@ public final class AnsibleTemplateModule extends PathModule<AnsibleTemplateArgum
     void plan(PathPlan plan, CopyOperation operation, ModuleCall<AnsibleTemplateArguments> call)
             throws BlockedException {
         operation.plan(plan);
+        plan.result().put("src", call.args().src());
     }
 }

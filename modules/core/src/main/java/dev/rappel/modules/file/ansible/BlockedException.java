@@ -1,6 +1,8 @@
 package dev.rappel.modules.file.ansible;
 
 import dev.rappel.engine.module.Change;
+import dev.rappel.engine.module.ModuleCall;
+import dev.rappel.engine.value.Value;
 import dev.rappel.modules.file.path.FileOwnership;
 
 /** Ends the planning of a task that cannot run in the current state. */
@@ -10,6 +12,7 @@ final class BlockedException extends Exception {
     private final String why;
     private final String help;
     private final Change.Lifted lifted;
+    private transient Value.MapValue result = ModuleCall.nothing();
 
     /** Creates a blocker that a command or a package installation could remove. */
     BlockedException(String why, String help) {
@@ -25,6 +28,16 @@ final class BlockedException extends Exception {
         this.why = why;
         this.help = help;
         this.lifted = lifted;
+    }
+
+    /** Sets the result fields that the failed task still returns. */
+    BlockedException returning(Value.MapValue fields) {
+        result = fields;
+        return this;
+    }
+
+    Value.MapValue result() {
+        return result;
     }
 
     <S> Change<S> change() {

@@ -112,6 +112,16 @@ abstract class PathModule<A extends Record, T> implements Module<A, PathModule.S
                 .orElseGet(() -> result(unblockedPlan(state, call), call.done().orElseGet(ModuleCall::nothing)));
     }
 
+    @Override
+    public final Value.MapValue blockedResult(State<T> state, ModuleCall<A> call) {
+        try {
+            var _ = plan(state, call);
+            return ModuleCall.nothing();
+        } catch (BlockedException e) {
+            return e.result();
+        }
+    }
+
     private static Value.MapValue result(PathPlan plan, Value.MapValue report) {
         ResultBuilder result = plan.result();
         report.fields().forEach((name, value) -> {
