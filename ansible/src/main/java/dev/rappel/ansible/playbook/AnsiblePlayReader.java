@@ -110,7 +110,8 @@ final class AnsiblePlayReader {
                 new BecomeSettings(Optional.empty(), Optional.empty()),
                 strategy,
                 Set.of(),
-                settings.flag("ignore_unreachable", false),
+                settings.flag("ignore_unreachable", false)
+                        || expander.firstContact().ignoresUnreachable(),
                 settings.flag("allow_outage", false),
                 Optional.empty(),
                 List.of(),

@@ -41,6 +41,7 @@ final class TaskExpander {
     private final TaskIncludes taskIncludes;
     private final VariableIncludes variableIncludes;
     private final RoleExpander roles;
+    private final FirstContact firstContact;
 
     /** The blocks with {@code rescue} or {@code always} so far. */
     private int blockCount;
@@ -52,6 +53,7 @@ final class TaskExpander {
         this.statics = statics;
         this.compiler = new TaskCompiler(context.modules(), context.ansible().become(), statics);
         this.meta = new MetaTasks(this, rolls);
+        this.firstContact = new FirstContact(this);
         this.taskIncludes = new TaskIncludes(this);
         this.variableIncludes = new VariableIncludes(this);
         this.roles = new RoleExpander(
@@ -74,6 +76,10 @@ final class TaskExpander {
 
     RoleExpander roles() {
         return roles;
+    }
+
+    FirstContact firstContact() {
+        return firstContact;
     }
 
     VariableIncludes variableIncludes() {
@@ -201,7 +207,8 @@ final class TaskExpander {
                                 "`include`, which ansible-core has removed,",
                                 task.action().span())
                         .help("use `include_tasks` or `import_tasks`");
-            default ->
+            default -> {
+                firstContact.add(task);
                 add(
                         task.place(),
                         context -> compiler.compile(
@@ -210,11 +217,13 @@ final class TaskExpander {
                                 task.loop(),
                                 context,
                                 task.place().collections()));
+            }
         }
     }
 
     /** Adds the task that gathers facts at the start of a play. */
     void gatherFacts(Place place, SourceSpan span) {
+        firstContact.addFactGathering();
         YamlNode.Mapping node = new YamlNode.Mapping(
                 List.of(new YamlNode.Entry(Nodes.string("name", span), Nodes.string("Gather facts", span))), span);
         add(
