@@ -2,6 +2,7 @@ package dev.rappel.engine.report;
 
 import dev.rappel.engine.event.Event;
 import dev.rappel.engine.event.Event.TaskPlace;
+import dev.rappel.engine.ledger.Invocation;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.GuardVerdict;
 import dev.rappel.engine.module.SummaryTable;
@@ -49,6 +50,9 @@ public final class EventText implements RunText {
 
     /** The latest order of each partition. */
     private final Map<Optional<String>, Event.OrderDecided> orders = new HashMap<>();
+
+    /** The host on which each running task runs, if it is delegated. */
+    private final Map<TaskPlace, String> delegates = new HashMap<>();
 
     private int play;
     private int hostWidth;
@@ -106,8 +110,8 @@ public final class EventText implements RunText {
             case Event.HostLost(var _, String host, Failure failure) -> lost(host, failure);
             case Event.BackgroundEnded background -> backgroundEnded(background);
             case Event.RunEnded ended -> new RunSummaryText(style).lines(ended, reported::withoutRepeats);
-            case Event.TaskStarted _,
-                    Event.Progress _,
+            case Event.TaskStarted started -> remember(started);
+            case Event.Progress _,
                     Event.ChangeStarted _,
                     Event.ActStarted _,
                     Event.ActRefused _,
@@ -214,6 +218,14 @@ public final class EventText implements RunText {
         };
     }
 
+    private List<String> remember(Event.TaskStarted started) {
+        started.invocation()
+                .map(Invocation::on)
+                .filter(on -> !on.equals(started.place().host()))
+                .ifPresent(on -> delegates.put(started.place(), on));
+        return List.of();
+    }
+
     private List<String> remember(Event.ActEnded ended) {
         Act act = ended.act();
         if (act.kind().changes()) {
@@ -234,6 +246,9 @@ public final class EventText implements RunText {
                 .map(PerformedActs::phrases)
                 .orElse(List.of());
         String note = plain(ended.note());
+        String delegate = Optional.ofNullable(delegates.remove(place))
+                .map(on -> " → " + plain(on))
+                .orElse("");
         String took = "  " + OutputSanitizer.time(ended.took());
         if (ended.end() == Event.TaskEnd.CHANGED) {
             changed.putIfAbsent(place.host(), place.play());
@@ -243,7 +258,10 @@ public final class EventText implements RunText {
                 String what = Stream.concat(done.stream(), Stream.of(note))
                         .filter(part -> !part.isEmpty())
                         .collect(Collectors.joining("; "));
-                yield taskLine(mark(TextStyle.CHANGED, "✓"), place, tail(done(place, what)) + took);
+                yield style.wrap(
+                        0,
+                        mark(TextStyle.CHANGED, "✓") + host(place.host()) + delegate + "  ",
+                        plain(place.title()) + tail(done(place, what)) + took);
             }
             case SAME ->
                 verbose || !note.isEmpty()

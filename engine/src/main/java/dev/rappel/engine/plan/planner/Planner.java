@@ -554,7 +554,11 @@ public final class Planner {
     }
 
     private static PlannedOutcome blocked(Task task, Diagnostic diagnostic) {
-        return PlannedOutcome.Blocked.by(task.module().name(), diagnostic);
+        // Includes and refused tasks are compiled to assignments, whose module the user has not written.
+        String what = task.module().anyName().isPresent()
+                ? CallResolver.title(task, _ -> new NameBindings.Unknown())
+                : task.module().name();
+        return PlannedOutcome.Blocked.by(what, diagnostic);
     }
 
     private PlannedCallResult ready(

@@ -159,14 +159,20 @@ public record ResultJudge(TaskEvaluation iteration) {
                 ? text(result, "msg")
                 : "`failed_when` is true: "
                         + rules().failedWhen().stream().map(Expression::text).collect(Collectors.joining(" and "));
-        List<String> output = Stream.of("assertion", "stdout", "stderr")
-                .flatMap(field -> text(result, field).lines())
-                .filter(line -> !line.isBlank())
-                .toList();
+
         String status = result.fields().get("rc") instanceof Value.Int rc ? " with status " + rc.number() : "";
         return Failure.of(Failure.Kind.FAILED, title + " failed" + status)
                 .why(why)
-                .evidence(output.subList(Math.max(0, output.size() - MAX_OUTPUT_LINES), output.size()));
+                .evidence(lastLines(result, "assertion", "stdout", "stderr"));
+    }
+
+    /** Returns the last lines of these fields of a result. */
+    public static List<String> lastLines(Value.MapValue result, String... fields) {
+        List<String> lines = Stream.of(fields)
+                .flatMap(field -> text(result, field).lines())
+                .filter(line -> !line.isBlank())
+                .toList();
+        return lines.subList(Math.max(0, lines.size() - MAX_OUTPUT_LINES), lines.size());
     }
 
     private static String text(Value.MapValue result, String field) {

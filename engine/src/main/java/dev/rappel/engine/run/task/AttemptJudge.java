@@ -116,7 +116,8 @@ record AttemptJudge(
             return new Outcome(succeeded(done, judged.result(), facts));
         }
 
-        Failure failure = shown(unmet.map(condition -> unmet(condition, number))
+        Failure failure = shown(unmet.map(condition ->
+                        unmet(condition, number).evidence(ResultJudge.lastLines(judged.result(), "stderr")))
                 .or(() -> moduleError)
                 .orElseGet(() -> judge.failure(title, judged.result())));
         boolean wantsRetry = unmet.isPresent()
