@@ -14,6 +14,7 @@ import dev.rappel.engine.inventory.VariableFile;
 import dev.rappel.engine.playbook.model.EnabledGuards;
 import dev.rappel.engine.text.Diagnostic;
 import dev.rappel.engine.text.DiagnosticCollector;
+import dev.rappel.engine.value.PlannedFiles;
 import dev.rappel.engine.value.Value;
 import dev.rappel.engine.value.YamlNode;
 import dev.rappel.engine.value.YamlNodes;
@@ -93,7 +94,7 @@ record VariableIncludes(TaskExpander expander) {
     }
 
     private Evaluable target(YamlNode name, List<Path> searchPath, boolean isDirectory) {
-        return Templates.of(name).thenRevealed((value, _) -> {
+        return Templates.of(name).thenRevealed((value, scope) -> {
             List<String> names = StaticValues.flatten(value).toList();
             try {
                 Path found = find(names, searchPath)
@@ -101,6 +102,7 @@ record VariableIncludes(TaskExpander expander) {
                                 () -> new Refusal(YamlFiles.missing(String.join("` or `", names), Nodes.start(name))));
                 List<Path> files = isDirectory ? filesIn(found) : List.of(found);
                 for (Path file : files) {
+                    rejectRewritten(file, name, scope);
                     Optional<Diagnostic> misplaced = EnabledGuards.findMisplaced(
                             expander.playbook().files().definitions(file));
                     if (misplaced.isPresent()) {
@@ -113,6 +115,16 @@ record VariableIncludes(TaskExpander expander) {
                 return new Binding.Failed(unreadable.diagnostic());
             }
         });
+    }
+
+    /** A file is loaded once, before the run, so a task that rewrites it would leave the old values in effect. */
+    private void rejectRewritten(Path file, YamlNode name, HostScope scope) throws Refusal {
+        boolean planned = scope.learned(PlannedFiles.KNOWN_PATHS).isPresent()
+                && scope.learned(PlannedFiles.written(file)).orElse(null) instanceof Binding.Known;
+        if (planned || expander.playbook().files().hasChanged(file)) {
+            throw Refusal.unsupported("loading variables from a file that changes during the run", Nodes.start(name))
+                    .help("read it with `set_fact` and `lookup('file', PATH) | from_yaml`");
+        }
     }
 
     /** Returns the files of a directory, followed by those of its subdirectories. */

@@ -6,6 +6,7 @@ import dev.rappel.ansible.vars.Layer;
 import dev.rappel.engine.inventory.InventoryVariable;
 import dev.rappel.engine.inventory.VariableFile;
 import dev.rappel.engine.inventory.VaultDetector;
+import dev.rappel.engine.module.Sha256;
 import dev.rappel.engine.playbook.model.PlaybookErrorCode;
 import dev.rappel.engine.text.Diagnostic;
 import dev.rappel.engine.text.DiagnosticCollector;
@@ -34,12 +35,15 @@ import java.util.stream.Stream;
 final class YamlFiles {
     static final List<String> EXTENSIONS = List.of(".yml", ".yaml", ".json");
 
+    private static final long MAX_DIGESTED_SIZE = 64L << 20;
+
     private final Vault vault = Vault.current();
     private final Consumer<Path> onLoad;
     private final Map<Path, Loaded<Optional<YamlNode>>> documents = new ConcurrentHashMap<>();
     private final Map<Path, Loaded<Variables>> variables = new ConcurrentHashMap<>();
 
-    private record Variables(List<InventoryVariable> definitions, Layer layer) {}
+    /** @param digest that of the file when it was loaded */
+    private record Variables(List<InventoryVariable> definitions, Layer layer, String digest) {}
 
     private record Loaded<T>(T content, DiagnosticCollector problems) {
         T get() throws Refusal {
@@ -101,13 +105,30 @@ final class YamlFiles {
         return variableFile(file).definitions();
     }
 
+    /** Whether a variable file differs from what {@link #variables} has loaded. */
+    boolean hasChanged(Path file) throws Refusal {
+        return !variableFile(file).digest().equals(digest(file));
+    }
+
+    /** Returns empty text for a file that is unreadable, special or too large to load. */
+    private static String digest(Path file) {
+        try {
+            return Files.isRegularFile(file) && Files.size(file) <= MAX_DIGESTED_SIZE
+                    ? Sha256.of(Files.readAllBytes(file))
+                    : "";
+        } catch (IOException unreadable) {
+            return "";
+        }
+    }
+
     private Variables variableFile(Path file) throws Refusal {
         return variables
                 .computeIfAbsent(
                         file,
                         _ -> load(file, problems -> {
+                            String digest = digest(file);
                             List<InventoryVariable> definitions = VariableFile.read(file, problems);
-                            return new Variables(definitions, Layer.of(definitions));
+                            return new Variables(definitions, Layer.of(definitions), digest);
                         }))
                 .get();
     }

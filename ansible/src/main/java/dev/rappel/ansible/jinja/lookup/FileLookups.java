@@ -8,10 +8,12 @@ import dev.rappel.ansible.jinja.runtime.Evaluation;
 import dev.rappel.ansible.jinja.runtime.JinjaException;
 import dev.rappel.ansible.jinja.runtime.Py;
 import dev.rappel.ansible.jinja.runtime.Strings;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /** Lookups that read files on the controller. */
@@ -30,14 +32,18 @@ final class FileLookups {
     /** Each pattern takes its matches from the first directory that has any. */
     static List<Object> fileglob(List<Object> terms, Arguments options) {
         Evaluation evaluation = options.evaluation();
+        PendingFiles pending = new PendingFiles(evaluation);
         List<Object> matches = new ArrayList<>();
         for (Object term : terms) {
             String pattern = Py.string(term);
             Stream<Path> directories = pattern.contains("/")
-                    ? find("files", PathFilters.dirname(pattern), evaluation).stream()
+                    ? find("files", PathFilters.dirname(pattern), evaluation, pending::deferIfEntriesChange).stream()
                     : evaluation.searchPath().stream().flatMap(base -> Stream.of(base.resolve("files"), base));
             directories
-                    .map(directory -> Glob.files(directory + "/" + PathFilters.basename(pattern), evaluation.budget()))
+                    .map(directory -> {
+                        pending.deferIfEntriesChange(directory);
+                        return Glob.files(directory + "/" + PathFilters.basename(pattern), evaluation.budget());
+                    })
                     .filter(found -> !found.isEmpty())
                     .findFirst()
                     .ifPresent(matches::addAll);
@@ -47,11 +53,27 @@ final class FileLookups {
 
     static Path require(String subdirectory, Object term, Evaluation evaluation) {
         String name = Py.string(term);
-        return find(subdirectory, name, evaluation)
-                .orElseThrow(() -> JinjaException.unreadable("file `" + name + "` not found"));
+        PendingFiles pending = new PendingFiles(evaluation);
+        Optional<Path> found = find(subdirectory, name, evaluation, pending::deferIfReplaced);
+        if (found.isEmpty()) {
+            pending.deferIfAnyMayBeCreated();
+        }
+        return found.orElseThrow(() -> JinjaException.unreadable("file `" + name + "` not found"));
     }
 
     static Optional<Path> find(String subdirectory, String name, Evaluation evaluation) {
-        return Lookups.findFile(evaluation.searchPath(), subdirectory, name);
+        return find(subdirectory, name, evaluation, new PendingFiles(evaluation)::deferIfWritten);
+    }
+
+    /** @param check is called for each path before it is tried */
+    private static Optional<Path> find(String subdirectory, String name, Evaluation evaluation, Consumer<Path> check) {
+        for (Path candidate :
+                Lookups.candidates(evaluation.searchPath(), subdirectory, name).toList()) {
+            check.accept(candidate);
+            if (Files.exists(candidate)) {
+                return Optional.of(candidate);
+            }
+        }
+        return Optional.empty();
     }
 }

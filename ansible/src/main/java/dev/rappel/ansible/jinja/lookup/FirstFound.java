@@ -50,6 +50,7 @@ final class FirstFound {
         if (ScalarFilters.isYes(options.getOrDefault("skip", false))) {
             return List.of();
         }
+        new PendingFiles(evaluation).deferIfAnyMayBeCreated();
         throw JinjaException.unreadable("`first_found` found none of its files");
     }
 

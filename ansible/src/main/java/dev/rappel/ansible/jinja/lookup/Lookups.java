@@ -49,17 +49,21 @@ public final class Lookups {
      * @param searchPath ends with the playbook's directory
      */
     public static Optional<Path> findFile(List<Path> searchPath, String subdirectory, String name) {
+        return candidates(searchPath, subdirectory, name).filter(Files::exists).findFirst();
+    }
+
+    /** Returns the paths that {@link #findFile} tries, in order. */
+    static Stream<Path> candidates(List<Path> searchPath, String subdirectory, String name) {
         if (name.indexOf('\0') >= 0) {
-            return Optional.empty();
+            return Stream.empty();
         }
-        Stream<Path> candidates = name.startsWith("/") || name.startsWith("~")
+        return name.startsWith("/") || name.startsWith("~")
                 ? Stream.of(
                         Path.of(PathFilters.expandHome(name)).toAbsolutePath().normalize())
                 : searchPath.stream()
                         .map(directory -> directory.toAbsolutePath().normalize())
                         .flatMap(directory -> Stream.of(directory.resolve(subdirectory), directory))
                         .map(directory -> directory.resolve(name));
-        return candidates.filter(Files::exists).findFirst();
     }
 
     /** Returns the global function of this name if it runs a lookup. */

@@ -19,6 +19,8 @@ import dev.rappel.engine.registry.ModuleUseErrorCode;
 import dev.rappel.engine.text.Diagnostic;
 import dev.rappel.engine.text.KnownSecrets;
 import dev.rappel.engine.value.NameBindings;
+import dev.rappel.engine.value.PlannedFiles;
+import dev.rappel.engine.value.Value;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -41,6 +43,9 @@ public final class OfflineTaskCheck {
     private final KnownSecrets secrets;
     private final AssignedVariables assigned = new AssignedVariables();
 
+    /** Whether a task that has been checked may write files on the controller. */
+    private boolean writesLocally;
+
     private OfflineTaskCheck(CallResolver calls, Inventory inventory, KnownSecrets secrets) {
         this.calls = calls;
         this.inventory = inventory;
@@ -60,9 +65,12 @@ public final class OfflineTaskCheck {
             for (Play play : playbook.plays()) {
                 check.assigned.addPlay(play);
                 play.tasks().forEach(task -> check.registerSecrets(play, task));
-                play.tasks().stream()
-                        .filter(task -> !takesFile(task))
-                        .forEach(task -> check.errors(play, task).ifPresent(invalid::add));
+                for (Task task : play.tasks()) {
+                    if (!takesFile(task)) {
+                        check.errors(play, task).ifPresent(invalid::add);
+                    }
+                    check.writesLocally |= calls.mayWriteLocally(play, task);
+                }
                 play.strategy().guard().stream()
                         .flatMap(task -> check.changes(play, task).stream())
                         .forEach(invalid::add);
@@ -118,7 +126,9 @@ public final class OfflineTaskCheck {
     }
 
     private Optional<Diagnostic> errors(Play play, Task task, Host host) {
-        NameBindings seen = assigned.on(host.name());
+        NameBindings seen = writesLocally
+                ? assigned.on(host.name()).with(PlannedFiles.UNKNOWN_PATHS, new Value.Bool(true))
+                : assigned.on(host.name());
         return calls.iterations(play, task, host, seen).stream()
                 .map(iteration -> iteration.prepare(seen))
                 .filter(CallResolution.Invalid.class::isInstance)

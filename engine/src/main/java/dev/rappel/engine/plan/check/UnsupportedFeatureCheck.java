@@ -11,6 +11,8 @@ import dev.rappel.engine.playbook.model.Playbook;
 import dev.rappel.engine.playbook.model.Task;
 import dev.rappel.engine.text.Diagnostic;
 import dev.rappel.engine.value.NameBindings;
+import dev.rappel.engine.value.PlannedFiles;
+import dev.rappel.engine.value.Value;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -24,10 +26,12 @@ import java.util.Set;
 public final class UnsupportedFeatureCheck {
     private final CallResolver calls;
     private final Set<String> pending = new HashSet<>();
-    private final NameBindings learned =
+    private NameBindings learned =
             name -> pending.contains(NameBindings.Qualified.parse(name).name())
                     ? new NameBindings.Unknown()
                     : new NameBindings.Absent();
+
+    private boolean writesLocally;
 
     private UnsupportedFeatureCheck(CallResolver calls) {
         this.calls = calls;
@@ -73,6 +77,10 @@ public final class UnsupportedFeatureCheck {
         task.register().ifPresent(pending::add);
         if (!reached.isEmpty()) {
             pending.addAll(task.assignedNames());
+            if (!writesLocally && calls.mayWriteLocally(play, task)) {
+                writesLocally = true;
+                learned = learned.with(PlannedFiles.UNKNOWN_PATHS, new Value.Bool(true));
+            }
         }
         return found;
     }

@@ -7,8 +7,10 @@ import dev.rappel.engine.module.LocalFileReader;
 import dev.rappel.engine.module.LocalFileWriter;
 import dev.rappel.engine.plan.PlannedOutcome;
 import dev.rappel.engine.plan.resolve.CallResolution;
+import dev.rappel.engine.plan.resolve.CallResolver;
+import dev.rappel.engine.plan.resolve.LearnedValues;
 import dev.rappel.engine.text.Failure;
-import java.io.IOException;
+import dev.rappel.engine.value.PlannedFiles;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.HashSet;
@@ -31,11 +33,15 @@ final class LocalWrites {
     private record Write(Optional<String> host, Optional<Path> path) {}
 
     private final Hosts hosts;
+    private final CallResolver calls;
+    private final LearnedValues values;
     private final Map<String, Boolean> localHosts = new ConcurrentHashMap<>();
     private final Set<Write> current = ConcurrentHashMap.newKeySet();
     private final Set<Write> earlier = new HashSet<>();
 
-    LocalWrites(Hosts hosts) {
+    LocalWrites(Hosts hosts, CallResolver calls, LearnedValues values) {
+        this.calls = calls;
+        this.values = values;
         this.hosts = hosts;
     }
 
@@ -64,8 +70,18 @@ final class LocalWrites {
     }
 
     void finishTask() {
+        current.stream()
+                .filter(write -> write.host().map(calls::isLocal).orElse(true))
+                .forEach(this::publish);
         earlier.addAll(current);
         current.clear();
+    }
+
+    /** Makes a write visible to the templates of later tasks. */
+    private void publish(Write write) {
+        values.flag(write.path().isPresent() ? PlannedFiles.KNOWN_PATHS : PlannedFiles.UNKNOWN_PATHS);
+        write.path().map(PlannedFiles::written).ifPresent(values::flag);
+        write.path().map(Path::getParent).map(PlannedFiles::writtenIn).ifPresent(values::flag);
     }
 
     /** Whether an earlier task may change the local file that the call reads. */
@@ -73,7 +89,7 @@ final class LocalWrites {
         if (!(ready.module() instanceof LocalFileReader<A, S> reader)) {
             return false;
         }
-        Optional<Path> input = reader.localInput(ready.call()).map(LocalWrites::canonical);
+        Optional<Path> input = reader.localInput(ready.call()).map(PlannedFiles::canonical);
         if (input.isEmpty()) {
             return false;
         }
@@ -85,7 +101,7 @@ final class LocalWrites {
             boolean unknownCounts =
                     reader.readsGeneratedFiles() && !write.host().equals(Optional.of(ready.on()));
             if (write.path()
-                    .map(LocalWrites::canonical)
+                    .map(PlannedFiles::canonical)
                     .map(path -> path.startsWith(input.get()) || input.get().startsWith(path))
                     .orElse(unknownCounts)) {
                 return true;
@@ -113,16 +129,6 @@ final class LocalWrites {
             return Optional.of(Path.of(place));
         } catch (InvalidPathException _) {
             return Optional.empty();
-        }
-    }
-
-    /** Resolves the links in the part of the path that exists. */
-    private static Path canonical(Path path) {
-        try {
-            return path.toRealPath();
-        } catch (IOException _) {
-            Path parent = path.getParent();
-            return parent == null ? path : canonical(parent).resolve(parent.relativize(path));
         }
     }
 }

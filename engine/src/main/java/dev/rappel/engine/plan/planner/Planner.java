@@ -124,7 +124,7 @@ public final class Planner {
         this.inventory = inventory;
         this.calls = calls;
         this.hosts = hosts;
-        this.localWrites = new LocalWrites(hosts);
+        this.localWrites = new LocalWrites(hosts, calls, values);
         this.ordering = ordering;
         this.forks = forks;
         this.parallel = new Parallel(forks);

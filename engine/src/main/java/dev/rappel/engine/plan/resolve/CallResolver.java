@@ -8,6 +8,7 @@ import dev.rappel.engine.ledger.Entry;
 import dev.rappel.engine.ledger.Interruption;
 import dev.rappel.engine.ledger.Ledger;
 import dev.rappel.engine.ledger.Place;
+import dev.rappel.engine.module.LocalFileWriter;
 import dev.rappel.engine.module.Module;
 import dev.rappel.engine.module.ModuleSpec;
 import dev.rappel.engine.module.ServiceClient;
@@ -146,6 +147,21 @@ public final class CallResolver {
     /** Whether tasks may run on a host. */
     public boolean mayRunOn(String host) {
         return confinement.map(limits -> limits.hosts().contains(host)).orElse(true);
+    }
+
+    /** Whether a host has a local connection. */
+    public boolean isLocal(String host) {
+        ConnectionSettings settings = connections.get(host);
+        return settings != null && settings.local();
+    }
+
+    /** Whether a task may write files on the controller, as far as that is known without evaluating it. */
+    public boolean mayWriteLocally(Play play, Task task) {
+        Module<?, ?> module = module(task.module());
+        return !module.isReadOnly()
+                && (module instanceof LocalFileWriter<?, ?>
+                        || task.delegateTo().isPresent()
+                        || play.hosts().stream().anyMatch(this::isLocal));
     }
 
     /** Returns the ledger that a run starts from. */

@@ -3,6 +3,7 @@ package dev.rappel.engine.plan.resolve;
 import dev.rappel.engine.value.NameBindings;
 import dev.rappel.engine.value.Value;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 
@@ -12,6 +13,7 @@ import java.util.concurrent.atomic.AtomicLong;
  */
 public final class LearnedValues {
     private final Map<String, Map<String, NameBindings.Bound>> hosts = new ConcurrentHashMap<>();
+    private final Set<String> flags = ConcurrentHashMap.newKeySet();
     private final AtomicLong changes = new AtomicLong();
 
     /** Returns a modification count, for detecting that values have changed. */
@@ -24,6 +26,9 @@ public final class LearnedValues {
         Map<String, NameBindings.Bound> known = of(host);
         return asked -> {
             NameBindings.Qualified name = NameBindings.Qualified.parse(asked);
+            if (flags.contains(name.name())) {
+                return new NameBindings.Known(new Value.Bool(true));
+            }
             return name.host().map(this::of).orElse(known).getOrDefault(name.name(), new NameBindings.Absent());
         };
     }
@@ -35,6 +40,13 @@ public final class LearnedValues {
     /** Marks a variable as unknown until its task has run on the host. */
     public void markUnknown(String host, String name) {
         bind(host, name, new NameBindings.Unknown());
+    }
+
+    /** Defines a name as true on all hosts. */
+    public void flag(String name) {
+        if (flags.add(name)) {
+            changes.incrementAndGet();
+        }
     }
 
     private void bind(String host, String name, NameBindings.Bound bound) {
