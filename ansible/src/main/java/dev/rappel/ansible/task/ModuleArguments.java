@@ -149,8 +149,7 @@ final class ModuleArguments {
             unimplemented.add(argument);
         } else if (!name.matches("[A-Za-z_]\\w*")) {
             throw Refusal.unsupported(
-                    "a variable name that is not a literal identifier",
-                    argument.key().span());
+                    "a variable name that is not an identifier", argument.key().span());
         } else {
             Connection.rejectChange(argument);
             given.put(name, argument.value());

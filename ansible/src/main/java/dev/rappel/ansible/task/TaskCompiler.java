@@ -59,7 +59,8 @@ public record TaskCompiler(Modules modules, boolean becomeByDefault, Constants c
             throws Refusal {
         Keywords keywords = context.keywords();
         rejectUnsupported(node, keywords);
-        ModuleArguments.Compiled arguments = arguments(action, context, collections);
+        ModuleArguments.Compiled arguments =
+                arguments(new FactNames(constants, context, loop.isPresent()).resolve(action), context, collections);
         Optional<JinjaExpression> delegate = Connection.delegate(action, keywords);
         JinjaExpression user = Connection.user(keywords, delegate, becomeByDefault, action.span());
         List<JinjaExpression> when = Conditions.of(keywords.all("when"));

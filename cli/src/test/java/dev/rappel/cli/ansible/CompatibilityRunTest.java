@@ -244,6 +244,18 @@ final class CompatibilityRunTest {
         assertResult("new");
     }
 
+    @Test
+    void set_fact_accepts_a_name_that_is_known_before_the_run() throws Exception {
+        run("vars: {service: etcd}\n"
+                        + tasks(
+                                "{command: echo 2379, register: r}",
+                                "set_fact: {'{{ service }}_port': '{{ r.stdout }}'}",
+                                result("{{ etcd_port }}")))
+                .expect(0);
+
+        assertResult("2379");
+    }
+
     private static String result(String content) {
         return "copy: {dest: '{{ playbook_dir }}/result', content: \"" + content + "\"}";
     }

@@ -46,7 +46,10 @@ final class RefusalsTest {
         {command: "true", whne: x}                                    # `whne` is not a task keyword
         {command: "true", notify: nobody}                             # no handler is named `nobody`
         {set_fact: {ansible_host: other}}                             # setting `ansible_host`
-        {set_fact: {"{{ 'a' }}": 1}}                                  # not a literal identifier
+        {set_fact: {"{{ 'a-b' }}": 1}}                                # not an identifier
+        {set_fact: {"{{ 'ansible_host' }}": other}}                   # setting `ansible_host`
+        {set_fact: {"a{{ later.rc }}": 1}}                            # known only after
+        {set_fact: {"{{ item }}": 1}, loop: [a]}                      # a templated variable name in a loop
         {meta: reset_connection}                                      # `meta: reset_connection`
         {include: other.yml}                                          # `include`
         {include_tasks: missing.yml}                                  # does not exist
