@@ -58,7 +58,7 @@ public record TaskCompiler(Modules modules, boolean becomeByDefault, Constants c
             YamlNode.Mapping node, Action action, Optional<Loop> loop, TaskContext context, List<String> collections)
             throws Refusal {
         Keywords keywords = context.keywords();
-        rejectUnsupported(node, keywords);
+        rejectAsync(node);
         ModuleArguments.Compiled arguments =
                 arguments(new FactNames(constants, context, loop.isPresent()).resolve(action), context, collections);
         Optional<JinjaExpression> delegate = Connection.delegate(action, keywords);
@@ -75,7 +75,7 @@ public record TaskCompiler(Modules modules, boolean becomeByDefault, Constants c
         Optional<YamlNode> register = Nodes.get(node, "register");
         return new Task(
                 Optional.of(title(node, action)),
-                arguments.spec(),
+                CheckMode.apply(arguments.spec(), keywords, modules),
                 arguments.arguments(),
                 context.includes(),
                 context.sections(),
@@ -123,18 +123,12 @@ public record TaskCompiler(Modules modules, boolean becomeByDefault, Constants c
                 : new FallbackTask(modules, action, context, collections).ofUnknownArgument(found.get(), own);
     }
 
-    private static void rejectUnsupported(YamlNode.Mapping node, Keywords keywords) throws Refusal {
+    private static void rejectAsync(YamlNode.Mapping node) throws Refusal {
         Optional<YamlNode> async = Nodes.get(node, "async").filter(value -> !Nodes.is(value, false));
         if (async.isPresent()) {
             throw Refusal.unsupported(
                             "`async`", node.entry("async").orElseThrow().key().span())
                     .help("a plan cannot show a background task: remove `async` and `poll`, and set `timeout`");
-        }
-        Optional<YamlNode> checkMode = keywords.get("check_mode")
-                .filter(value -> !Nodes.is(value, false) && !value.span().text().matches("\\W*ansible_check_mode\\W*"));
-        if (checkMode.isPresent()) {
-            throw Refusal.unsupported(
-                    "`check_mode` other than `false`", checkMode.get().span());
         }
     }
 

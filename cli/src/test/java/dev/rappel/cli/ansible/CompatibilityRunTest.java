@@ -256,6 +256,28 @@ final class CompatibilityRunTest {
         assertResult("2379");
     }
 
+    @Test
+    void check_mode_reports_a_change_without_making_it() throws Exception {
+        Path file = write("file", "a\n");
+        String check = "{check_mode: true, register: %s, %s}";
+        String[] tasks = {
+            check.formatted("same", "lineinfile: {path: '{{ playbook_dir }}/file', line: a}"),
+            check.formatted("added", "lineinfile: {path: '{{ playbook_dir }}/file', line: b}"),
+            check.formatted("removed", "file: {path: '{{ playbook_dir }}/file', state: absent}"),
+            "command: touch {{ playbook_dir }}/other",
+            check.formatted("copied", "copy: {dest: '{{ playbook_dir }}/other', content: ''}"),
+            check.formatted("replaced", "copy: {dest: '{{ playbook_dir }}/file', content: x}"),
+            check.formatted("found", "stat: {path: '{{ playbook_dir }}/file'}"),
+            result(
+                    "{{ [same, added, removed, copied, replaced] | map(attribute='changed') | join(' ') }} {{ found.stat.size }}")
+        };
+
+        assertThat(run(tasks(tasks)).expect(0).text()).contains("check mode: would change");
+
+        assertResult("False True True False True 2");
+        assertThat(file).hasContent("a");
+    }
+
     private static String result(String content) {
         return "copy: {dest: '{{ playbook_dir }}/result', content: \"" + content + "\"}";
     }

@@ -36,6 +36,7 @@ final class RefusalsTest {
         {block: [{debug: {}}], rescue: [{debug: {msg: "{{ ansible_failed_task | frobnicate }}"}}]} # frobnicate
         {command: "true", async: 5}                                   # `async` is not supported
         {command: "true", check_mode: true}                           # `check_mode`
+        {file: {path: /x}, check_mode: "{{ later.rc == 0 }}"}         # `check_mode` other than
         {command: "true", become_method: su}                          # `become_method`
         {command: "true", connection: docker}                         # the connection `docker`
         {command: "true", loop: [1], loop_control: {pause: 1}}        # `loop_control.pause`
