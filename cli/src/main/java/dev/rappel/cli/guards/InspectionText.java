@@ -108,8 +108,10 @@ final class InspectionText {
         for (MemberStatus member : members) {
             notes.addAll(disagreement(member));
             if (member.hosts().size() > 1) {
-                notes.addAll(
-                        wrap("warning: ", String.join(", ", member.hosts()) + " each claim to be " + member.name()));
+                notes.addAll(wrap(
+                        "warning: ",
+                        String.join(", ", member.hosts()) + " each claim to be " + member.name()
+                                + "; separate clusters need different ids"));
             }
         }
         notes.addAll(verdicts(members));
