@@ -111,7 +111,7 @@ final class HostFaultsIT {
             }
         }
         for (LabHost host : List.of(one, two)) {
-            assertThat(reaches(host == one ? two : one, host, 2380)).isTrue();
+            assertThat(reaches(host.equals(one) ? two : one, host, 2380)).isTrue();
         }
 
         inject(new HostFault.CutPorts(List.of(2380)));
