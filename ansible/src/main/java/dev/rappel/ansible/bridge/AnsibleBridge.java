@@ -44,6 +44,11 @@ public final class AnsibleBridge {
         roleDirectories.add(directory.toAbsolutePath());
     }
 
+    /** Returns the number of directories added so far. A worker does not see those that are added after it is opened. */
+    public int directoryCount() {
+        return playbookDirectories.size() + roleDirectories.size();
+    }
+
     /** @param collections the collections that a short name may be in */
     public InstalledModule module(String name, List<String> collections) {
         return modules.computeIfAbsent(

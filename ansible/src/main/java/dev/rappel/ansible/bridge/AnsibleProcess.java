@@ -33,6 +33,7 @@ record AnsibleProcess(Process process, Path socket, String version) {
             "__main__.py",
             "rappel_channel.py",
             "rappel_connection.py",
+            "rappel_jinja.py",
             "rappel_tasks.py",
             "rappel_variables.py",
             "rappel_plugins.py");

@@ -47,13 +47,20 @@ public final class AnsibleWorker implements AutoCloseable {
     /** Answers what a worker asks while it serves a request. */
     @FunctionalInterface
     public interface Responder {
+        /** For a request that asks nothing. */
+        Responder NONE = question -> {
+            throw new IllegalStateException("unexpected question: " + question.path("ask"));
+        };
+
         JsonNode answer(JsonNode question) throws Failure, InterruptedException;
     }
 
     /** Why a request failed. */
     public enum Reason implements Failure.Reason {
         /** The Python function raised an exception. The worker can still be used. */
-        RAISED
+        RAISED,
+        /** The worker has been killed at the request's timeout. */
+        TIMED_OUT
     }
 
     private AnsibleWorker(SocketChannel channel) {
@@ -86,9 +93,7 @@ public final class AnsibleWorker implements AutoCloseable {
     }
 
     public JsonNode call(ObjectNode request, Duration timeout) throws Failure, InterruptedException {
-        return call(request, timeout, question -> {
-            throw new IllegalStateException("unexpected question: " + question.path("ask"));
-        });
+        return call(request, timeout, Responder.NONE);
     }
 
     /** Returns the function's result. A request that does not get its reply kills the worker and its children. */
@@ -105,6 +110,7 @@ public final class AnsibleWorker implements AutoCloseable {
         } catch (IOException e) {
             throw timedOut
                     ? Failure.of(Failure.Kind.FAILED, "Ansible did not finish within " + DurationText.print(timeout))
+                            .reason(Reason.TIMED_OUT)
                     : lost(e);
         } finally {
             watchdog.interrupt();
@@ -153,6 +159,11 @@ public final class AnsibleWorker implements AutoCloseable {
             children.forEach(ProcessHandle::destroyForcibly);
         });
         close();
+    }
+
+    /** Whether the worker can serve another request. */
+    boolean isOpen() {
+        return channel.isOpen() && process.filter(ProcessHandle::isAlive).isPresent();
     }
 
     /** Makes the worker exit. */

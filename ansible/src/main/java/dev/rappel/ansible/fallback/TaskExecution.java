@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.rappel.ansible.bridge.AnsibleWorker;
 import dev.rappel.ansible.bridge.InstalledModule;
 import dev.rappel.ansible.jinja.runtime.Binding;
+import dev.rappel.ansible.plugin.VariableAnswers;
 import dev.rappel.ansible.vars.HostScope;
 import dev.rappel.engine.host.LocalFileDigest;
 import dev.rappel.engine.module.FileContent;

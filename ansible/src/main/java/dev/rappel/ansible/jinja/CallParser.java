@@ -4,6 +4,7 @@ import dev.rappel.ansible.jinja.filter.Plugins;
 import dev.rappel.ansible.jinja.lookup.Lookups;
 import dev.rappel.ansible.jinja.runtime.Arguments;
 import dev.rappel.ansible.jinja.runtime.Evaluation;
+import dev.rappel.ansible.jinja.runtime.ExternalPlugins;
 import dev.rappel.ansible.jinja.runtime.Functions;
 import dev.rappel.ansible.jinja.runtime.JinjaException;
 import dev.rappel.ansible.jinja.runtime.Py;
@@ -13,6 +14,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -127,10 +129,38 @@ final class CallParser {
     Expr filter(Expr input) {
         SourceSpan span = tokens.peek().span();
         String name = pluginName();
+        switch (Plugins.shortName(name)) {
+            case "map" -> usePluginArgument(ExternalPlugins.Type.FILTER, 1);
+            case "select", "reject" -> usePluginArgument(ExternalPlugins.Type.TEST, 1);
+            case "selectattr", "rejectattr" -> usePluginArgument(ExternalPlugins.Type.TEST, 3);
+            default -> {}
+        }
         Function<Scope, Arguments> arguments = arguments(span, CallParser::selectOrDefer);
-        return Plugins.findFilter(name)
-                .map(filter -> new Expr(span, scope -> filter.apply(input.select(scope), arguments.apply(scope))))
-                .orElseGet(() -> references.refuse("the filter `" + name + "`", span));
+        return apply(new ExternalPlugins.Reference(ExternalPlugins.Type.FILTER, name, span), input, arguments);
+    }
+
+    /** Records the external plugin that a literal argument names, which is this many tokens after the parenthesis. */
+    private void usePluginArgument(ExternalPlugins.Type type, int offset) {
+        Token name = tokens.peek(offset);
+        boolean isLiteral = tokens.is("(")
+                && name.kind() == Token.Kind.STRING
+                && (offset == 1 || tokens.is(offset - 1, ","))
+                && (tokens.is(offset + 1, ",") || tokens.is(offset + 1, ")"));
+        ExternalPlugins.Reference plugin = new ExternalPlugins.Reference(type, name.text(), name.span());
+        if (isLiteral && Plugins.find(plugin).isEmpty()) {
+            references.useExternal(plugin);
+        }
+    }
+
+    private Expr apply(ExternalPlugins.Reference plugin, Expr input, Function<Scope, Arguments> arguments) {
+        Optional<Plugins.Plugin> own = Plugins.find(plugin);
+        if (own.isEmpty()) {
+            references.useExternal(plugin);
+        }
+        return new Expr(
+                plugin.span(),
+                scope -> own.orElseGet(() -> Plugins.require(plugin, scope.evaluation()))
+                        .apply(input.select(scope), arguments.apply(scope)));
     }
 
     private Expr test(Expr input) {
@@ -138,9 +168,7 @@ final class CallParser {
         SourceSpan span = tokens.peek().span();
         String name = pluginName();
         Function<Scope, Arguments> arguments = hasBareArgument() ? bareArgument(span) : arguments(span, Expr::select);
-        Expr result = Plugins.findTest(name)
-                .map(test -> new Expr(span, scope -> test.apply(input.select(scope), arguments.apply(scope))))
-                .orElseGet(() -> references.refuse("the test `" + name + "`", span));
+        Expr result = apply(new ExternalPlugins.Reference(ExternalPlugins.Type.TEST, name, span), input, arguments);
         return negated ? new Expr(span, scope -> !result.test(scope)) : result;
     }
 

@@ -3,6 +3,7 @@ package dev.rappel.ansible.jinja;
 import dev.rappel.ansible.jinja.lookup.Lookups;
 import dev.rappel.ansible.jinja.runtime.Binding;
 import dev.rappel.ansible.jinja.runtime.Evaluation;
+import dev.rappel.ansible.jinja.runtime.ExternalPlugins;
 import dev.rappel.ansible.jinja.runtime.Functions;
 import dev.rappel.ansible.jinja.runtime.JinjaContext;
 import dev.rappel.ansible.jinja.runtime.JinjaException;
@@ -97,8 +98,8 @@ public final class JinjaTemplate implements TemplateLoader.Template {
     }
 
     /** Returns the filters, tests, lookups and statements that fail if an evaluation reaches them. */
-    public List<Diagnostic> unsupported() {
-        return references.unsupported();
+    public List<Diagnostic> unsupported(ExternalPlugins plugins) {
+        return references.unsupported(plugins);
     }
 
     /** Evaluates the template. A file that uses an undefined value fails; any other kind is itself undefined. */

@@ -1,5 +1,6 @@
 package dev.rappel.ansible.jinja;
 
+import dev.rappel.ansible.jinja.runtime.ExternalPlugins;
 import dev.rappel.ansible.jinja.runtime.JinjaException;
 import dev.rappel.engine.text.Diagnostic;
 import dev.rappel.engine.text.SourceSpan;
@@ -8,22 +9,29 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** Records what a template refers to while it is parsed: its free variables and its unsupported features. */
 final class References {
     private final Set<String> freeNames = new TreeSet<>();
-    private final List<Diagnostic> unsupported = new ArrayList<>();
+    private final List<Function<ExternalPlugins, Optional<Diagnostic>>> checks = new ArrayList<>();
     private Set<String> locals = new HashSet<>();
 
     Set<String> freeNames() {
         return Collections.unmodifiableSet(freeNames);
     }
 
-    List<Diagnostic> unsupported() {
-        return Collections.unmodifiableList(unsupported);
+    List<Diagnostic> unsupported(ExternalPlugins plugins) {
+        return checks.stream().flatMap(check -> check.apply(plugins).stream()).toList();
+    }
+
+    /** Records a plugin that the interpreter does not implement. */
+    void useExternal(ExternalPlugins.Reference plugin) {
+        checks.add(plugins -> plugins.findProblem(plugin));
     }
 
     void use(String name) {
@@ -52,7 +60,7 @@ final class References {
 
     /** Records an unsupported feature, and returns an expression that fails when it is evaluated. */
     Expr refuse(String feature, SourceSpan span) {
-        unsupported.add(JinjaException.unsupported(feature).toDiagnostic(span, false));
+        checks.add(_ -> Optional.of(JinjaException.unsupported(feature).toDiagnostic(span, false)));
         return new Expr(span, _ -> {
             throw JinjaException.unsupported(feature);
         });

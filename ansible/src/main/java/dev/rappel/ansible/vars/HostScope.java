@@ -176,7 +176,7 @@ public final class HostScope implements NameBindings {
     }
 
     public JinjaContext context() {
-        return new JinjaContext(this::lookup, files(), this::environment);
+        return new JinjaContext(this::lookup, files(), this::environment, new ScopePlugins(this));
     }
 
     public LocalFiles files() {
@@ -237,7 +237,7 @@ public final class HostScope implements NameBindings {
     /** Reports the unsupported features of a template whose evaluation has stopped at an unknown value. */
     public void probe(JinjaTemplate template) {
         shared.probe.ifPresent(probe -> {
-            template.unsupported().forEach(probe);
+            template.unsupported(new ScopePlugins(this)).forEach(probe);
             for (String name : template.names()) {
                 if (!UNBOUNDED.contains(name)
                         && lookup(name).force() instanceof Binding.Failed(Diagnostic error)

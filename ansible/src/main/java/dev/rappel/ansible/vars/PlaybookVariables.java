@@ -2,6 +2,7 @@ package dev.rappel.ansible.vars;
 
 import dev.rappel.ansible.bridge.AnsibleBridge;
 import dev.rappel.ansible.jinja.LocalFiles;
+import dev.rappel.ansible.plugin.InstalledPlugins;
 import dev.rappel.engine.inventory.InventoryVariable;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -22,6 +23,7 @@ public final class PlaybookVariables {
     private final Layer extra;
     private final LocalFiles files;
     private final AnsibleBridge bridge;
+    private final InstalledPlugins plugins;
     private final Map<InventoryVariable, Evaluable> compiled = Collections.synchronizedMap(new IdentityHashMap<>());
     private final List<Layer> included = new ArrayList<>();
     private final Set<String> assigned = new LinkedHashSet<>();
@@ -30,6 +32,7 @@ public final class PlaybookVariables {
     /** @param extra the {@code -e} variables */
     public PlaybookVariables(List<InventoryVariable> extra, LocalFiles files, AnsibleBridge bridge) {
         this.bridge = bridge;
+        this.plugins = new InstalledPlugins(bridge, this::addSource);
         this.extra = Layer.of(extra);
         this.files = files;
     }
@@ -44,6 +47,10 @@ public final class PlaybookVariables {
 
     public AnsibleBridge bridge() {
         return bridge;
+    }
+
+    InstalledPlugins plugins() {
+        return plugins;
     }
 
     Evaluable compile(InventoryVariable variable) {

@@ -27,7 +27,7 @@ SETTINGS = {
 }
 
 # What every worker would otherwise import again.
-PRELOADED = ["rappel_plugins", "rappel_tasks"]
+PRELOADED = ["rappel_jinja", "rappel_plugins", "rappel_tasks"]
 
 
 def load_ansible(collections_path: list[str]) -> str:

@@ -3,6 +3,7 @@ package dev.rappel.ansible.jinja;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rappel.ansible.jinja.runtime.Binding;
+import dev.rappel.ansible.jinja.runtime.ExternalPlugins;
 import dev.rappel.ansible.jinja.runtime.JinjaContext;
 import dev.rappel.ansible.jinja.runtime.JinjaErrorCode;
 import dev.rappel.engine.text.Diagnostic;
@@ -85,7 +86,7 @@ final class JinjaTemplateTest {
     @Test
     void unsupported_features_fail_only_when_reached() {
         String text = "{% if db.port == 2 %}{{ 1 | nope is odd(lookup('pipe', 'x'), now()) }}{% do x %}{% endif %}a";
-        assertThat(compile(text).orElseThrow().unsupported())
+        assertThat(compile(text).orElseThrow().unsupported(ExternalPlugins.NONE))
                 .extracting(problem -> problem.span().orElseThrow().text())
                 .containsExactly("nope", "'pipe'", "now", "do");
         assertThat(evaluate(text)).isEqualTo(Templates.text("a"));

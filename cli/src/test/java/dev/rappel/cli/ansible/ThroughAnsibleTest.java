@@ -71,10 +71,32 @@ final class ThroughAnsibleTest {
         assertThat(skipped).contains(new Confinement.SkippedTask("db_tune", "h1", Confinement.Reason.ANSIBLE, true));
     }
 
+    @Test
+    void a_rehearsal_skips_the_tasks_that_depend_on_a_plugin() throws Exception {
+        Queue<Confinement.SkippedTask> skipped = new ConcurrentLinkedQueue<>();
+        cluster.confinement = Optional.of(new Confinement(Set.of("h1", "h2", "h3"), directory, skipped::add));
+
+        assertThat(cluster.run("""
+            - hosts: db
+              gather_facts: false
+              tasks:
+                - {name: filter, set_fact: {unit: "{{ 'a' | own }}"}}
+                - {name: fact, service: {name: "{{ unit }}", state: restarted}}
+                - {name: loop, debug: {var: item}, loop: "{{ [1] | select('own') }}"}
+                - {name: other, service: {name: web, state: restarted}}
+            """)).isEmpty();
+
+        assertThat(skipped).allMatch(task -> task.reason() == Confinement.Reason.ANSIBLE);
+        assertThat(skipped).extracting(Confinement.SkippedTask::title).containsOnly("filter", "fact", "loop");
+        assertThat(cluster.log).containsOnly("h1 restart web", "h2 restart web", "h3 restart web");
+    }
+
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
         ALLOWED   | db_tune: {}                                  | install ansible-core
         FORBIDDEN | db_tune: {}                                  | --no-ansible-core
+        ALLOWED   | debug: {msg: "{{ 1 is own }}"}               | install ansible-core
+        FORBIDDEN | debug: {msg: "{{ 1 is own }}"}               | --no-ansible-core
         ALLOWED   | group: {name: a, gid_min: 1}                 | install ansible-core
         REHEARSAL | reboot: {reboot_command: halt}               | the argument `reboot_command`
         REHEARSAL | service: {name: db, state: restarted, x: 1}  | the argument `x`

@@ -54,8 +54,8 @@ final class PackageBoundariesTest {
                     + " StartupPlacesCheck Supervisor UnreadableWalEntries V2KeysCheck VersionChangeCheck");
 
     @ArchTest
-    static final ArchRule jinja =
-            boundary("ansible.jinja", "Binding JinjaContext JinjaErrorCode JinjaTemplate LocalFiles Lookups");
+    static final ArchRule jinja = boundary(
+            "ansible.jinja", "Binding ExternalPlugins JinjaContext JinjaErrorCode JinjaTemplate LocalFiles Lookups");
 
     @ArchTest
     static final ArchRule ansible_is_free_of_cycles =

@@ -2,6 +2,7 @@ package dev.rappel.ansible.jinja.filter;
 
 import dev.rappel.ansible.jinja.runtime.Arguments;
 import dev.rappel.ansible.jinja.runtime.Budget;
+import dev.rappel.ansible.jinja.runtime.ExternalPlugins;
 import dev.rappel.ansible.jinja.runtime.JinjaException;
 import dev.rappel.ansible.jinja.runtime.Members;
 import dev.rappel.ansible.jinja.runtime.Operators;
@@ -214,8 +215,7 @@ public final class ListFilters {
         Optional<Object> attribute = arguments.keyword("attribute");
         if (attribute.isEmpty()) {
             String name = arguments.string("filter");
-            Plugins.Plugin filter =
-                    Plugins.findFilter(name).orElseThrow(() -> JinjaException.unsupported("the filter `" + name + "`"));
+            Plugins.Plugin filter = require(ExternalPlugins.Type.FILTER, name, arguments);
             return Py.list(lenientItems(value).map(bind(filter, arguments)));
         }
         Object fallback = arguments.keyword("default", Py.Constant.NONE);
@@ -226,10 +226,12 @@ public final class ListFilters {
 
     private static Object select(Object value, UnaryOperator<Object> key, Arguments arguments, boolean keep) {
         String name = arguments.string("", "truthy");
-        UnaryOperator<Object> test = bind(
-                Plugins.findTest(name).orElseThrow(() -> JinjaException.unsupported("the test `" + name + "`")),
-                arguments);
+        UnaryOperator<Object> test = bind(require(ExternalPlugins.Type.TEST, name, arguments), arguments);
         return Py.list(lenientItems(value).filter(item -> Py.isTrue(test.apply(key.apply(item))) == keep));
+    }
+
+    private static Plugins.Plugin require(ExternalPlugins.Type type, String name, Arguments arguments) {
+        return Plugins.require(new ExternalPlugins.Reference(type, name, arguments.span()), arguments.evaluation());
     }
 
     /** Returns a function that calls the plugin with the remaining arguments. */

@@ -2,10 +2,13 @@ package dev.rappel.ansible.jinja.filter;
 
 import dev.rappel.ansible.jinja.runtime.Arguments;
 import dev.rappel.ansible.jinja.runtime.Evaluation;
+import dev.rappel.ansible.jinja.runtime.ExternalPlugins;
 import dev.rappel.ansible.jinja.runtime.JinjaException;
 import dev.rappel.ansible.jinja.runtime.Printer;
 import dev.rappel.ansible.jinja.runtime.Py;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -46,7 +49,7 @@ public final class Plugins {
         return name.replaceFirst("^ansible\\.(builtin|legacy)\\.", "");
     }
 
-    public static Optional<Plugin> findFilter(String qualifiedName) {
+    private static Optional<Plugin> findFilter(String qualifiedName) {
         String name = shortName(qualifiedName);
         Optional<Plugin> found = switch (name) {
             case "default", "d" -> Optional.of(Plugins::applyDefault);
@@ -61,7 +64,7 @@ public final class Plugins {
         }));
     }
 
-    public static Optional<Plugin> findTest(String qualifiedName) {
+    private static Optional<Plugin> findTest(String qualifiedName) {
         String name = shortName(qualifiedName);
         Optional<Plugin> found = switch (name) {
             case "defined" -> Optional.of((input, _) -> isDefined(input));
@@ -71,6 +74,23 @@ public final class Plugins {
                         .map(test -> (input, arguments) -> test.apply(arguments.read(input), arguments));
         };
         return found.map(test -> (input, arguments) -> arguments.invoke(_ -> test.apply(input, arguments)));
+    }
+
+    /** Returns the interpreter's own filter or test. */
+    public static Optional<Plugin> find(ExternalPlugins.Reference plugin) {
+        return plugin.type() == ExternalPlugins.Type.TEST ? findTest(plugin.name()) : findFilter(plugin.name());
+    }
+
+    /** Returns the interpreter's own filter or test, or else the external one. Fails if there is neither. */
+    public static Plugin require(ExternalPlugins.Reference plugin, Evaluation evaluation) {
+        return find(plugin).orElseGet(() -> {
+            evaluation.externalCalls().require(plugin);
+            return (input, arguments) -> arguments.invoke(_ -> {
+                List<Object> positional = new ArrayList<>(List.of(arguments.read(input)));
+                positional.addAll(arguments.rest());
+                return evaluation.externalCalls().call(plugin, positional, arguments);
+            });
+        });
     }
 
     private static boolean isDefined(Object value) {

@@ -46,6 +46,7 @@ public final class Evaluation {
     private final Budget budget = new Budget();
     private final KeyTypes keyTypes = new KeyTypes();
     private final IdentityHashMap<Value.Secret, Object> revealed = new IdentityHashMap<>();
+    private final ExternalCalls externalCalls = new ExternalCalls(this);
     private Frame frame = new Frame(new HashMap<>(), Optional.empty());
     private boolean secret;
     private boolean mutated;
@@ -71,6 +72,14 @@ public final class Evaluation {
 
     public KeyTypes keyTypes() {
         return keyTypes;
+    }
+
+    public ExternalCalls externalCalls() {
+        return externalCalls;
+    }
+
+    boolean isSecret() {
+        return secret;
     }
 
     public boolean isLenient() {

@@ -11,4 +11,14 @@ import java.util.function.Function;
  * @param environment the environment variables for {@code lookup('env', …)}
  */
 public record JinjaContext(
-        Function<String, Binding> variables, TemplateLoader files, Function<String, Optional<String>> environment) {}
+        Function<String, Binding> variables,
+        TemplateLoader files,
+        Function<String, Optional<String>> environment,
+        ExternalPlugins plugins) {
+
+    /** Creates a context that has only the interpreter's own plugins. */
+    public JinjaContext(
+            Function<String, Binding> variables, TemplateLoader files, Function<String, Optional<String>> environment) {
+        this(variables, files, environment, ExternalPlugins.NONE);
+    }
+}

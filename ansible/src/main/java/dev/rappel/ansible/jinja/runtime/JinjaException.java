@@ -10,6 +10,7 @@ public final class JinjaException extends RuntimeException {
     private final JinjaErrorCode code;
     private transient Optional<SourceSpan> span = Optional.empty();
     private transient Optional<Py.Undefined> undefined = Optional.empty();
+    private transient Optional<Diagnostic> details = Optional.empty();
     private boolean deferrable;
 
     JinjaException(JinjaErrorCode code, String message) {
@@ -51,6 +52,14 @@ public final class JinjaException extends RuntimeException {
         return error;
     }
 
+    /** @param error has a {@link JinjaErrorCode} */
+    static JinjaException of(Diagnostic error) {
+        JinjaException exception = new JinjaException((JinjaErrorCode) error.code(), error.title());
+        exception.span = error.span();
+        exception.details = Optional.of(error);
+        return exception;
+    }
+
     /** Returns the undefined value whose use caused this error. */
     Optional<Py.Undefined> undefined() {
         return undefined;
@@ -80,11 +89,10 @@ public final class JinjaException extends RuntimeException {
 
     /** Converts this to a diagnostic, without its message if that could quote a secret. */
     public Diagnostic toDiagnostic(SourceSpan fallback, boolean secret) {
-        String title = secret
-                        || span.filter(position -> position.source().isDecrypted())
-                                .isPresent()
-                ? "evaluation failed; the details are hidden because a secret was read"
-                : String.valueOf(getMessage());
-        return Diagnostic.error(code, title, span.orElse(fallback));
+        if (secret || span.filter(position -> position.source().isDecrypted()).isPresent()) {
+            return Diagnostic.error(
+                    code, "evaluation failed; the details are hidden because a secret was read", span.orElse(fallback));
+        }
+        return details.orElseGet(() -> Diagnostic.error(code, String.valueOf(getMessage()), span.orElse(fallback)));
     }
 }

@@ -61,6 +61,7 @@ public final class CallResolver {
     private final IdentityHashMap<Task, String> playbookNames = new IdentityHashMap<>();
     private final ResumedTasks resumed;
     private final Optional<Confinement> confinement;
+    private final Optional<AnsibleSkips> ansibleSkips;
 
     private final LocalFileDigestCache contents = new LocalFileDigestCache();
     private final Map<String, Module<?, ?>> instances = new ConcurrentHashMap<>();
@@ -103,6 +104,7 @@ public final class CallResolver {
             Ledger ledger,
             Optional<Confinement> confinement) {
         this.confinement = confinement;
+        this.ansibleSkips = confinement.map(AnsibleSkips::new);
         this.playbooks = List.copyOf(playbooks);
         this.plays = playbooks.stream()
                 .flatMap(playbook -> playbook.plays().stream())
@@ -331,6 +333,19 @@ public final class CallResolver {
      * @param learned the values set on the host by earlier tasks
      */
     public List<Iteration> iterations(Play play, Task task, Host host, NameBindings learned) {
+        if (ansibleSkips.isEmpty()) {
+            return expand(play, task, host, learned);
+        }
+        AnsibleSkips skips = ansibleSkips.get();
+        return expand(play, task, host, skips.visible(learned)).stream()
+                .map(iteration -> new Iteration(
+                        now -> iteration.bind(skips.visible(now)),
+                        now -> skips.skipIfUnavailable(
+                                task, host, now, iteration.resolver().apply(now))))
+                .toList();
+    }
+
+    private List<Iteration> expand(Play play, Task task, Host host, NameBindings learned) {
         Function<NameBindings, TaskEvaluation> with = now -> new TaskEvaluation(play, task, host, now);
         Function<CallResolution, List<Iteration>> unlessSkipped = reason -> List.of(new Iteration(
                 now -> with.apply(now).withUnknownItem().learned(),

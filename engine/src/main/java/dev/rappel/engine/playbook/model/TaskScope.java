@@ -15,6 +15,9 @@ public interface TaskScope {
     /** The scope that contains only the values set by earlier tasks. */
     TaskScope LEARNED = (_, learned, _) -> learned;
 
+    /** The name that an evaluation reports as unknown if it needs ansible-core in a rehearsal. */
+    String NEEDS_ANSIBLE = "a plugin of ansible-core";
+
     /**
      * Returns the bindings to evaluate the task's own expressions with. They must be passed on unwrapped.
      *

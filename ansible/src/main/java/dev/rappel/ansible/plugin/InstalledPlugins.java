@@ -1,0 +1,108 @@
+package dev.rappel.ansible.plugin;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.rappel.ansible.bridge.AnsibleBridge;
+import dev.rappel.ansible.bridge.AnsibleWorker;
+import dev.rappel.ansible.bridge.WorkerPool;
+import dev.rappel.ansible.jinja.runtime.Binding;
+import dev.rappel.ansible.jinja.runtime.ExternalPlugins;
+import dev.rappel.ansible.jinja.runtime.ExternalPlugins.Call;
+import dev.rappel.ansible.jinja.runtime.ExternalPlugins.Reference;
+import dev.rappel.engine.playbook.model.TaskScope;
+import dev.rappel.engine.text.Diagnostic;
+import dev.rappel.engine.text.DidYouMean;
+import dev.rappel.engine.text.Failure;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+/** The Jinja plugins that ansible-core has for one playbook. It is thread-safe. */
+public final class InstalledPlugins {
+    private final AnsibleBridge bridge;
+    private final WorkerPool workers;
+    private final Consumer<Path> onLoad;
+    private final Map<Name, JsonNode> descriptions = new ConcurrentHashMap<>();
+    private final Map<HostCall, Binding> results = new ConcurrentHashMap<>();
+
+    /** @param directories the number of plugin directories, since a role that is read later may add the plugin */
+    private record Name(ExternalPlugins.Type type, String name, int directories) {}
+
+    private record HostCall(String host, Call call) {}
+
+    /** @param onLoad receives the file of each plugin that a template uses */
+    public InstalledPlugins(AnsibleBridge bridge, Consumer<Path> onLoad) {
+        this.bridge = bridge;
+        this.workers = new WorkerPool(bridge);
+        this.onLoad = onLoad;
+    }
+
+    /** Returns why a plugin cannot be called. A rehearsal cannot tell, and accepts every name. */
+    public Optional<Diagnostic> findProblem(Reference plugin) {
+        if (plugin.type() == ExternalPlugins.Type.LOOKUP) {
+            return Optional.of(plugin.unsupported());
+        }
+        if (bridge.isRehearsal()) {
+            return Optional.empty();
+        }
+        try {
+            JsonNode description = describe(plugin);
+            if (!description.has("known")) {
+                return Optional.empty();
+            }
+            List<String> known = description
+                    .path("known")
+                    .valueStream()
+                    .map(JsonNode::asText)
+                    .toList();
+            return Optional.of(plugin.unsupported()
+                    .note("the installed ansible-core does not have it either")
+                    .help(DidYouMean.question(plugin.name(), known)
+                            .orElse("check the spelling, or install its collection with `ansible-galaxy`")));
+        } catch (Failure failure) {
+            return Optional.of(bridge.remedy()
+                    .map(plugin.unsupported()::help)
+                    .orElseGet(() -> PluginCall.withHelp(plugin.unsupported().note(failure.getMessage()), failure)));
+        } catch (InterruptedException _) {
+            return Optional.of(PluginCall.interrupted(plugin));
+        }
+    }
+
+    private JsonNode describe(Reference plugin) throws Failure, InterruptedException {
+        Name name = new Name(plugin.type(), plugin.name(), bridge.directoryCount());
+        JsonNode description = descriptions.get(name);
+        if (description == null) {
+            ObjectNode request = AnsibleWorker.request("rappel_jinja.describe")
+                    .put("kind", plugin.type().label())
+                    .put("name", plugin.name());
+            description = workers.call(request, AnsibleBridge.LOAD_TIMEOUT, AnsibleWorker.Responder.NONE);
+            description.path("files").forEach(file -> onLoad.accept(Path.of(file.asText())));
+            descriptions.put(name, description);
+        }
+        return description;
+    }
+
+    /**
+     * Calls a filter or a test. Its result is kept unless it has read a variable, so that a plan and its run agree even
+     * on a random salt.
+     */
+    public Binding call(Call call, String host, Function<String, Binding> variables) {
+        if (bridge.isRehearsal()) {
+            return new Binding.Unknown(TaskScope.NEEDS_ANSIBLE);
+        }
+        HostCall key = new HostCall(host, call);
+        Binding kept = results.get(key);
+        if (kept != null) {
+            return kept;
+        }
+        PluginCall evaluation = new PluginCall(workers, call, variables);
+        Binding result = evaluation.run();
+        return result instanceof Binding.Known && !evaluation.hasReadVariables()
+                ? results.computeIfAbsent(key, _ -> result)
+                : result;
+    }
+}

@@ -1,0 +1,25 @@
+package dev.rappel.ansible.vars;
+
+import dev.rappel.ansible.jinja.runtime.Binding;
+import dev.rappel.ansible.jinja.runtime.ExternalPlugins;
+import dev.rappel.ansible.plugin.InstalledPlugins;
+import dev.rappel.engine.inventory.Host;
+import dev.rappel.engine.text.Diagnostic;
+import java.util.Optional;
+
+/** The plugins of ansible-core, with the variables of one scope. */
+record ScopePlugins(HostScope scope) implements ExternalPlugins {
+    @Override
+    public Optional<Diagnostic> findProblem(Reference plugin) {
+        return installed().findProblem(plugin);
+    }
+
+    @Override
+    public Binding call(Call call) {
+        return installed().call(call, scope.host().map(Host::name).orElse(""), scope::lookup);
+    }
+
+    private InstalledPlugins installed() {
+        return scope.play().playbook().plugins();
+    }
+}
