@@ -167,9 +167,9 @@ final class GuardFileReader {
                 "`successor` needs `handover`",
                 "add a `handover` script");
         require(
-                handsOver || !document.handoverRewritesConfig(),
+                handsOver || document.leader().isEmpty() || !document.handoverRewritesConfig(),
                 "handover_rewrites_config",
-                "`handover_rewrites_config` needs `handover`",
+                "`handover_rewrites_config` with `leader` needs `handover`",
                 "add a `handover` script");
     }
 

@@ -63,6 +63,17 @@ final class YamlGuardFormatTest {
     }
 
     @Test
+    void a_service_whose_files_are_rewritten_needs_a_handover_only_if_it_has_a_leader() {
+        String text = FakeCluster.FILE + "handover_rewrites_config: true\n";
+        assertThat(problems(text).getFirst().title()).contains("needs `handover`");
+
+        SourceText leaderless = new SourceText("ledger.yml", text.replace("leader: m.role == 'leader'\n", ""));
+        assertThat(new YamlGuardFormat().read(leaderless, new DiagnosticCollector()))
+                .extracting(DeclaredGuard::mayRewriteConfig)
+                .containsExactly(true);
+    }
+
+    @Test
     void the_bundled_files_are_valid() {
         YamlGuardFormat files = new YamlGuardFormat();
         for (String name : files.bundledNames()) {

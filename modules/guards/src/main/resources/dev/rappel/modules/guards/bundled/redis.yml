@@ -407,4 +407,6 @@ spare:
   no failover is in progress: members.all(p, !p.answers || !p.failover)
   a majority of the Sentinels remains: 2 * size(rest) > size(members)
   the configured quorum remains: rest.all(p, size(rest) >= p.quorum)
+# A failover of the servers makes every Sentinel rewrite sentinel.conf.
+handover_rewrites_config: true
 stable_for: 3s
