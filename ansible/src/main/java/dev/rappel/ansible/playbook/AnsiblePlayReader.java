@@ -7,6 +7,7 @@ import dev.rappel.ansible.task.TaskContext;
 import dev.rappel.ansible.vars.AnsibleTaskScope;
 import dev.rappel.ansible.vars.Layer;
 import dev.rappel.ansible.vars.PlayVariables;
+import dev.rappel.ansible.vars.RuntimeGroups;
 import dev.rappel.ansible.vars.Templates;
 import dev.rappel.ansible.vars.VariableStack;
 import dev.rappel.engine.inventory.Host;
@@ -17,6 +18,7 @@ import dev.rappel.engine.inventory.VariableOrigin;
 import dev.rappel.engine.inventory.pattern.HostPattern;
 import dev.rappel.engine.playbook.model.BecomeSettings;
 import dev.rappel.engine.playbook.model.EnabledGuards;
+import dev.rappel.engine.playbook.model.HostSelection;
 import dev.rappel.engine.playbook.model.Play;
 import dev.rappel.engine.playbook.model.PlayNames;
 import dev.rappel.engine.playbook.model.Strategy;
@@ -32,6 +34,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /** Reads one play. */
@@ -67,6 +70,8 @@ final class AnsiblePlayReader {
         Optional<Inventory> inventory = context.inventory()
                 .map(all -> all.withPlaybookVars(directory, playbook.problems()))
                 .map(this::withLocalConnection);
+        RuntimeGroups groups = playbook.variables().groups();
+        inventory.ifPresent(all -> groups.addPlaybookDirectory(directory, all));
         PlayVariables variables =
                 new PlayVariables(playbook.variables(), inventory, MagicVariables.ofRun(context, directory));
         TaskSequence sequence = new TaskSequence(span);
@@ -77,12 +82,16 @@ final class AnsiblePlayReader {
                         false,
                         new PlayOutput(sequence))
                 .inFile(file);
-        StaticValues hostless = new StaticValues(List.of(), Set.of());
+        StaticValues hostless = new StaticValues(List.of(), groups.keys());
         readVariables(place, hostless);
         PlaySettings settings = new PlaySettings(node, hostless, place.variables());
         HostPattern pattern = settings.pattern(playbook.problems());
-        List<Host> hosts =
-                settings.ordered(inventory.map(all -> select(pattern, all)).orElse(List.of()));
+        UnaryOperator<List<Host>> order = settings.order();
+        Optional<RuntimeHosts> selection = inventory.flatMap(all -> RuntimeHosts.of(pattern, all, playbook, order));
+        List<Host> hosts = selection
+                .map(RuntimeHosts::candidates)
+                .orElseGet(() ->
+                        order.apply(inventory.map(all -> select(pattern, all)).orElse(List.of())));
         if (inventory.isPresent() && hosts.isEmpty()) {
             return Optional.empty();
         }
@@ -91,22 +100,29 @@ final class AnsiblePlayReader {
         TaskExpander expander = new TaskExpander(
                 playbook, new StaticValues(hosts, playbook.variables().assigned()), directory, strategy.rolls());
         List<RoleUse> roles = expander.roles().load(YamlFiles.list(Nodes.get(node, "roles"), "roles"), place);
-        variables.describe(MagicVariables.ofPlay(name.orElse(pattern.text()), hosts, strategy, roles, expander.meta()));
+        variables.describe(
+                MagicVariables.ofPlay(name.orElse(pattern.text()), hosts, selection, strategy, roles, expander.meta()));
         if (settings.flag("gather_facts", true) && (Nodes.get(node, "tags").isEmpty() || expander.isSelected(place))) {
             expander.gatherFacts(place, span);
         }
         expandTasks(expander, roles, place);
         List<RoleUse> named = Stream.concat(roles.stream(), expander.roles().imported().stream())
                 .toList();
-        variables.describe(MagicVariables.ofPlay(name.orElse(pattern.text()), hosts, strategy, named, expander.meta()));
+        variables.describe(
+                MagicVariables.ofPlay(name.orElse(pattern.text()), hosts, selection, strategy, named, expander.meta()));
         TaskSequence.Built built = sequence.build(expander.roles().handlers().build());
+        TaskScope playScope = new AnsibleTaskScope(VariableStack.of(variables), List.of(), span);
+        if (selection.isPresent()) {
+            built = built.within(selection.get().isSelected(playbook.newKey(span), playScope, span));
+        }
         return Optional.of(new Play(
                 name,
                 pattern.text(),
                 hosts.stream().map(Host::name).toList(),
+                selection.map(HostSelection.class::cast),
                 connectionVariables(
                         inventory.isPresent() ? Optional.of(settings.withLogin(inventory.get())) : inventory,
-                        new AnsibleTaskScope(VariableStack.of(variables), List.of(), span)),
+                        playScope),
                 new BecomeSettings(Optional.empty(), Optional.empty()),
                 strategy,
                 Set.of(),

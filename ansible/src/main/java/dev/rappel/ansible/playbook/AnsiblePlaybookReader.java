@@ -5,6 +5,7 @@ import dev.rappel.ansible.task.Keywords;
 import dev.rappel.ansible.task.Nodes;
 import dev.rappel.ansible.task.Refusal;
 import dev.rappel.ansible.vars.PlayVariables;
+import dev.rappel.ansible.vars.RuntimeGroups;
 import dev.rappel.ansible.vars.VariableStack;
 import dev.rappel.engine.inventory.InventoryErrorCode;
 import dev.rappel.engine.playbook.model.Play;
@@ -33,6 +34,7 @@ public final class AnsiblePlaybookReader implements AnsibleFrontEnd {
             "name tags vars when import_playbook ansible.builtin.import_playbook ansible.legacy.import_playbook");
 
     private final Map<String, Integer> keys = new HashMap<>();
+    private final RuntimeGroups groups = new RuntimeGroups();
 
     @Override
     public Playbook read(
@@ -41,7 +43,7 @@ public final class AnsiblePlaybookReader implements AnsibleFrontEnd {
             PlaybookContext context,
             Consumer<String> knownTags,
             DiagnosticCollector problems) {
-        PlaybookState playbook = new PlaybookState(context, keys, knownTags, problems);
+        PlaybookState playbook = new PlaybookState(context, keys, groups, knownTags, problems);
         Path absolute = file.toAbsolutePath().normalize();
         List<Play> plays = new ArrayList<>();
         try {
@@ -122,6 +124,6 @@ public final class AnsiblePlaybookReader implements AnsibleFrontEnd {
             PlaybookContext context,
             Consumer<String> knownTags,
             DiagnosticCollector problems) {
-        return NativePlayRoles.add(play, tasks, new PlaybookState(context, keys, knownTags, problems));
+        return NativePlayRoles.add(play, tasks, new PlaybookState(context, keys, groups, knownTags, problems));
     }
 }

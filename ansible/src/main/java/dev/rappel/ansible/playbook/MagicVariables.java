@@ -16,6 +16,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
 import java.util.TreeSet;
@@ -53,9 +54,18 @@ final class MagicVariables {
     }
 
     /** @param roles the play's own {@code roles} and those that it imports */
-    static Layer ofPlay(String name, List<Host> hosts, Strategy strategy, List<RoleUse> roles, MetaTasks meta) {
-        Evaluable remaining = meta.remaining(hosts);
-        Evaluable all = Evaluable.of(texts(hosts.stream().map(Host::name).toList()));
+    static Layer ofPlay(
+            String name,
+            List<Host> hosts,
+            Optional<RuntimeHosts> selection,
+            Strategy strategy,
+            List<RoleUse> roles,
+            MetaTasks meta) {
+        Evaluable all = selection
+                .map(RuntimeHosts::toEvaluable)
+                .orElseGet(
+                        () -> Evaluable.of(texts(hosts.stream().map(Host::name).toList())));
+        Evaluable remaining = meta.remaining(all);
         Evaluable batch = !strategy.rolls()
                 ? remaining
                 : strategy.isSerial(hosts.size())

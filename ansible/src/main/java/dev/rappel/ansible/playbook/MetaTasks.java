@@ -5,7 +5,6 @@ import dev.rappel.ansible.task.Refusal;
 import dev.rappel.ansible.task.TaskCompiler;
 import dev.rappel.ansible.vars.Evaluable;
 import dev.rappel.ansible.vars.HostScope;
-import dev.rappel.engine.inventory.Host;
 import dev.rappel.engine.playbook.model.ConditionalInclude;
 import dev.rappel.engine.text.SourceSpan;
 import dev.rappel.engine.value.Value;
@@ -95,15 +94,13 @@ final class MetaTasks {
     }
 
     /** Returns the names of the hosts that have not reached an {@code end_host}. */
-    Evaluable remaining(List<Host> hosts) {
-        List<String> names = hosts.stream().map(Host::name).toList();
-        Binding all = new Binding.Known(MagicVariables.texts(names));
-        return scope -> {
+    Evaluable remaining(Evaluable hosts) {
+        return hosts.then((all, scope) -> {
             if (hostExits.isEmpty()) {
-                return all;
+                return new Binding.Known(all);
             }
             List<String> remaining = new ArrayList<>();
-            for (String name : names) {
+            for (String name : StaticValues.flatten(all).toList()) {
                 HostScope host = scope.on(name).orElseThrow();
                 Optional<Binding> exit = hostExits.stream()
                         .flatMap(key -> host.learned(key).stream())
@@ -115,7 +112,7 @@ final class MetaTasks {
                 }
             }
             return new Binding.Known(MagicVariables.texts(remaining));
-        };
+        });
     }
 
     /** Returns the conditions that a host has not left the play or an enclosing role before this place. */

@@ -65,7 +65,8 @@ final class NativePlayRoles {
                 play.strategy().rolls());
         List<RoleUse> roles = expander.roles().load(Nodes.elements(play.node(), "roles"), place);
         String name = Nodes.get(play.node(), "name").map(String::valueOf).orElse("");
-        variables.describe(MagicVariables.ofPlay(name, play.hosts(), play.strategy(), roles, expander.meta()));
+        variables.describe(
+                MagicVariables.ofPlay(name, play.hosts(), Optional.empty(), play.strategy(), roles, expander.meta()));
         if (Nodes.get(play.node(), "gather_facts")
                 .filter(flag -> Nodes.is(flag, false))
                 .isEmpty()) {

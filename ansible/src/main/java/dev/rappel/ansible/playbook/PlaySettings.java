@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -42,15 +43,15 @@ record PlaySettings(YamlNode.Mapping node, StaticValues statics, VariableStack v
                 .orElseThrow(() -> Refusal.malformed("invalid host pattern", Nodes.start(hosts)));
     }
 
-    List<Host> ordered(List<Host> hosts) throws Refusal {
+    UnaryOperator<List<Host>> order() throws Refusal {
         Optional<YamlNode> order = Nodes.get(node, "order");
-        List<Host> sorted =
-                hosts.stream().sorted(Comparator.comparing(Host::name)).toList();
+        Comparator<Host> byName = Comparator.comparing(Host::name);
         return switch (order.isPresent() ? statics.text(order.get(), variables) : "inventory") {
-            case "inventory" -> hosts;
-            case "reverse_inventory" -> hosts.reversed();
-            case "sorted" -> sorted;
-            case "reverse_sorted" -> sorted.reversed();
+            case "inventory" -> UnaryOperator.identity();
+            case "reverse_inventory" -> List::reversed;
+            case "sorted" -> hosts -> hosts.stream().sorted(byName).toList();
+            case "reverse_sorted" ->
+                hosts -> hosts.stream().sorted(byName.reversed()).toList();
             default ->
                 throw Refusal.unsupported("this `order`", order.orElseThrow().span());
         };

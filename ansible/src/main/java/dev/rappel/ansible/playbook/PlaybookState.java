@@ -3,6 +3,7 @@ package dev.rappel.ansible.playbook;
 import dev.rappel.ansible.bridge.AnsibleBridge;
 import dev.rappel.ansible.jinja.LocalFiles;
 import dev.rappel.ansible.vars.PlaybookVariables;
+import dev.rappel.ansible.vars.RuntimeGroups;
 import dev.rappel.engine.inventory.ConnectionVariables;
 import dev.rappel.engine.inventory.InventoryVariable;
 import dev.rappel.engine.playbook.model.EnabledGuards;
@@ -37,6 +38,7 @@ final class PlaybookState {
     PlaybookState(
             PlaybookContext context,
             Map<String, Integer> keys,
+            RuntimeGroups groups,
             Consumer<String> knownTags,
             DiagnosticCollector problems) {
         this.keys = keys;
@@ -44,12 +46,17 @@ final class PlaybookState {
         this.knownTags = knownTags;
         this.problems = problems;
         this.variables = new PlaybookVariables(
-                context.extra(), new LocalFiles(Vault.current()), new AnsibleBridge(context.ansible()));
+                context.extra(), new LocalFiles(Vault.current()), new AnsibleBridge(context.ansible()), groups);
         this.files = new YamlFiles(variables::addSource);
     }
 
     PlaybookContext context() {
         return context;
+    }
+
+    /** Whether the plays are Ansible's, and not only their roles. */
+    boolean isAnsible() {
+        return context.ansible().enabled();
     }
 
     DiagnosticCollector problems() {

@@ -201,6 +201,7 @@ final class TaskExpander {
             case "include_tasks" -> taskIncludes.includeTasks(task);
             case "include_role" -> roles.includeRole(task);
             case "include_vars" -> variableIncludes.includeVars(task);
+            case "add_host", "group_by" -> new GroupTasks(this, task).expand();
             case "meta" -> meta.expand(task);
             case "include" ->
                 throw Refusal.unsupported(

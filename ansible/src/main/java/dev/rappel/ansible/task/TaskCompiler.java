@@ -147,7 +147,11 @@ public record TaskCompiler(Modules modules, boolean becomeByDefault, Constants c
      *
      * @param key its run-time name, which is not a valid variable name
      */
-    public record Assignment(String key, Evaluable value, TemplatedValue title) {}
+    public record Assignment(String key, Evaluable value, TemplatedValue title, ResultFormat format) {
+        public Assignment(String key, Evaluable value, TemplatedValue title) {
+            this(key, value, title, ResultFormat.NATIVE);
+        }
+    }
 
     /** Returns a task that only stores a value. */
     public Task assignment(Assignment assignment, List<JinjaExpression> when, boolean runOnce, TaskContext context) {
@@ -179,7 +183,7 @@ public record TaskCompiler(Modules modules, boolean becomeByDefault, Constants c
                 new BecomeSettings(Optional.of(false), Optional.empty()),
                 new AnsibleTaskScope(context.variables(), parts, span),
                 new ResultRules(
-                        ResultFormat.NATIVE,
+                        assignment.format(),
                         List.of(),
                         List.of(),
                         List.of(),

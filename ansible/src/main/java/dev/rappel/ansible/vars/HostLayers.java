@@ -18,7 +18,8 @@ final class HostLayers {
     static final Layer INVENTORY = new Layer() {
         @Override
         public Optional<Binding> find(String name, HostScope scope) {
-            return scope.inventoryVariables().find(name).map(found -> scope.evaluate(found.variable()));
+            return (name.equals(RuntimeGroups.GROUP_NAMES) ? changedGroupNames(scope) : Optional.<Binding>empty())
+                    .or(() -> scope.inventoryVariables().find(name).map(found -> scope.evaluate(found.variable())));
         }
 
         @Override
@@ -62,8 +63,16 @@ final class HostLayers {
     private static Binding groups(HostScope scope) {
         return scope.play()
                 .inventory()
-                .<Binding>map(inventory -> new Binding.Known(inventory.groupsValue()))
+                .map(inventory -> scope.play().playbook().groups().groups(inventory, scope.learnedValues()))
                 .orElseGet(() -> new Binding.Undefined("groups"));
+    }
+
+    private static Optional<Binding> changedGroupNames(HostScope scope) {
+        RuntimeGroups groups = scope.play().playbook().groups();
+        return scope.host()
+                .flatMap(host -> scope.play()
+                        .inventory()
+                        .flatMap(inventory -> groups.groupNames(host, inventory, scope.learnedValues())));
     }
 
     private static Binding hostvars(HostScope scope) {

@@ -159,6 +159,11 @@ public final class HostScope implements NameBindings {
         };
     }
 
+    /** Returns the values that tasks have set, for {@link NameBindings#ofHost}. */
+    public NameBindings learnedValues() {
+        return shared.learned;
+    }
+
     /** Looks up a variable in the scope of a native play. */
     public Bound evaluateNatively(TaskScope scope, Host on, String name) {
         return scope.bindings(on, learned, shared.mask).find(name);

@@ -24,17 +24,25 @@ public final class PlaybookVariables {
     private final LocalFiles files;
     private final AnsibleBridge bridge;
     private final InstalledPlugins plugins;
+    private final RuntimeGroups groups;
     private final Map<InventoryVariable, Evaluable> compiled = Collections.synchronizedMap(new IdentityHashMap<>());
     private final List<Layer> included = new ArrayList<>();
     private final Set<String> assigned = new LinkedHashSet<>();
     private final Set<String> sources = ConcurrentHashMap.newKeySet();
 
     /** @param extra the {@code -e} variables */
-    public PlaybookVariables(List<InventoryVariable> extra, LocalFiles files, AnsibleBridge bridge) {
+    public PlaybookVariables(
+            List<InventoryVariable> extra, LocalFiles files, AnsibleBridge bridge, RuntimeGroups groups) {
+        this.groups = groups;
+        assigned.addAll(groups.keys());
         this.bridge = bridge;
         this.plugins = new InstalledPlugins(bridge, this::addSource);
         this.extra = Layer.of(extra);
         this.files = files;
+    }
+
+    public RuntimeGroups groups() {
+        return groups;
     }
 
     Layer extra() {

@@ -237,7 +237,8 @@ final class FakeCluster implements Hosts, ServiceGuard, TimeSource {
 
         @Override
         public GuardVerdict canSpare(HostAccess host, Situation situation) {
-            if (!situation.stopped().isEmpty()) {
+            if (!situation.stopped().isEmpty()
+                    || stopped.stream().anyMatch(unit -> unit.endsWith(" db") && !unit.equals(host.name() + " db"))) {
                 return new GuardVerdict.Denied(
                         GuardVerdict.Reason.PEERS_UNHEALTHY, "no quorum would remain", "", ModuleCall.nothing());
             }

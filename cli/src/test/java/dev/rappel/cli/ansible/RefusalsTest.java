@@ -51,6 +51,14 @@ final class RefusalsTest {
         {set_fact: {"{{ 'ansible_host' }}": other}}                   # setting `ansible_host`
         {set_fact: {"a{{ later.rc }}": 1}}                            # known only after
         {set_fact: {"{{ item }}": 1}, loop: [a]}                      # a templated variable name in a loop
+        {add_host: {name: new, groups: a}}                            # adding the new host `new`
+        {add_host: {name: new, groups: a}, when: later.rc == 0}       # adding the new host `new`
+        {add_host: {name: h1, groups: a, port: 1}}                    # the argument `port` of `add_host`
+        {add_host: {groups: a}}                                       # needs `name`
+        {group_by: {key: a, parents: b}}                              # the argument `parents`
+        {group_by: {key: a}, register: r}                             # `register` on `group_by`
+        {group_by: {key: h2}}                                         # belongs to a host
+        {group_by: {key: [a]}}                                        # a group's name must be
         {meta: reset_connection}                                      # `meta: reset_connection`
         {include: other.yml}                                          # `include`
         {include_tasks: missing.yml}                                  # does not exist

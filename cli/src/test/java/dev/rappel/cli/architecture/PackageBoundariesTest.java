@@ -18,7 +18,7 @@ final class PackageBoundariesTest {
     @ArchTest
     static final ArchRule playbook = boundary(
             "engine.playbook",
-            "AnsibleCoreUse AnsibleFrontEnd AnsibleSettings BlockSection BuiltInNames Notification ResultFormat ResultRules TaskScope"
+            "AnsibleCoreUse AnsibleFrontEnd AnsibleSettings BlockSection BuiltInNames HostSelection Notification ResultFormat ResultRules TaskScope"
                     + " TaskSequence BecomeSettings ConditionalInclude DocumentKind EnabledGuards ExtraVariables Play PlayNames Playbook PlaybookContext"
                     + " PlaybookErrorCode PlaybookReader PlaybookSchema RetrySettings Strategy TagSelection Task"
                     + " TemplatedValue TemplatedValueEvaluator UnknownDelegateDiagnostic");

@@ -148,6 +148,13 @@ public final class LedgerFold {
         return running.computeIfAbsent(place, _ -> new Running());
     }
 
+    /** A resumed run may compute other groups than those that it uses. */
+    private void putUnlessPinned(TaskOutcome outcome) {
+        if (!isPinned(outcome)) {
+            put(outcome);
+        }
+    }
+
     private void put(TaskOutcome outcome) {
         outcomes.put(Key.of(outcome.place(), outcome.invocation()), outcome);
     }
@@ -272,7 +279,7 @@ public final class LedgerFold {
     private void fail(Event.TaskFailed failed) {
         Optional<Running> task = Optional.ofNullable(running.get(failed.place()));
         if (task.flatMap(found -> found.invocation).isPresent()) {
-            put(outcome(
+            putUnlessPinned(outcome(
                     failed.place(),
                     task.get(),
                     Optional.of(new TaskOutcome.Failed(failed.failure(), failed.rescuable()))));
@@ -320,7 +327,7 @@ public final class LedgerFold {
             entries.replace(tolerated ? entry.with(Mark.TOLERATED) : entry);
         }
         task.invocation.ifPresent(call -> {
-            put(outcome(ended.place(), task, Optional.empty()));
+            putUnlessPinned(outcome(ended.place(), task, Optional.empty()));
             if (task.entry.isEmpty() && !call.has(Trait.READ_ONLY)) {
                 satisfied.computeIfAbsent(place.host(), _ -> new ArrayList<>()).add(call);
             }
@@ -444,9 +451,13 @@ public final class LedgerFold {
         for (Entry entry : entries.all()) {
             settlement.settle(entry).ifPresentOrElse(entries::replace, () -> entries.remove(entry.id()));
         }
-        outcomes.values().removeIf(outcome -> !settlement.stillHolds(outcome));
+        outcomes.values().removeIf(outcome -> !settlement.stillHolds(outcome) && !isPinned(outcome));
         batches.replaceAll(batch -> new Ledger.Batch(batch.play(), batch.hosts(), false, batch.ended()));
         failures.clear();
+    }
+
+    private boolean isPinned(TaskOutcome outcome) {
+        return outcome.invocation().has(Trait.SELECTS_HOSTS) && outcome.isPinnedBy(entries.all());
     }
 
     /** Returns the ledger as it is now. */
@@ -454,6 +465,7 @@ public final class LedgerFold {
         List<TaskOutcome> needed = outcomes.values().stream()
                 .filter(outcome -> outcome.failed().isPresent()
                         || !failures.isEmpty()
+                        || isPinned(outcome)
                         || entries.hasAny(outcome.place().host()))
                 .toList();
         return new Ledger(

@@ -30,6 +30,13 @@ record GroupAndHostVarsReader(Path baseDirectory) {
             add(layers, groups.get(name));
         }
 
+        boolean hasGroupEntry(String name) {
+            Path varsPath = directory.resolve("group_vars");
+            List<String> entries =
+                    Files.isDirectory(varsPath) ? DirectoryListing.of(varsPath, new DiagnosticCollector()) : List.of();
+            return EXTENSIONS.stream().anyMatch(extension -> entries.contains(name + extension));
+        }
+
         void addHost(List<VariableLayers.Layer> layers, String name) {
             add(layers, hosts.get(name));
         }

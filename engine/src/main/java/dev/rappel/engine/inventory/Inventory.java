@@ -266,6 +266,14 @@ public final class Inventory {
         return VariableLayers.of(layers);
     }
 
+    /** Whether a group has variables. For one that the inventory lacks, whether it has an entry in {@code group_vars}. */
+    public boolean hasGroupVariables(String name) {
+        return group(name)
+                .map(group -> !vars(group).all().isEmpty())
+                .orElseGet(() -> Stream.concat(inventoryVars.stream(), playbookVars.stream())
+                        .anyMatch(files -> files.hasGroupEntry(name)));
+    }
+
     /** Returns the variables defined directly on a group. */
     public VariableLayers vars(HostGroup group) {
         List<VariableLayers.Layer> layers = new ArrayList<>();

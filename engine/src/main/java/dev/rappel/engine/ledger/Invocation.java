@@ -24,7 +24,9 @@ public record Invocation(
         /** Later tasks can read its result. */
         REGISTERS,
         /** Its result selects the phase of a procedure. */
-        CHOOSES_PHASE
+        CHOOSES_PHASE,
+        /** The variables that it sets decide the hosts of later plays. */
+        SELECTS_HOSTS
     }
 
     public Invocation {

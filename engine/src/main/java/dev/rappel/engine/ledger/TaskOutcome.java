@@ -2,6 +2,7 @@ package dev.rappel.engine.ledger;
 
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
+import java.util.Collection;
 import java.util.Optional;
 
 /**
@@ -16,6 +17,12 @@ public record TaskOutcome(
 
     /** @param rescuable whether a {@code rescue} may handle the failure */
     public record Failed(Failure failure, boolean rescuable) {}
+
+    /** Whether it has selected the hosts of later plays and one of those has made a change, so that it must stand. */
+    public boolean isPinnedBy(Collection<Entry> entries) {
+        return invocation.has(Invocation.Trait.SELECTS_HOSTS)
+                && entries.stream().anyMatch(entry -> entry.place().play() > place.play());
+    }
 
     TaskOutcome at(Place other) {
         return new TaskOutcome(other, invocation, result, facts, failed);

@@ -18,6 +18,7 @@ import dev.rappel.engine.plan.TaskPlan;
 import dev.rappel.engine.plan.check.DelegatedHosts;
 import dev.rappel.engine.plan.resolve.CallResolver;
 import dev.rappel.engine.plan.resolve.LearnedValues;
+import dev.rappel.engine.plan.resolve.SelectedHosts;
 import dev.rappel.engine.plan.resolve.WriteScope;
 import dev.rappel.engine.platform.Threads;
 import dev.rappel.engine.playbook.model.Play;
@@ -284,6 +285,19 @@ public final class PlanRunner {
                 String.join("\n", help.stream().filter(line -> !line.isEmpty()).toList()));
     }
 
+    /** Refuses a play that earlier tasks have given a host for which nothing was approved. */
+    private static void requirePlanned(Play play, PlayPlan plan) throws Failure {
+        List<String> unplanned = new ArrayList<>(play.hosts());
+        unplanned.removeAll(Set.copyOf(plan.hosts()));
+        if (play.selection().isPresent() && !unplanned.isEmpty()) {
+            throw Failure.of(
+                            Failure.Kind.REFUSED,
+                            "the play `" + play.title() + "` was not planned for " + String.join(", ", unplanned))
+                    .why("its groups have other members than when the plan was made")
+                    .help("make a new plan");
+        }
+    }
+
     private Optional<Failure> runPlays(Plan plan, List<Playbook> playbooks, List<Play> plays, List<Play> startedPlays) {
         try {
             check(plan, plays);
@@ -301,10 +315,13 @@ public final class PlanRunner {
                 return failures.isEmpty() ? Optional.empty() : Optional.of(failure(failures));
             }
             RollbackTracker rollback = new RollbackTracker(log, inputs);
+            SelectedHosts selected = new SelectedHosts(inputs.calls(), inputs.values());
             for (int i = 0; i < plays.size(); i++) {
                 control.stop().check();
-                rollback.enter(plays.get(i));
-                startedPlays.add(plays.get(i));
+                Play play = selected.narrow(plays.get(i));
+                requirePlanned(play, plan.plays().get(i));
+                rollback.enter(play);
+                startedPlays.add(play);
                 List<HostFailure> failures = new PlayRun(
                                 log,
                                 control,
@@ -319,6 +336,7 @@ public final class PlanRunner {
                 if (!failures.isEmpty()) {
                     return Optional.of(failure(failures));
                 }
+                selected.restoreGroups(plays.get(i), i);
             }
             List<HostFailure> ended = startedServices.findCrashed(hosts(plan));
             return ended.isEmpty() ? Optional.empty() : Optional.of(failure(ended));

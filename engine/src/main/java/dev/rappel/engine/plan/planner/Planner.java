@@ -36,6 +36,7 @@ import dev.rappel.engine.plan.resolve.FollowUps;
 import dev.rappel.engine.plan.resolve.LearnedValues;
 import dev.rappel.engine.plan.resolve.PrecedingAct;
 import dev.rappel.engine.plan.resolve.ResultJudge;
+import dev.rappel.engine.plan.resolve.SelectedHosts;
 import dev.rappel.engine.plan.resolve.TaskEvaluation;
 import dev.rappel.engine.playbook.model.Play;
 import dev.rappel.engine.playbook.model.Playbook;
@@ -142,13 +143,16 @@ public final class Planner {
      */
     public List<PlayPlan> plan(List<Playbook> playbooks) throws Failure, InterruptedException {
         List<PlayPlan> plans = new ArrayList<>();
+        SelectedHosts selected = new SelectedHosts(calls, values);
         for (Playbook playbook : playbooks) {
-            for (Play play : playbook.plays()) {
+            for (Play written : playbook.plays()) {
+                Play play = selected.narrow(written);
                 traits.clear();
                 PlayPlan plan = PointOfNoReturn.mark(play, plan(play, plans.size()));
                 if (changes || unpredictable) {
                     machines.identifyAll(plan.hosts());
                 }
+                selected.restoreGroups(written, plans.size());
                 plans.add(allowances.plan(plan, traits));
             }
         }

@@ -172,6 +172,10 @@ public final class CallResolver {
         return ledger.isResumed() ? ledger : ledger.with(Outlines.of(plays, secrets.key()));
     }
 
+    Ledger resumedLedger() {
+        return resumed.ledger();
+    }
+
     /** Whether the run reverts changes instead of running the playbooks. */
     public boolean isReverting() {
         return resumed.ledger().isReverting();

@@ -16,6 +16,7 @@ import java.util.Set;
  * @param pattern the host pattern as written
  * @param hosts the hosts selected by the pattern and {@code --limit}, in pattern order; empty
  *     without an inventory
+ * @param selection present if earlier plays decide which of the hosts take part
  * @param names the variables available to templates and expressions
  * @param become the default for its tasks
  * @param strategy host order and batch size
@@ -34,6 +35,7 @@ public record Play(
         Optional<String> name,
         String pattern,
         List<String> hosts,
+        Optional<HostSelection> selection,
         PlayNames names,
         BecomeSettings become,
         Strategy strategy,
@@ -57,10 +59,16 @@ public record Play(
 
     /** Returns a copy without the given hosts. */
     public Play without(Collection<String> some) {
+        return only(hosts.stream().filter(h -> !some.contains(h)).toList());
+    }
+
+    /** Returns a copy with those of its hosts that are listed, in the order of the list. */
+    public Play only(List<String> some) {
         return new Play(
                 name,
                 pattern,
-                hosts.stream().filter(h -> !some.contains(h)).toList(),
+                some.stream().filter(Set.copyOf(hosts)::contains).toList(),
+                selection,
                 names,
                 become,
                 strategy,
@@ -81,6 +89,7 @@ public record Play(
                 name,
                 pattern,
                 hosts,
+                selection,
                 names,
                 become,
                 strategy,
@@ -101,6 +110,7 @@ public record Play(
                 name,
                 pattern,
                 hosts,
+                selection,
                 names,
                 become,
                 strategy,

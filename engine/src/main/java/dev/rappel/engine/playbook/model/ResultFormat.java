@@ -39,6 +39,11 @@ public interface ResultFormat {
         return false;
     }
 
+    /** Whether the variables that the task sets decide the hosts of later plays. */
+    default boolean selectsHosts() {
+        return false;
+    }
+
     /** Returns the facts that a result publishes, by variable name. */
     default Map<String, Value> facts(Value.MapValue result) {
         return Map.of();

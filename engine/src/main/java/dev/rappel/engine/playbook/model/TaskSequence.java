@@ -36,7 +36,16 @@ public final class TaskSequence {
     }
 
     /** @param listeners the {@link Notification#variable}s of the handlers, by topic */
-    public record Built(List<Task> tasks, Map<String, List<String>> listeners) {}
+    public record Built(List<Task> tasks, Map<String, List<String>> listeners) {
+        /** Returns a copy in which every task has this condition. */
+        public Built within(ConditionalInclude condition) {
+            return new Built(
+                    tasks.stream()
+                            .map(task -> task.within(List.of(condition), List.of(), condition.id()))
+                            .toList(),
+                    listeners);
+        }
+    }
 
     private sealed interface Step {}
 

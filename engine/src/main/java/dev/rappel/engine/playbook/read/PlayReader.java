@@ -206,6 +206,7 @@ final class PlayReader {
                         node.entry("name").flatMap(e -> words.title(e.value())),
                         pattern,
                         hosts.stream().map(Host::name).toList(),
+                        Optional.empty(),
                         names,
                         become,
                         strategy.guardedBy(guard),

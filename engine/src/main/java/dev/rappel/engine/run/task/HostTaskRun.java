@@ -286,6 +286,9 @@ public final class HostTaskRun {
         if (task.register().isPresent()) {
             traits.add(Invocation.Trait.REGISTERS);
         }
+        if (task.results().format().selectsHosts()) {
+            traits.add(Invocation.Trait.SELECTS_HOSTS);
+        }
         if (ready.module().choosesPhase()) {
             traits.add(Invocation.Trait.CHOOSES_PHASE);
         }
