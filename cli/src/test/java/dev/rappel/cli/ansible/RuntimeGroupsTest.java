@@ -35,7 +35,9 @@ final class RuntimeGroupsTest {
 
     @BeforeEach
     void writeInventory() throws IOException {
-        write("hosts.ini", "[db]\na\nb\nc\n[spare]\n[pool:children]\nspare\n[all:vars]\nansible_connection=local\n");
+        write(
+                "hosts.ini",
+                "[db]\na\nb\nc\n[spare]\n[pool:children]\nspare\n[all:vars]\nansible_connection=local\nrappel_command_turns=false\n");
         write("leader", "b");
     }
 
@@ -47,7 +49,7 @@ final class RuntimeGroupsTest {
                 + play("db:!secondary", log("{{ inventory_hostname }} in {{ group_names | join('+') }}"))
                 + play("primary:&secondary", once("nobody"));
 
-        assertThat(rappel("plan", playbook).text()).contains("if selected");
+        assertThat(rappel("plan", playbook, "--no-save").text()).contains("if selected");
         rappel("run", playbook, "-y").expect(0);
 
         assertLog("b of bac", "replica a of b", "replica c of b", "b in db+primary");
@@ -103,7 +105,9 @@ final class RuntimeGroupsTest {
         String playbook =
                 play("db", ASK_IN_PLAN, BY_ROLE) + play("role_primary", copy) + play("role_other", once("nobody"));
 
-        assertThat(rappel("plan", playbook).text()).contains("of-b").doesNotContain("of-a", "of-c", "if selected");
+        assertThat(rappel("plan", playbook, "--no-save").text())
+                .contains("of-b")
+                .doesNotContain("of-a", "of-c", "if selected");
         rappel("run", playbook, "-y").expect(0);
 
         assertThat(directory.resolve("of-b")).exists();
