@@ -13,7 +13,8 @@ import java.util.SequencedMap;
 import java.util.Set;
 
 /** Gives registered results the fields that they have in Ansible, and stores facts. */
-record AnsibleResultFormat(String module, Optional<Loop> loop, boolean hasFailedWhen) implements ResultFormat {
+record AnsibleResultFormat(String module, Optional<Loop> loop, boolean hasFailedWhen, boolean isPolled)
+        implements ResultFormat {
     private static final Value TRUE = new Value.Bool(true);
     private static final Value FALSE = new Value.Bool(false);
 
@@ -25,6 +26,10 @@ record AnsibleResultFormat(String module, Optional<Loop> loop, boolean hasFailed
         } else {
             fields.remove("skipped");
             fields.putIfAbsent("failed", FALSE);
+            if (isPolled) {
+                fields.put("started", TRUE);
+                fields.put("finished", TRUE);
+            }
             if (hasFailedWhen) {
                 fields.put("failed_when_result", fields.get("failed"));
             }

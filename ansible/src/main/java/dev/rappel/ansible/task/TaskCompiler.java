@@ -7,6 +7,7 @@ import dev.rappel.ansible.vars.Templates;
 import dev.rappel.ansible.vars.VariableStack;
 import dev.rappel.engine.expr.Expression;
 import dev.rappel.engine.module.AnsibleModule;
+import dev.rappel.engine.module.ModuleSpec;
 import dev.rappel.engine.playbook.model.BecomeSettings;
 import dev.rappel.engine.playbook.model.ResultFormat;
 import dev.rappel.engine.playbook.model.ResultRules;
@@ -58,9 +59,12 @@ public record TaskCompiler(Modules modules, boolean becomeByDefault, Constants c
             YamlNode.Mapping node, Action action, Optional<Loop> loop, TaskContext context, List<String> collections)
             throws Refusal {
         Keywords keywords = context.keywords();
-        rejectAsync(node);
-        ModuleArguments.Compiled arguments =
-                arguments(new FactNames(constants, context, loop.isPresent()).resolve(action), context, collections);
+        Optional<Async> async = Async.of(node, context, constants);
+        ModuleArguments.Compiled arguments = arguments(
+                new FactNames(constants, context, loop.isPresent()).resolve(action),
+                async.map(one -> one.limit(context)).orElse(context),
+                collections);
+        ModuleSpec<?> module = async.isPresent() ? async.get().apply(arguments.spec(), modules) : arguments.spec();
         Optional<JinjaExpression> delegate = Connection.delegate(action, keywords);
         JinjaExpression user = Connection.user(keywords, delegate, becomeByDefault, action.span());
         List<JinjaExpression> when = Conditions.of(keywords.all("when"));
@@ -75,7 +79,7 @@ public record TaskCompiler(Modules modules, boolean becomeByDefault, Constants c
         Optional<YamlNode> register = Nodes.get(node, "register");
         return new Task(
                 Optional.of(title(node, action)),
-                CheckMode.apply(arguments.spec(), keywords, modules),
+                CheckMode.apply(module, keywords, modules),
                 arguments.arguments(),
                 context.includes(),
                 context.sections(),
@@ -94,7 +98,11 @@ public record TaskCompiler(Modules modules, boolean becomeByDefault, Constants c
                         parts,
                         action.span()),
                 new ResultRules(
-                        new AnsibleResultFormat(arguments.spec().name(), loop, !failedWhen.isEmpty()),
+                        new AnsibleResultFormat(
+                                arguments.spec().name(),
+                                loop,
+                                !failedWhen.isEmpty(),
+                                async.filter(Async::polls).isPresent()),
                         List.copyOf(changedWhen),
                         List.copyOf(failedWhen),
                         flag(keywords, "ignore_errors"),
@@ -121,15 +129,6 @@ public record TaskCompiler(Modules modules, boolean becomeByDefault, Constants c
         return own.unimplemented().isEmpty()
                 ? own
                 : new FallbackTask(modules, action, context, collections).ofUnknownArgument(found.get(), own);
-    }
-
-    private static void rejectAsync(YamlNode.Mapping node) throws Refusal {
-        Optional<YamlNode> async = Nodes.get(node, "async").filter(value -> !Nodes.is(value, false));
-        if (async.isPresent()) {
-            throw Refusal.unsupported(
-                            "`async`", node.entry("async").orElseThrow().key().span())
-                    .help("a plan cannot show a background task: remove `async` and `poll`, and set `timeout`");
-        }
     }
 
     /** Returns a task that fails with this error on the hosts that reach it. */

@@ -3,6 +3,7 @@ package dev.rappel.ansible.task;
 import dev.rappel.ansible.vars.VariableStack;
 import dev.rappel.engine.playbook.model.BlockSection;
 import dev.rappel.engine.playbook.model.ConditionalInclude;
+import dev.rappel.engine.text.SourceSpan;
 import dev.rappel.engine.value.YamlNode;
 import java.util.List;
 import java.util.stream.Stream;
@@ -33,6 +34,12 @@ public record TaskContext(
     /** Adds keywords without their {@code vars}, for which the caller chooses the precedence. */
     public TaskContext withKeywords(YamlNode.Mapping inner) {
         return new TaskContext(variables, keywords.with(inner), includes, sections);
+    }
+
+    /** Overrides one keyword. */
+    public TaskContext withKeyword(String keyword, String value, SourceSpan span) {
+        return withKeywords(new YamlNode.Mapping(
+                List.of(new YamlNode.Entry(Nodes.string(keyword, span), Nodes.string(value, span))), span));
     }
 
     public TaskContext within(List<ConditionalInclude> inner) {

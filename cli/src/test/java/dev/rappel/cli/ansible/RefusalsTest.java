@@ -34,7 +34,13 @@ final class RefusalsTest {
         {block: [{fail: {}}, {debug: {colour: red}}], rescue: [{debug: {}}]} # the argument `colour`
         {block: [{debug: {}, whne: x}], rescue: [{debug: {}}]}        # `whne` is not a task keyword
         {block: [{debug: {}}], rescue: [{debug: {msg: "{{ ansible_failed_task | frobnicate }}"}}]} # frobnicate
-        {command: "true", async: 5}                                   # `async` is not supported
+        {raw: "true", async: 5}                                       # `async` for this module
+        {debug: {}, async: 5}                                         # `async` for this module
+        {ping: {}, async: 5, poll: 0}                                 # `poll: 0` for this module
+        {command: "true", async: 5, timeout: 9}                       # `async` together with `timeout`
+        {command: "true", async: -1}                                  # a number of seconds
+        {command: "true", async: "{{ later.rc }}"}                    # known only after
+        {async_status: {jid: ../x}}                                   # not the ID of a job
         {command: "true", check_mode: true}                           # `check_mode`
         {file: {path: /x}, check_mode: "{{ later.rc == 0 }}"}         # `check_mode` other than
         {command: "true", become_method: su}                          # `become_method`
@@ -42,7 +48,7 @@ final class RefusalsTest {
         {command: "true", loop: [1], loop_control: {pause: 1}}        # `loop_control.pause`
         {command: "true", loop: [1], loop_control: {break_when: x}}   # `loop_control.break_when`
         {command: "true", with_random_choice: [1]}                    # `with_random_choice`
-        {command: "true", run_once: "{{ later.rc == 0 }}"}            # known only after
+        {include_vars: a.yml, run_once: "{{ later.rc == 0 }}"}        # known only after
         {command: "true", args: "{{ {} }}"}                           # a template for all of `args`
         {command: "true", whne: x}                                    # `whne` is not a task keyword
         {command: "true", notify: nobody}                             # no handler is named `nobody`

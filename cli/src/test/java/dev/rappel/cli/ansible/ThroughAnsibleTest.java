@@ -103,6 +103,7 @@ final class ThroughAnsibleTest {
         REHEARSAL | ansible.posix.synchronize: {src: a, dest: b} | its own SSH connection
         REHEARSAL | db_tune: {}, module_defaults: {group/db: {}} | an action group
         REHEARSAL | db_tune: {}, check_mode: true                | `check_mode`
+        REHEARSAL | db_tune: {}, async: 5                        | `async` for a task that runs through Ansible
         """)
     void a_task_is_refused(AnsibleCoreUse.Mode mode, String task, String message) throws Exception {
         cluster.ansibleCore = mode;

@@ -8,6 +8,7 @@ import dev.rappel.modules.account.AnsibleUserModule;
 import dev.rappel.modules.account.AuthorizedKeyModule;
 import dev.rappel.modules.command.AnsibleCommand;
 import dev.rappel.modules.command.AnsibleCommandModule;
+import dev.rappel.modules.command.AsyncStatusModule;
 import dev.rappel.modules.control.AnsibleAssertModule;
 import dev.rappel.modules.control.AnsibleDebugModule;
 import dev.rappel.modules.control.AnsibleFailModule;
@@ -110,6 +111,7 @@ public final class GenericAnsibleModules implements AnsibleModuleSource {
                 // Commands, services and control flow
                 command(AnsibleCommandModule.COMMAND),
                 command(AnsibleCommandModule.SHELL),
+                AnsibleModule.of(AsyncStatusModule.SPEC, AsyncStatusModule::new),
                 command(AnsibleCommandModule.RAW),
                 command(AnsibleCommandModule.SCRIPT).withSource(AnsibleModule.Source.FILE),
                 AnsibleModule.of(

@@ -66,6 +66,9 @@ final class ValueTests {
                 .forEach(name -> tests.put(name, (value, _) -> !hasFlag(value, "failed")));
         Stream.of("skipped", "skip").forEach(name -> tests.put(name, (value, _) -> hasFlag(value, "skipped")));
         Stream.of("changed", "change").forEach(name -> tests.put(name, (value, _) -> isChanged(value)));
+        Stream.of("started", "finished")
+                .forEach(name ->
+                        tests.put(name, (value, _) -> Py.entry(value, name).isEmpty() || hasFlag(value, name)));
         tests.put("unreachable", (value, _) -> hasFlag(value, "unreachable"));
         tests.put("reachable", (value, _) -> !hasFlag(value, "unreachable"));
     }

@@ -214,7 +214,7 @@ public record MemberFinder(
                             Failure.Kind.REFUSED,
                             "the command interrupts " + members.getFirst().service() + " in the background")
                     .why("the next member could go down before this one is back")
-                    .help("let the command wait: remove `&`, `--no-block`, `at` or `systemd-run`");
+                    .help("let the command wait: remove `poll: 0`, `&`, `--no-block`, `at` or `systemd-run`");
         }
     }
 

@@ -4,6 +4,8 @@ import dev.rappel.engine.command.DisruptingCommand;
 import dev.rappel.engine.command.UserCommand;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Change;
+import dev.rappel.engine.module.Detachable;
+import dev.rappel.engine.module.Disruption;
 import dev.rappel.engine.module.Effect;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.ModuleCall;
@@ -19,6 +21,7 @@ import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
 import dev.rappel.modules.ScriptFactory;
 import dev.rappel.modules.command.CommandState.Ran;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -30,7 +33,7 @@ import java.util.stream.Stream;
  * the task's conditions may accept. What the command line stops or restarts is guarded without being declared.
  */
 public final class AnsibleCommandModule<A extends Record & AnsibleCommand>
-        implements Remover<A, AnsibleCommandState>, UserCommand.Source<A, AnsibleCommandState> {
+        implements Detachable, Remover<A, AnsibleCommandState>, UserCommand.Source<A, AnsibleCommandState> {
     public static final ModuleSpec<AnsibleCommandArguments> COMMAND = ModuleSpec.of(
             "ansible.builtin.command", AnsibleCommandArguments.class, "Runs a command without a shell.", """
             - command: appctl init
@@ -53,8 +56,21 @@ public final class AnsibleCommandModule<A extends Record & AnsibleCommand>
 
     private final ModuleSpec<A> spec;
 
+    /** Present if the module only starts the command. */
+    private final Optional<BackgroundJob> job;
+
     public AnsibleCommandModule(ModuleSpec<A> spec) {
+        this(spec, Optional.empty());
+    }
+
+    private AnsibleCommandModule(ModuleSpec<A> spec, Optional<BackgroundJob> job) {
         this.spec = spec;
+        this.job = job;
+    }
+
+    @Override
+    public AnsibleCommandModule<A> detached(Duration limit) {
+        return new AnsibleCommandModule<>(spec, Optional.of(new BackgroundJob(limit)));
     }
 
     @Override
@@ -103,8 +119,9 @@ public final class AnsibleCommandModule<A extends Record & AnsibleCommand>
     }
 
     /** A command that starts or interrupts something never runs during planning, whatever the task says. */
-    private static boolean isReadOnly(AnsibleCommand args, CommandDisruptions disruptions) {
+    private boolean isReadOnly(AnsibleCommand args, CommandDisruptions disruptions) {
         return args.safety().readOnly()
+                && job.isEmpty()
                 && disruptions.found().isEmpty()
                 && CommandDisruptions.interrupted(disruptions.declared()).isEmpty();
     }
@@ -207,6 +224,9 @@ public final class AnsibleCommandModule<A extends Record & AnsibleCommand>
         if (disruptions.declared().isEmpty() && !args.safety().readOnly()) {
             effects.add(new UndeclaredDisruption());
         }
+        if (job.isPresent() && !disruptions.targets().isEmpty()) {
+            effects.add(new Disruption.Detached());
+        }
         Act.Kind kind = disruptions.targets().isEmpty() ? Act.Kind.CHANGE : Act.Kind.INTERRUPT;
         String subject = secret ? "a command" : subject(state, args);
         if (!context.creates().isEmpty() && !call.secret().contains("creates")) {
@@ -220,11 +240,12 @@ public final class AnsibleCommandModule<A extends Record & AnsibleCommand>
         String shown = secret
                 ? "a command containing a secret, visible in the host's process list while it runs"
                 : args.text().strip().replace("\n", "⏎");
+        Script script = AnsibleCommandScript.run(call, state.script());
         return Act.quiet(
                         kind,
                         subject,
-                        "runs " + shown + disruptions.describe(),
-                        new Step.Run(AnsibleCommandScript.run(call, state.script())))
+                        (job.isPresent() ? "starts in the background: " : "runs ") + shown + disruptions.describe(),
+                        new Step.Run(job.map(one -> one.start(script)).orElse(script)))
                 .withAddedEffects(effects);
     }
 
@@ -267,6 +288,6 @@ public final class AnsibleCommandModule<A extends Record & AnsibleCommand>
 
     @Override
     public Value.MapValue result(AnsibleCommandState state, ModuleCall<A> call) {
-        return AnsibleCommandResult.of(state, call);
+        return job.isPresent() ? BackgroundJob.result(state.ran()) : AnsibleCommandResult.of(state, call);
     }
 }

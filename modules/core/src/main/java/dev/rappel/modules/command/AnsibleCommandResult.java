@@ -36,17 +36,30 @@ final class AnsibleCommandResult {
     }
 
     private static ResultBuilder finished(Ran ran, ModuleCall<? extends AnsibleCommand> call) {
-        boolean strips = call.args().streams().stripEmptyEnds();
+        boolean usesPython = call.args().style().usesPython();
+        ResultBuilder result = finished(ran, call.args().streams().stripEmptyEnds(), usesPython);
+        return usesPython && hasTimes(ran) ? result.put("cmd", command(call)) : result;
+    }
+
+    /** Returns the result of a background job, whose arguments are not stored. */
+    static ResultBuilder ofJob(Ran ran) {
+        return finished(ran, true, true);
+    }
+
+    /** A resumed run has no times if the journal withheld the result as a secret. */
+    private static boolean hasTimes(Ran ran) {
+        return ran.start().matches("[0-9T:.Z-]+");
+    }
+
+    private static ResultBuilder finished(Ran ran, boolean strips, boolean usesPython) {
         ResultBuilder result = output(
                         strips ? stripped(ran.out()) : ran.out(), strips ? stripped(ran.err()) : ran.err())
                 .put("changed", true)
                 .put("rc", ran.status());
-        // A resumed run has no times if the journal withheld the result as a secret.
-        if (call.args().style().usesPython() && ran.start().matches("[0-9T:.Z-]+")) {
+        if (usesPython && hasTimes(ran)) {
             Instant start = Instant.parse(ran.start());
             Duration delta = Duration.ofMillis(Math.round(ran.seconds() * 1000));
-            result.put("cmd", command(call))
-                    .put("start", PythonTimeFormat.of(start))
+            result.put("start", PythonTimeFormat.of(start))
                     .put("end", PythonTimeFormat.of(start.plus(delta)))
                     .put("delta", PythonTimeFormat.of(delta))
                     .put("msg", "");
@@ -104,7 +117,7 @@ final class AnsibleCommandResult {
                 : AnsibleCommandScript.commandText(call, call.args().text());
     }
 
-    private static ResultBuilder output(String stdout, String stderr) {
+    static ResultBuilder output(String stdout, String stderr) {
         return new ResultBuilder()
                 .put("stdout", stdout)
                 .put("stderr", stderr)

@@ -151,11 +151,16 @@ script)
   ;;
 esac
 
-# exec never runs a shell builtin, such as echo or kill.
-if [ -n "$rappel_input" ]; then
-  printf %s "$rappel_input" 2> /dev/null | exec "$@"
-elif [ -n "${rappel_temporary-}" ]; then
-  (exec "$@")
-else
+# exec never runs a shell builtin, such as echo or kill. start-job.sh sets a time limit.
+rappel_exec() {
+  [ -z "${rappel_timeout-}" ] || set -- "$rappel_timeout" -s KILL "${rappel_limit?}" "$@"
   exec "$@"
+}
+
+if [ -n "$rappel_input" ]; then
+  printf %s "$rappel_input" 2> /dev/null | rappel_exec "$@"
+elif [ -n "${rappel_temporary-}" ]; then
+  (rappel_exec "$@")
+else
+  rappel_exec "$@"
 fi
