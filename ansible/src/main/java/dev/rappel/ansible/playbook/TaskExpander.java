@@ -210,14 +210,12 @@ final class TaskExpander {
                         .help("use `include_tasks` or `import_tasks`");
             default -> {
                 firstContact.add(task);
-                add(
-                        task.place(),
-                        context -> compiler.compile(
-                                task.node(),
-                                task.action(),
-                                task.loop(),
-                                context,
-                                task.place().collections()));
+                for (Place place : new LateRunOnce(this).places(task)) {
+                    add(
+                            place,
+                            context -> compiler.compile(
+                                    task.node(), task.action(), task.loop(), context, place.collections()));
+                }
             }
         }
     }

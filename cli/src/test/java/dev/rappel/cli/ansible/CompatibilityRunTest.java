@@ -11,6 +11,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Runs plays that rely on details of ansible-core 2.19. Most write what they have seen to the file {@code result}. */
 final class CompatibilityRunTest {
@@ -276,6 +278,37 @@ final class CompatibilityRunTest {
 
         assertResult("False True True False True 2");
         assertThat(file).hasContent("a");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"yes, one one 1", "no, one two 2"})
+    void run_once_may_depend_on_a_result(String once, String expected) throws Exception {
+        write("inventory/more.ini", "two ansible_connection=local\n[all:vars]\nrappel_command_turns=false\n");
+
+        run(tasks(
+                        "{command: echo " + once + ", register: flag}",
+                        "{shell: 'echo >>{{ playbook_dir }}/runs; echo {{ inventory_hostname }}', register: who, run_once: '{{ flag.stdout | bool }}'}",
+                        "{command: 'grep -c ^ {{ playbook_dir }}/runs', register: runs}",
+                        "{run_once: true, "
+                                + result(
+                                        "{{ hostvars.one.who.stdout }} {{ hostvars.two.who.stdout }} {{ runs.stdout }}")
+                                + "}"))
+                .expect(0);
+
+        assertResult(expected);
+    }
+
+    @Test
+    void a_run_once_that_differs_between_hosts_is_refused_unless_the_task_is_skipped() throws Exception {
+        write("inventory/more.ini", "two ansible_connection=local\n[all:vars]\nrappel_command_turns=false\n");
+        String differs = "set_fact: {once: \"{{ inventory_hostname == 'two' }}\"}";
+        String task = "{run_once: '{{ once }}', when: %s, " + result("ran") + "}";
+
+        run(tasks(differs, task.formatted(false))).expect(0);
+        assertThat(run(tasks(differs, task.formatted(true))).expect(REFUSED).text())
+                .contains("a `run_once` that differs between hosts");
+
+        assertThat(directory.resolve("result")).doesNotExist();
     }
 
     private static String result(String content) {
