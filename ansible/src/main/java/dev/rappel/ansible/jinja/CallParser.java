@@ -51,13 +51,23 @@ final class CallParser {
         if (plugin.kind() == Token.Kind.STRING
                 && (tokens.is(2, ",") || tokens.is(2, ")"))
                 && !Lookups.isSupported(plugin.text())) {
-            function = references.refuse("the lookup `" + plugin.text() + "`", plugin.span());
+            function = external(
+                    new ExternalPlugins.Reference(ExternalPlugins.Type.LOOKUP, plugin.text(), plugin.span()), function);
         }
         boolean outer = inLookup;
         inLookup = true;
         Expr call = call(function);
         inLookup = outer;
         return call;
+    }
+
+    /** Records an external lookup, and returns its function, which fails before the terms are evaluated if it is missing. */
+    private Expr external(ExternalPlugins.Reference lookup, Expr function) {
+        references.useExternal(lookup);
+        return new Expr(lookup.span(), scope -> {
+            scope.evaluation().externalCalls().require(lookup);
+            return function.select(scope);
+        });
     }
 
     Expr call(Expr function) {

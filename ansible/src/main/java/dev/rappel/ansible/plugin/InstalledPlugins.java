@@ -13,6 +13,7 @@ import dev.rappel.engine.playbook.model.TaskScope;
 import dev.rappel.engine.text.Diagnostic;
 import dev.rappel.engine.text.DidYouMean;
 import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.value.DeferredLookups;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -43,9 +44,6 @@ public final class InstalledPlugins {
 
     /** Returns why a plugin cannot be called. A rehearsal cannot tell, and accepts every name. */
     public Optional<Diagnostic> findProblem(Reference plugin) {
-        if (plugin.type() == ExternalPlugins.Type.LOOKUP) {
-            return Optional.of(plugin.unsupported());
-        }
         if (bridge.isRehearsal()) {
             return Optional.empty();
         }
@@ -84,6 +82,21 @@ public final class InstalledPlugins {
             descriptions.put(name, description);
         }
         return description;
+    }
+
+    /**
+     * Calls a lookup once for each use. It may have effects, so its result is unknown unless the run is executing a task.
+     *
+     * @param context distinguishes the uses of one template in a task
+     */
+    public Binding lookUp(
+            Call call, Optional<DeferredLookups> lookups, String context, Function<String, Binding> variables) {
+        if (bridge.isRehearsal()) {
+            return new Binding.Unknown(TaskScope.NEEDS_ANSIBLE);
+        }
+        return lookups.map(running ->
+                        new LookupCall(call, new PluginCall(workers, call, variables)).runOnce(running, context))
+                .orElseGet(() -> new Binding.Unknown(call.plugin().describe()));
     }
 
     /**

@@ -2,6 +2,7 @@ package dev.rappel.ansible.task;
 
 import dev.rappel.ansible.jinja.lookup.Lookups;
 import dev.rappel.ansible.jinja.runtime.Binding;
+import dev.rappel.ansible.jinja.runtime.ExternalPlugins;
 import dev.rappel.ansible.jinja.runtime.JinjaErrorCode;
 import dev.rappel.ansible.vars.AnsibleErrorCode;
 import dev.rappel.ansible.vars.Evaluable;
@@ -111,11 +112,10 @@ public record Loop(
                         scope.with(Map.of("ansible_task_action", new Value.Text(action)))
                                 .context(),
                         span);
-        if (!plugin.equals("loop") && !Lookups.isSupported(plugin)) {
-            return Evaluable.failing(AnsibleErrorCode.unsupported(
-                    "`" + loop.key() + "`", loop.key().span()));
-        }
-        return items.then((value, _) -> switch (value) {
+        Evaluable checked = plugin.equals("loop") || Lookups.isSupported(plugin)
+                ? items
+                : scope -> findProblem(loop.key(), plugin, scope).orElseGet(() -> items.evaluate(scope));
+        return checked.then((value, _) -> switch (value) {
             case Value.ListValue _ -> new Binding.Known(value);
             case Value.Secret secret
             when secret.reveal() instanceof Value.ListValue(var elements) ->
@@ -127,6 +127,23 @@ public record Loop(
                         "a loop needs a list, found " + UntypedDecoder.describe(value),
                         span));
         });
+    }
+
+    /** Returns an error if ansible-core cannot provide the lookup of a {@code with_*} keyword. */
+    private static Optional<Binding> findProblem(YamlNode.Scalar keyword, String plugin, HostScope scope) {
+        return scope.context()
+                .plugins()
+                .findProblem(new ExternalPlugins.Reference(ExternalPlugins.Type.LOOKUP, plugin, keyword.span()))
+                .map(problem -> {
+                    Diagnostic error = AnsibleErrorCode.unsupported("`" + keyword + "`", keyword.span());
+                    for (String note : problem.notes()) {
+                        error = error.note(note);
+                    }
+                    for (String help : problem.helps()) {
+                        error = error.help(help);
+                    }
+                    return new Binding.Failed(error);
+                });
     }
 
     Loop withItems(Evaluable other) {

@@ -8,11 +8,13 @@ import dev.rappel.ansible.jinja.runtime.JinjaErrorCode;
 import dev.rappel.engine.inventory.Host;
 import dev.rappel.engine.inventory.InventoryVariable;
 import dev.rappel.engine.inventory.VariableLayers;
+import dev.rappel.engine.playbook.model.BuiltInNames;
 import dev.rappel.engine.playbook.model.PlaybookErrorCode;
 import dev.rappel.engine.playbook.model.TaskScope;
 import dev.rappel.engine.text.Diagnostic;
 import dev.rappel.engine.text.KnownSecrets;
 import dev.rappel.engine.text.SecretSink;
+import dev.rappel.engine.value.DeferredLookups;
 import dev.rappel.engine.value.NameBindings;
 import dev.rappel.engine.value.NamedSecrets;
 import dev.rappel.engine.value.SecretTexts;
@@ -51,6 +53,7 @@ public final class HostScope implements NameBindings {
     private static final class Shared {
         final NameBindings learned;
         final SecretSink mask;
+        final Optional<DeferredLookups> lookups;
         final Map<String, HostScope> hostvars = new HashMap<>();
 
         /** Receives the unsupported features that an evaluation may need once its inputs are known. */
@@ -59,14 +62,20 @@ public final class HostScope implements NameBindings {
         /** In an evaluation for a task with {@code no_log}, the ordinary scope of that task. */
         Optional<HostScope> noLog = Optional.empty();
 
-        Shared(NameBindings learned, SecretSink mask) {
+        Shared(NameBindings learned, SecretSink mask, Optional<DeferredLookups> lookups) {
+            this.lookups = lookups;
             this.learned = learned;
             this.mask = mask;
         }
     }
 
     HostScope(VariableStack stack, Optional<Host> host, NameBindings learned, SecretSink mask) {
-        this(stack, stack.layers(), host, learned, new Shared(learned, mask));
+        this(stack, stack.layers(), host, learned, new Shared(learned, mask, ownLookups(host, learned)));
+    }
+
+    /** The engine also evaluates a running task's arguments for other hosts, which must run nothing. */
+    private static Optional<DeferredLookups> ownLookups(Optional<Host> host, NameBindings learned) {
+        return learned.lookups().filter(lookups -> host.map(Host::name).equals(Optional.of(lookups.host())));
     }
 
     private HostScope(
@@ -98,10 +107,27 @@ public final class HostScope implements NameBindings {
 
     /** Returns a scope that takes every {@code -e} value that its templates refer to for a secret. */
     public HostScope forNoLog() {
-        Shared hiding = new Shared(shared.learned, shared.mask);
+        Shared hiding = new Shared(shared.learned, shared.mask, shared.lookups);
         hiding.probe = shared.probe;
         hiding.noLog = shared.noLog.or(() -> Optional.of(this));
         return new HostScope(stack, layers, host, learned, hiding);
+    }
+
+    /** Returns a scope that runs no lookup, for evaluating variables that the task has not asked for. */
+    HostScope withoutLookups() {
+        return shared.lookups.isEmpty()
+                ? this
+                : new HostScope(
+                        stack, layers, host, learned, new Shared(shared.learned, shared.mask, Optional.empty()));
+    }
+
+    Optional<DeferredLookups> deferredLookups() {
+        return shared.lookups;
+    }
+
+    /** Returns the index of the task's loop item, or -1 outside an iteration. */
+    long itemIndex() {
+        return shared.learned.find(BuiltInNames.ITEM_INDEX) instanceof Known(Value.Int index) ? index.number() : -1;
     }
 
     /** Returns the same task's variables on another host, as for a delegate. */
@@ -170,14 +196,16 @@ public final class HostScope implements NameBindings {
     }
 
     Binding asMapping() {
-        return new Binding.Mapping(
-                this::lookup,
-                () -> layers.stream()
-                        .flatMap(layer -> layer.names(this).stream())
-                        .distinct()
-                        .filter(name -> !name.equals("vars") && !name.equals("hostvars"))
-                        .filter(name -> !(lookup(name) instanceof Binding.Undefined))
-                        .toList());
+        return new Binding.Mapping(this::lookup, () -> withoutLookups().definedNames());
+    }
+
+    private List<String> definedNames() {
+        return layers.stream()
+                .flatMap(layer -> layer.names(this).stream())
+                .distinct()
+                .filter(name -> !name.equals("vars") && !name.equals("hostvars"))
+                .filter(name -> !(lookup(name) instanceof Binding.Undefined))
+                .toList();
     }
 
     public JinjaContext context() {
@@ -222,7 +250,7 @@ public final class HostScope implements NameBindings {
             if (result instanceof Binding.Unknown) {
                 probe(template);
             }
-            if (shared.noLog.isPresent() && !(result instanceof Binding.Known)) {
+            if (shared.noLog.isPresent() && shared.lookups.isEmpty() && !(result instanceof Binding.Known)) {
                 // The request is stored before the rest of the template can be evaluated.
                 template.names().stream()
                         .filter(name -> !UNBOUNDED.contains(name))
@@ -280,7 +308,9 @@ public final class HostScope implements NameBindings {
             InferredSecrets.registerAll(variable, value, _ -> true, shared.mask);
         } else if (value instanceof Binding.Known(Value known)) {
             Predicate<String> isCopied = text -> InferredSecrets.isCopiedInto(known, text);
-            extra.names(this).forEach(name -> InferredSecrets.registerAll(name, lookup(name), isCopied, shared.mask));
+            HostScope passive = withoutLookups();
+            extra.names(this)
+                    .forEach(name -> InferredSecrets.registerAll(name, passive.lookup(name), isCopied, shared.mask));
         }
     }
 

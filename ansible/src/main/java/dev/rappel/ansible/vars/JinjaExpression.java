@@ -88,8 +88,9 @@ public record JinjaExpression(
     public SequencedMap<String, Value> read(NameBindings bindings) {
         SequencedMap<String, Value> values = new LinkedHashMap<>();
         if (bindings instanceof HostScope scope) {
+            HostScope passive = scope.withoutLookups();
             for (String name : names) {
-                if (scope.lookup(name) instanceof Binding.Known(Value.Scalar value)) {
+                if (passive.lookup(name) instanceof Binding.Known(Value.Scalar value)) {
                     values.put(name, value);
                 }
             }

@@ -16,7 +16,10 @@ record ScopePlugins(HostScope scope) implements ExternalPlugins {
 
     @Override
     public Binding call(Call call) {
-        return installed().call(call, scope.host().map(Host::name).orElse(""), scope::lookup);
+        String host = scope.host().map(Host::name).orElse("");
+        return call.plugin().type() == ExternalPlugins.Type.LOOKUP
+                ? installed().lookUp(call, scope.deferredLookups(), host + " " + scope.itemIndex(), scope::lookup)
+                : installed().call(call, host, scope::lookup);
     }
 
     private InstalledPlugins installed() {

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import os
 import re
 from collections.abc import Iterable, Mapping
 from typing import Any
@@ -16,8 +17,9 @@ NAME = re.compile(r"[A-Za-z_]\w*(\.\w+)*", re.ASCII)
 LOADERS = {"filter": plugins.filter_loader, "test": plugins.test_loader}
 JINJA_PLUGINS = {"filter": defaults.DEFAULT_FILTERS, "test": defaults.DEFAULT_TESTS}
 EXPRESSIONS = {
-    "filter": "_arguments[0] | %s(*_arguments[1:], **_keywords)",
-    "test": "_arguments[0] is %s(*_arguments[1:], **_keywords)",
+    "lookup": "query('{name}', *_arguments, **_keywords)",
+    "filter": "_arguments[0] | {name}(*_arguments[1:], **_keywords)",
+    "test": "_arguments[0] is {name}(*_arguments[1:], **_keywords)",
 }
 
 
@@ -27,6 +29,8 @@ class _Unsupported(Exception):
 
 def describe(kind: str, name: str) -> dict[str, list[str]]:
     """Returns the plugin's `files`, or the `known` names if there is no such plugin."""
+    if kind == "lookup":
+        return _describe_lookup(name)
     loader = LOADERS[kind]
     try:
         plugin = loader.get(name) if NAME.fullmatch(name) else None
@@ -39,13 +43,25 @@ def describe(kind: str, name: str) -> dict[str, list[str]]:
     return {"known": sorted({*JINJA_PLUGINS[kind], *(known._load_name.split(".")[-1] for known in loader.all())})}
 
 
+def _describe_lookup(name: str) -> dict[str, list[str]]:
+    """Does not import the plugin: none of its code may run before approval."""
+    loader = plugins.lookup_loader
+    context = loader.find_plugin_with_context(name) if NAME.fullmatch(name) else None
+    if context is not None and context.resolved:
+        return {"files": [context.plugin_resolved_path]}
+    return {"known": sorted(os.path.splitext(os.path.basename(path))[0] for path in loader.all(path_only=True))}
+
+
 def call(kind: str, name: str, arguments: list[Any], keywords: dict[str, Any]) -> dict[str, Any]:
     """Returns the `value`, or what is `unsupported` in it."""
     if not NAME.fullmatch(name):
         raise ValueError("invalid plugin name")
     variables = Variables(_arguments=untemplated(arguments), _keywords=untemplated(keywords))
+    loader = DataLoader()
+    if kind == "lookup":
+        loader.set_basedir(variables.get("playbook_dir", os.getcwd()))
     try:
-        return {"value": _plain(_evaluate(EXPRESSIONS[kind] % name, DataLoader(), variables))}
+        return {"value": _plain(_evaluate(EXPRESSIONS[kind].format(name=name), loader, variables))}
     except _Unsupported as error:
         return {"unsupported": str(error)}
 

@@ -50,17 +50,19 @@ final class ClusterRunner {
     /** @param directory an empty directory for the journal; its name is the name of the run */
     Event.RunEnded run(PlanCreation.Result.Created made, Path directory, EventListener listener) throws Failure {
         try (RunFiles files = RunFiles.in(directory, made.session().secrets())) {
-            return run(made, files, listener);
+            return run(made, files, true, listener);
         }
     }
 
-    private Event.RunEnded run(PlanCreation.Result.Created made, RunFiles files, EventListener listener) {
+    private Event.RunEnded run(
+            PlanCreation.Result.Created made, RunFiles files, boolean approved, EventListener listener) {
         PlaybookSession session = made.session();
         PlanRunner runner = session.engine()
                 .runner(
                         files.journal(),
                         metrics.recording(made.plan(), listener),
-                        RunExecution.settings(session, files.name(), Prompter.NON_INTERACTIVE, reconnect, rollsBack));
+                        RunExecution.settings(session, files.name(), Prompter.NON_INTERACTIVE, reconnect, rollsBack)
+                                .withApproval(approved));
         running.add(runner);
         try {
             return runner.run(made.plan(), session.loaded().playbooks());
@@ -73,9 +75,10 @@ final class ClusterRunner {
     record Checks(List<ObservedResult> results, Optional<Failure> failure) {}
 
     /** Runs a plan that changes no host, such as a check or a backup, and keeps no journal. */
-    Checks runChecks(PlanCreation.Result.Created made, boolean usesSharedHosts) throws InterruptedException {
+    Checks runChecks(PlanCreation.Result.Created made, boolean usesSharedHosts, boolean approved)
+            throws InterruptedException {
         List<Event> events = Collections.synchronizedList(new ArrayList<>());
-        Event.RunEnded ended = runWithoutJournal(made, usesSharedHosts, events::add);
+        Event.RunEnded ended = runWithoutJournal(made, usesSharedHosts, approved, events::add);
         if (Thread.interrupted()) {
             throw new InterruptedException();
         }
@@ -111,12 +114,12 @@ final class ClusterRunner {
     }
 
     private Event.RunEnded runWithoutJournal(
-            PlanCreation.Result.Created made, boolean usesSharedHosts, EventListener listener)
+            PlanCreation.Result.Created made, boolean usesSharedHosts, boolean approved, EventListener listener)
             throws InterruptedException {
         ReentrantLock turn = usesSharedHosts && made.scope() == WriteScope.HOSTS ? sharedHosts : new ReentrantLock();
         turn.lockInterruptibly();
         try {
-            return run(made, RunFiles.none(made.plan()), listener);
+            return run(made, RunFiles.none(made.plan()), approved, listener);
         } finally {
             turn.unlock();
         }

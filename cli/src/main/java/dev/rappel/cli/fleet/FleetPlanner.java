@@ -228,7 +228,7 @@ final class FleetPlanner {
             }
             if (!cluster.isStarted() && (plan.isReadOnly() || !plan.mayChange() || (local && localWritesApproved))) {
                 if (runner.isPresent() && !plan.isNoOp()) {
-                    ClusterRunner.Checks checks = runner.get().runChecks(made, !foreign.isEmpty());
+                    ClusterRunner.Checks checks = runner.get().runChecks(made, !foreign.isEmpty(), localWritesApproved);
                     results = checks.results();
                     if (checks.failure().isPresent()) {
                         throw checks.failure().get();

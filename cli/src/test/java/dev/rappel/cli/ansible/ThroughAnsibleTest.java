@@ -83,11 +83,12 @@ final class ThroughAnsibleTest {
                 - {name: filter, set_fact: {unit: "{{ 'a' | own }}"}}
                 - {name: fact, service: {name: "{{ unit }}", state: restarted}}
                 - {name: loop, debug: {var: item}, loop: "{{ [1] | select('own') }}"}
+                - {name: lookup, debug: {var: item}, with_lines: date}
                 - {name: other, service: {name: web, state: restarted}}
             """)).isEmpty();
 
         assertThat(skipped).allMatch(task -> task.reason() == Confinement.Reason.ANSIBLE);
-        assertThat(skipped).extracting(Confinement.SkippedTask::title).containsOnly("filter", "fact", "loop");
+        assertThat(skipped).extracting(Confinement.SkippedTask::title).containsOnly("filter", "fact", "loop", "lookup");
         assertThat(cluster.log).containsOnly("h1 restart web", "h2 restart web", "h3 restart web");
     }
 
@@ -97,6 +98,8 @@ final class ThroughAnsibleTest {
         FORBIDDEN | db_tune: {}                                  | --no-ansible-core
         ALLOWED   | debug: {msg: "{{ 1 is own }}"}               | install ansible-core
         FORBIDDEN | debug: {msg: "{{ 1 is own }}"}               | --no-ansible-core
+        ALLOWED   | debug: {var: item}, with_lines: date         | install ansible-core
+        FORBIDDEN | debug: {msg: "{{ q('pipe', 'date') }}"}      | --no-ansible-core
         ALLOWED   | group: {name: a, gid_min: 1}                 | install ansible-core
         REHEARSAL | reboot: {reboot_command: halt}               | the argument `reboot_command`
         REHEARSAL | service: {name: db, state: restarted, x: 1}  | the argument `x`

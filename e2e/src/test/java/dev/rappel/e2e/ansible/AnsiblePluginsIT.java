@@ -8,8 +8,11 @@ import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -18,7 +21,11 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 @Tag("modules")
 final class AnsiblePluginsIT {
+    private static final int NEEDS_ATTENTION = 9;
+    private static final int REFUSED = 4;
+    private static final int LOCKED = 6;
     private static final int INVALID = 65;
+    private static final Duration LOCK_TIMEOUT = Duration.ofMinutes(2);
 
     private final Path directory;
 
@@ -97,6 +104,155 @@ final class AnsiblePluginsIT {
         assertThat(rappel(INVALID, "check", "--no-ansible-core")).contains("is not supported", "--no-ansible-core");
     }
 
+    @Test
+    void lookups_run_only_after_approval_and_once_for_each_use() throws Exception {
+        write("lookup_plugins/own.py", """
+            from ansible.plugins.lookup import LookupBase
+
+            open("imported", "w").close()
+
+            class LookupModule(LookupBase):
+                def run(self, terms, variables, **options):
+                    return [{"term": terms[0], "colour": variables["colour"], **options}]
+            """);
+        write("hosts.ini", "here ansible_connection=local\nthere ansible_connection=local\n");
+        write("group_vars/all.yml", """
+            colour: red
+            unused: "{{ lookup('pipe', 'echo unused >> calls') }}"
+            """);
+        play("""
+            - copy:
+                dest: "{{ playbook_dir }}/{{ inventory_hostname }}-{{ item }}"
+                content: "{{ lookup('pipe', 'echo argument >> calls; cat raw') }}"
+              with_lines: echo loop >> calls; seq 2
+              when: lookup('pipe', 'echo when >> calls') == ''
+              register: copied
+              notify: notified
+            - {debug: {var: item}, with_lines: echo skipped >> calls, when: false}
+            - assert:
+                that:
+                  - "lookup('own', 1, size=2) == {'term': 1, 'colour': 'red', 'size': 2}"
+                  - lookup('pipe', 'false', errors='ignore') is none
+                  - query('varnames', '^unus') == ['unused']
+                  - copied.results | map(attribute='item') == ['1', '2']
+            - command: "true"
+              until: lookup('pipe', 'echo until >> calls; grep -c until calls') == '2'
+              delay: 0
+              run_once: true
+            """, """
+            handlers:
+              - {name: notified, debug: {msg: "{{ lookup('pipe', 'echo handler >> calls') }}"}}
+              - {name: other, debug: {var: item}, with_lines: echo unnotified >> calls}
+            """);
+        write("raw", "{{ 6 * 7 }}");
+
+        rappel(0, "check");
+        assertThat(rappel(0, "plan")).contains("known after the lookup `lines`");
+        assertThat(rappel(REFUSED, "run")).contains("--yes");
+        assertThat(directory.resolve("calls")).doesNotExist();
+        assertThat(directory.resolve("imported")).doesNotExist();
+
+        rappel(0, "run", "-y");
+
+        assertThat(calls()).isEqualTo(Map.of("loop", 2L, "when", 4L, "argument", 4L, "until", 2L, "handler", 2L));
+        assertThat(directory.resolve("there-2")).hasContent("{{ 6 * 7 }}");
+    }
+
+    @Test
+    void a_playbook_that_only_reads_needs_approval_for_a_lookup() throws Exception {
+        play("""
+            - {name: "{{ lookup('pipe', 'echo title >> calls') }}", debug: {msg: hello}}
+            """);
+        rappel(0, "run");
+
+        for (String task : List.of(
+                "{debug: {msg: \"{{ lookup('pipe', 'echo x >> calls') }}\"}}",
+                "{stat: {path: /}, failed_when: \"lookup('pipe', 'echo x >> calls') != ''\"}")) {
+            play("- " + task);
+            rappel(REFUSED, "run");
+        }
+        assertThat(directory.resolve("calls")).doesNotExist();
+
+        rappel(0, "run", "-y");
+        assertThat(calls()).isEqualTo(Map.of("x", 1L));
+    }
+
+    @Test
+    void the_checks_of_a_fleet_run_a_lookup_only_with_approval() throws Exception {
+        write("hosts.ini", "here ansible_connection=local cluster=one\n");
+        play("""
+            - debug: {msg: "{{ lookup('pipe', 'echo x >> calls') }}"}
+            """);
+
+        assertThat(rappel(REFUSED, "run", "--each", "cluster")).contains("only after approval");
+        assertThat(directory.resolve("calls")).doesNotExist();
+
+        rappel(0, "run", "--each", "cluster", "-y");
+        assertThat(calls()).isEqualTo(Map.of("x", 1L));
+    }
+
+    @Test
+    void resume_repeats_only_the_lookups_of_the_failed_task_and_no_password_is_shown() throws Exception {
+        String tasks = """
+            - set_fact: {word: "{{ lookup('password', '/dev/null chars=ascii_letters') }}"}
+            - shell: "echo {{ word }} {{ item }} {{ lookup('pipe', 'echo finished >> calls; date +%N') }} >> {{ playbook_dir }}/out"
+              with_lines: echo loop >> calls; seq 2
+            - debug: {var: word}
+            - shell: "test {{ lookup('pipe', 'echo failed >> calls; cat gate') }} = open && echo {{ word }} >> {{ playbook_dir }}/out"
+            """;
+        play(tasks);
+        write("gate", "closed");
+        String output = rappel(NEEDS_ATTENTION, "run", "-y", "-v");
+        output += execute(NEEDS_ATTENTION, "resume", "-y", "--json");
+        write("gate", "open");
+        play("- debug: {msg: inserted}\n" + tasks);
+
+        output += execute(0, "resume", "-y", "-v");
+
+        assertThat(calls()).isEqualTo(Map.of("loop", 1L, "finished", 2L, "failed", 3L));
+        List<String> lines = Files.readAllLines(directory.resolve("out"));
+        String password = lines.getLast();
+        assertThat(lines).hasSize(3).allMatch(line -> line.startsWith(password));
+        assertThat(password).hasSize(20);
+        assertThat(output).doesNotContain(password);
+        assertThat(LocalCommand.of("grep", "-rlE", "--exclude=*.secrets", password + "|:(plain|secret):", "state")
+                        .in(directory)
+                        .run()
+                        .out())
+                .isEmpty();
+    }
+
+    @Test
+    void undo_notices_an_edit_of_a_file_that_came_from_a_lookup() throws Exception {
+        write("out", "old");
+        play("""
+            - copy: {dest: "{{ playbook_dir }}/out", content: "{{ lookup('pipe', 'echo x >> calls; date +%N') }}"}
+            """);
+        rappel(0, "run", "-y");
+        write("out", "edited");
+
+        execute(REFUSED, "undo", "-y");
+
+        assertThat(directory.resolve("out")).hasContent("edited");
+        assertThat(calls()).isEqualTo(Map.of("x", 1L));
+    }
+
+    @Test
+    void check_reports_a_misspelt_lookup() throws Exception {
+        play("""
+            - debug: {msg: "{{ lookup('pipee', 'true') }}"}
+            - {debug: {var: item}, with_liness: "true"}
+            """);
+
+        assertThat(rappel(INVALID, "check")).contains("site.yml:5:", "`pipe`", "`with_liness`", "`lines`");
+    }
+
+    /** Counts the lines that the lookups have appended to the file {@code calls}. */
+    private Map<String, Long> calls() throws Exception {
+        return Files.readAllLines(directory.resolve("calls")).stream()
+                .collect(Collectors.groupingBy(line -> line, Collectors.counting()));
+    }
+
     private void write(String name, String text) throws Exception {
         Path file = directory.resolve(name);
         Files.createDirectories(file.getParent());
@@ -104,7 +260,14 @@ final class AnsiblePluginsIT {
     }
 
     private void play(String tasks) throws Exception {
-        write("site.yml", "- hosts: all\n  gather_facts: false\n  roles: [own]\n  tasks:\n" + tasks.indent(4));
+        play(tasks, "");
+    }
+
+    private void play(String tasks, String keywords) throws Exception {
+        write(
+                "site.yml",
+                "- hosts: all\n  gather_facts: false\n  roles: [own]\n  tasks:\n" + tasks.indent(4)
+                        + keywords.indent(2));
     }
 
     private String rappel(int status, String command, String... options) throws Exception {
@@ -113,14 +276,20 @@ final class AnsiblePluginsIT {
         return execute(status, arguments.toArray(String[]::new));
     }
 
+    /** Runs a command. It waits while another run holds the lock of this machine. */
     private String execute(int status, String... arguments) throws Exception {
-        LocalCommand.Result result = LocalCommand.of(Launcher.commandLine(arguments))
+        LocalCommand command = LocalCommand.of(Launcher.commandLine(arguments))
                 .in(directory)
                 .with("PATH", AnsibleCore.install().bin() + File.pathSeparator + System.getenv("PATH"))
                 .with("ANSIBLE_HOME", directory.resolve("ansible-home").toString())
                 .with("RAPPEL_STATE", directory.resolve("state").toString())
-                .within(Duration.ofMinutes(4))
-                .run();
+                .within(Duration.ofMinutes(4));
+        Instant deadline = Instant.now().plus(LOCK_TIMEOUT);
+        LocalCommand.Result result = command.run();
+        while (result.status() == LOCKED && Instant.now().isBefore(deadline)) {
+            Thread.sleep(Duration.ofSeconds(1));
+            result = command.run();
+        }
         assertThat(result.status()).as(result.out() + result.err()).isEqualTo(status);
         return result.out() + result.err();
     }

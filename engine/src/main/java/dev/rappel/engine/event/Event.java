@@ -260,6 +260,9 @@ public sealed interface Event {
     /** A service has or may have overwritten a change before loading it, so a resumed run repeats it. */
     record ChangeOverwritten(Instant at, long entry) implements Bookkeeping {}
 
+    /** A lookup that may have effects has returned. The result is opaque, and sealed in the journal. */
+    record LookupRan(Instant at, TaskPlace place, String result) implements Bookkeeping {}
+
     /** A guard has seen an interrupted member serve again. */
     record MemberReturned(Instant at, TaskPlace place, Interruption.Member member) implements Bookkeeping {}
 

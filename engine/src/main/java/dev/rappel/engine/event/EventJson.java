@@ -145,6 +145,7 @@ public final class EventJson {
             case Event.ChangeFailed e ->
                 to.event("change_failed", e).number("entry", e.entry()).mark("lost", e.lost());
             case Event.ChangeOverwritten e -> to.event("change_overwritten", e).number("entry", e.entry());
+            case Event.LookupRan e -> to.event("lookup_ran", e).place(e.place()).text("result", e.result());
             case Event.MemberReturned e ->
                 to.event("member_returned", e).place(e.place()).object("member", e.member(), LedgerJson::write);
             case Event.BatchFailed e ->
@@ -295,6 +296,7 @@ public final class EventJson {
             case "task_failed" -> new Event.TaskFailed(at, e.place(), e.failure("failure"), e.bool("rescuable"));
             case "change_failed" -> new Event.ChangeFailed(at, e.number("entry"), e.bool("lost"));
             case "change_overwritten" -> new Event.ChangeOverwritten(at, e.number("entry"));
+            case "lookup_ran" -> new Event.LookupRan(at, e.place(), e.text("result"));
             case "member_returned" -> new Event.MemberReturned(at, e.place(), LedgerJson.member(e.object("member")));
             case "batch_failed" -> new Event.BatchFailed(at, LedgerJson.failure(e), e.bool("rolls_back"));
             case "undo_progressed" ->

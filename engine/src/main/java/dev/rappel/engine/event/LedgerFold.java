@@ -64,6 +64,7 @@ public final class LedgerFold {
     private final Map<Key, TaskOutcome> outcomes = new LinkedHashMap<>();
     private final Map<TaskPlace, Running> running = new HashMap<>();
     private final List<Ledger.Phase> phases = new ArrayList<>();
+    private final List<Ledger.Lookup> lookups = new ArrayList<>();
     private final List<Ledger.Batch> batches = new ArrayList<>();
     private final Map<String, Integer> currentBatch = new HashMap<>();
     private final List<BatchFailure> failures = new ArrayList<>();
@@ -110,6 +111,8 @@ public final class LedgerFold {
                 entries.update(
                         failed.entry(), entry -> failed.lost() ? entry.with(Mark.LOST) : entry.with(State.FAILED));
             case Event.ChangeOverwritten lost -> entries.update(lost.entry(), entry -> entry.with(Mark.OUTDATED));
+            case Event.LookupRan ran ->
+                lookups.add(new Ledger.Lookup(ran.place().inLedger(), ran.result()));
             case Event.ResultKnown known -> record(known);
             case Event.TaskFailed failed -> fail(failed);
             case Event.TaskEnded ended -> end(ended);
@@ -139,6 +142,7 @@ public final class LedgerFold {
         carried.entries().forEach(entries::add);
         carried.outcomes().forEach(this::put);
         phases.addAll(carried.phases());
+        lookups.addAll(carried.lookups());
         batches.addAll(carried.batches());
         failures.addAll(carried.failures());
         firstOwnId = entries.nextId();
@@ -452,6 +456,7 @@ public final class LedgerFold {
             settlement.settle(entry).ifPresentOrElse(entries::replace, () -> entries.remove(entry.id()));
         }
         outcomes.values().removeIf(outcome -> !settlement.stillHolds(outcome) && !isPinned(outcome));
+        lookups.removeIf(lookup -> !settlement.stillHolds(lookup, outcomes.values()));
         batches.replaceAll(batch -> new Ledger.Batch(batch.play(), batch.hosts(), false, batch.ended()));
         failures.clear();
     }
@@ -469,7 +474,15 @@ public final class LedgerFold {
                         || entries.hasAny(outcome.place().host()))
                 .toList();
         return new Ledger(
-                origin, carried.outline(), entries.all(), needed, phases, batches, failures, carried.undoing());
+                origin,
+                carried.outline(),
+                entries.all(),
+                needed,
+                phases,
+                batches,
+                failures,
+                carried.undoing(),
+                lookups);
     }
 
     /** Returns the name of the first run of those that this run continues. */

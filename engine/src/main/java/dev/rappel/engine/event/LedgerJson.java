@@ -41,6 +41,13 @@ final class LedgerJson {
                                 .mark("ended", one.ended()))
                 .objects("failures", ledger.failures(), LedgerJson::write)
                 .texts("undoing", ledger.undoing());
+        if (!ledger.lookups().isEmpty()) {
+            to.objects(
+                    "lookups",
+                    ledger.lookups(),
+                    (lookup, one) ->
+                            lookup.place(Event.TaskPlace.of(one.place())).text("result", one.result()));
+        }
     }
 
     static Ledger ledger(EventFieldReader from) {
@@ -62,7 +69,8 @@ final class LedgerJson {
                         batch -> new Ledger.Batch(
                                 batch.count("play"), batch.texts("hosts"), batch.bool("pinned"), batch.bool("ended"))),
                 from.list("failures", LedgerJson::failure),
-                from.texts("undoing"));
+                from.texts("undoing"),
+                from.list("lookups", lookup -> new Ledger.Lookup(lookup.place().inLedger(), lookup.text("result"))));
     }
 
     /** Whether a result or an undo lacks a value that the journal's secrets file should have provided. */
@@ -70,9 +78,11 @@ final class LedgerJson {
         KnownSecrets sealing = secrets.sealing();
         ValueJson values = new ValueJson(sealing);
         ActJson acts = new ActJson(sealing);
-        return Stream.<JsonNode>concat(
+        return Stream.<Stream<JsonNode>>of(
                         ledger.outcomes().stream().map(outcome -> values.write(outcome.result())),
-                        ledger.entries().stream().map(entry -> acts.write(entry.undo())))
+                        ledger.entries().stream().map(entry -> acts.write(entry.undo())),
+                        ledger.lookups().stream().map(lookup -> values.text(lookup.result())))
+                .flatMap(nodes -> nodes)
                 .anyMatch(node -> secrets.lacksKept(node.toString()));
     }
 

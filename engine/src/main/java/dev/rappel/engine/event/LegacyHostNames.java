@@ -45,6 +45,7 @@ final class LegacyHostNames {
                 ledger.phases(),
                 ledger.batches(),
                 ledger.failures(),
-                ledger.undoing());
+                ledger.undoing(),
+                ledger.lookups());
     }
 }

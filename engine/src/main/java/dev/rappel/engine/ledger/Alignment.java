@@ -140,7 +140,11 @@ public final class Alignment {
                                 batch.ended()))
                         .toList(),
                 failures,
-                ledger.undoing());
+                ledger.undoing(),
+                ledger.lookups().stream()
+                        .map(lookup -> new Ledger.Lookup(translate(lookup.place()), lookup.result()))
+                        .filter(lookup -> lookup.place().task() != Place.REMOVED)
+                        .toList());
     }
 
     private void requireUnambiguous(Ledger ledger) throws Failure {

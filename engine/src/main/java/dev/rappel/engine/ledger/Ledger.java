@@ -22,6 +22,7 @@ import java.util.stream.Collectors;
  * @param batches the batches that were started, oldest first
  * @param failures the failures whose rollback was cut short
  * @param undoing the hosts that {@code undo} is reverting; empty for a run of a playbook
+ * @param lookups the results of the lookups that a resumed run must not repeat
  */
 public record Ledger(
         String origin,
@@ -31,11 +32,12 @@ public record Ledger(
         List<Phase> phases,
         List<Batch> batches,
         List<BatchFailure> failures,
-        List<String> undoing) {
+        List<String> undoing,
+        List<Lookup> lookups) {
 
     /** The ledger before the first run. */
     public static final Ledger EMPTY =
-            new Ledger("", Outline.NONE, List.of(), List.of(), List.of(), List.of(), List.of(), List.of());
+            new Ledger("", Outline.NONE, List.of(), List.of(), List.of(), List.of(), List.of(), List.of(), List.of());
 
     public Ledger {
         entries = List.copyOf(entries);
@@ -44,6 +46,18 @@ public record Ledger(
         batches = List.copyOf(batches);
         failures = List.copyOf(failures);
         undoing = List.copyOf(undoing);
+        lookups = List.copyOf(lookups);
+    }
+
+    /** @param result opaque text, which is sealed in a journal */
+    public record Lookup(Place place, String result) {}
+
+    /** Returns the lookups of a task on a host. */
+    public List<Lookup> lookups(String host, int play, int task) {
+        return lookups.stream()
+                .filter(lookup ->
+                        lookup.place().host().equals(host) && lookup.place().isInTask(play, task))
+                .toList();
     }
 
     /**
@@ -138,11 +152,11 @@ public record Ledger(
 
     /** Returns the ledger of an {@code undo} of these hosts, which supersedes an unfinished rollback. */
     public Ledger undoing(List<String> hosts) {
-        return new Ledger(origin, outline, entries, outcomes, phases, batches, List.of(), hosts);
+        return new Ledger(origin, outline, entries, outcomes, phases, batches, List.of(), hosts, lookups);
     }
 
     public Ledger with(Outline other) {
-        return new Ledger(origin, other, entries, outcomes, phases, batches, failures, undoing);
+        return new Ledger(origin, other, entries, outcomes, phases, batches, failures, undoing, lookups);
     }
 
     public Ledger withPhases(Predicate<Phase> wanted) {
@@ -154,6 +168,7 @@ public record Ledger(
                 phases.stream().filter(wanted).toList(),
                 batches,
                 failures,
-                undoing);
+                undoing,
+                lookups);
     }
 }

@@ -3,6 +3,7 @@ package dev.rappel.engine.ledger;
 import dev.rappel.engine.ledger.Entry.Mark;
 import dev.rappel.engine.ledger.Entry.Reversal;
 import dev.rappel.engine.module.Undo;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -72,6 +73,22 @@ public final class Settlement {
         return outcome.failed().isPresent()
                 ? !hasFailed(outcome.place())
                 : !(failed && outcome.invocation().has(Invocation.Trait.READ_ONLY));
+    }
+
+    /**
+     * Whether a resumed run reuses the result of a lookup. It does not if the iteration has failed or was reverted.
+     *
+     * @param outcomes those that still hold
+     */
+    public boolean stillHolds(Ledger.Lookup lookup, Collection<TaskOutcome> outcomes) {
+        Place place = lookup.place();
+        return !isRepeated(place)
+                && (!hasFailed(place)
+                        || outcomes.stream()
+                                .map(TaskOutcome::place)
+                                .anyMatch(ended -> ended.host().equals(place.host())
+                                        && ended.isInTask(place.play(), place.task())
+                                        && ended.iteration() == place.iteration()));
     }
 
     private boolean isRepeated(Place place) {

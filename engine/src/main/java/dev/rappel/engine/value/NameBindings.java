@@ -19,6 +19,15 @@ public interface NameBindings {
         return Optional.empty();
     }
 
+    /** Returns the lookups that may run; empty unless a run is executing the task that these bindings are for. */
+    default Optional<DeferredLookups> lookups() {
+        return Optional.empty();
+    }
+
+    default NameBindings withLookups(DeferredLookups lookups) {
+        return new BindingsWithLookups(this, Optional.of(lookups));
+    }
+
     /** The state of a variable, which is known, unknown or undefined. */
     sealed interface Bound {}
 
@@ -39,13 +48,14 @@ public interface NameBindings {
     /** Returns bindings with one variable added or overridden. */
     default NameBindings with(String name, Value value) {
         Bound known = new Known(value);
-        return asked -> asked.equals(name) ? known : find(asked);
+        return new BindingsWithLookups(asked -> asked.equals(name) ? known : find(asked), lookups());
     }
 
     /** Returns bindings in which the given variables are unknown. */
     default NameBindings withUnknown(Set<String> names) {
         Set<String> later = Set.copyOf(names);
-        return asked -> later.contains(Qualified.parse(asked).name()) ? new Unknown() : find(asked);
+        return new BindingsWithLookups(
+                asked -> later.contains(Qualified.parse(asked).name()) ? new Unknown() : find(asked), lookups());
     }
 
     /** Returns the values that tasks have set on another host, if these bindings hold such values. */

@@ -62,6 +62,7 @@ final class AlignmentTest {
                 List.of(),
                 List.of(),
                 List.of(),
+                List.of(),
                 List.of());
     }
 

@@ -218,6 +218,7 @@ public final class Samples {
                 new Event.TaskEnded(AT, start3, TaskEnd.FAILED, "", Duration.ofMillis(90)),
                 new Event.ChangeFailed(AT, 1, false),
                 new Event.ChangeOverwritten(AT, 1),
+                new Event.LookupRan(AT, start, "opaque"),
                 new Event.MemberReturned(
                         AT, start, new Interruption.Member("db", "h2", "db.service", Optional.of("c1"))),
                 new Event.BatchFailed(

@@ -5,6 +5,8 @@ import dev.rappel.ansible.jinja.filter.Plugins;
 import dev.rappel.ansible.jinja.runtime.Arguments;
 import dev.rappel.ansible.jinja.runtime.Binding;
 import dev.rappel.ansible.jinja.runtime.Evaluation;
+import dev.rappel.ansible.jinja.runtime.ExternalCalls;
+import dev.rappel.ansible.jinja.runtime.ExternalPlugins;
 import dev.rappel.ansible.jinja.runtime.JinjaContext;
 import dev.rappel.ansible.jinja.runtime.JinjaException;
 import dev.rappel.ansible.jinja.runtime.Printer;
@@ -21,7 +23,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** The lookup plugins. Those that run commands, write files or use the network are not supported. */
+/** The lookup plugins. Those that run commands, write files or use the network are {@link ExternalPlugins}. */
 public final class Lookups {
     @FunctionalInterface
     interface Lookup {
@@ -89,7 +91,8 @@ public final class Lookups {
                     Object list = given instanceof List ? given : List.of(given);
                     return Plugins.shortName(plugin).equals(FIRST_FOUND)
                             ? FirstFound.forLoop(options).find(Py.view(list))
-                            : find(plugin).run(Py.list(Py.view(list).stream().map(Py::defined)), options);
+                            : find(plugin, options)
+                                    .run(Py.list(Py.view(list).stream().map(Py::defined)), options);
                 },
                 use,
                 true);
@@ -100,7 +103,7 @@ public final class Lookups {
     }
 
     private static Object call(Arguments arguments, boolean query) {
-        Lookup lookup = find(arguments.string("plugin"));
+        Lookup lookup = find(arguments.string("plugin"), arguments);
         boolean wantList = arguments.keywordFlag("wantlist") || query;
         boolean strict = !Set.of("ignore", "warn").contains(Printer.str(arguments.keyword("errors", "strict")));
         List<Object> terms = arguments.rest();
@@ -125,10 +128,14 @@ public final class Lookups {
         return values.stream().allMatch(String.class::isInstance) ? Strings.join(",", values) : values;
     }
 
-    private static Lookup find(String plugin) {
+    private static Lookup find(String plugin, Arguments arguments) {
         Lookup lookup = PLUGINS.get(Plugins.shortName(plugin));
         if (lookup == null) {
-            throw JinjaException.unsupported("the lookup `" + plugin + "`");
+            ExternalPlugins.Reference external =
+                    new ExternalPlugins.Reference(ExternalPlugins.Type.LOOKUP, plugin, arguments.span());
+            ExternalCalls calls = arguments.evaluation().externalCalls();
+            calls.require(external);
+            return (terms, options) -> Py.list(Py.view(calls.call(external, terms, options)).stream());
         }
         return (terms, options) -> Py.list(lookup.run(terms, options).stream().map(options.evaluation()::share));
     }

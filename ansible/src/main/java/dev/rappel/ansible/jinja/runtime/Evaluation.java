@@ -78,10 +78,6 @@ public final class Evaluation {
         return externalCalls;
     }
 
-    boolean isSecret() {
-        return secret;
-    }
-
     public boolean isLenient() {
         return lenient;
     }

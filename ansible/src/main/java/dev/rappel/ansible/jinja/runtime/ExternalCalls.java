@@ -29,10 +29,8 @@ public final class ExternalCalls {
                 positional.stream().map(value -> export(value, plugin)).toList());
         Value.MapValue named = (Value.MapValue) export(keywords.keywords(), plugin);
         int repetition = counts.merge(List.of(plugin, values, named), 1, Integer::sum) - 1;
-        Binding result = evaluation
-                .context()
-                .plugins()
-                .call(new ExternalPlugins.Call(plugin, values, named, evaluation.isSecret(), repetition));
+        Binding result =
+                evaluation.context().plugins().call(new ExternalPlugins.Call(plugin, values, named, repetition));
         if (result instanceof Binding.Failed(Diagnostic error)) {
             throw JinjaException.of(error);
         }

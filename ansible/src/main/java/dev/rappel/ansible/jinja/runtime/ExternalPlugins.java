@@ -44,10 +44,9 @@ public interface ExternalPlugins {
 
     /**
      * @param arguments for a filter or a test, the first is its input
-     * @param secret whether the arguments may be derived from a secret
      * @param repetition the number of equal calls that the evaluation has made before, as in a {@code for} loop
      */
-    record Call(Reference plugin, Value.ListValue arguments, Value.MapValue keywords, boolean secret, int repetition) {}
+    record Call(Reference plugin, Value.ListValue arguments, Value.MapValue keywords, int repetition) {}
 
     /** Returns why the plugin cannot be called. Does not call it. */
     Optional<Diagnostic> findProblem(Reference plugin);

@@ -452,8 +452,12 @@ public final class CallResolver {
             return Optional.empty();
         }
         Task task = play.tasks().get(entry.place().task());
-        for (Iteration iteration : iterations(play, task, host, learned)) {
-            NameBindings bound = iteration.bind(learned);
+        List<Ledger.Lookup> lookups = resumed.ledger()
+                .lookups(host.name(), entry.place().play(), entry.place().task());
+        NameBindings recalled =
+                learned.withLookups(new TaskLookups(host.name(), lookups, () -> false, _ -> {}, secrets));
+        for (Iteration iteration : iterations(play, task, host, recalled)) {
+            NameBindings bound = iteration.bind(recalled);
             if (resolve(task.module(), play, task, host, bound, task.scope().bindings(host, bound, secrets))
                             instanceof CallResolution.Ready<?, ?> ready
                     && ready.identity().hasSameArguments(entry.invocation(), ready.on())) {

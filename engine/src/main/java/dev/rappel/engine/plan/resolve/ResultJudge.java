@@ -197,7 +197,9 @@ public record ResultJudge(TaskEvaluation iteration) {
             Value value = own.get(name);
             return value == null ? iteration.learned().find(name) : new NameBindings.Known(value);
         };
-        return iteration.with(learned).names();
+        return iteration
+                .with(iteration.learned().lookups().map(learned::withLookups).orElse(learned))
+                .names();
     }
 
     private ResultRules rules() {

@@ -110,6 +110,11 @@ public record TaskEvaluation(Play play, Task task, Host host, NameBindings learn
                 .findFirst();
     }
 
+    /** Whether a condition is false whatever the loop's items are. */
+    public boolean isSkippedEntirely() {
+        return withUnknownItem().skipped().isPresent();
+    }
+
     /** Evaluates {@code delegate_to} for each iteration that is not skipped. */
     public List<EvaluationResult> delegates() {
         return iterations()

@@ -105,7 +105,7 @@ final class ResumeStateJson {
             one.path("hosts").forEach(host -> hosts.add(host.asText()));
             batches.add(new Ledger.Batch(one.path("play").asInt(), hosts, false, false));
         }
-        return new Ledger("", Outline.NONE, entries, List.of(), phases, batches, List.of(), List.of());
+        return new Ledger("", Outline.NONE, entries, List.of(), phases, batches, List.of(), List.of(), List.of());
     }
 
     private static Entry entry(int id, Place place, Optional<String> digest, int batch, List<Act> acts) {

@@ -12,6 +12,7 @@ import java.time.Duration;
  * @param secrets the values to mask in all output
  * @param reconnect how long to retry a host that becomes unreachable after changes have started
  * @param rollsBack whether a failure is followed by a rollback and by {@code always} tasks
+ * @param unapproved whether the plan runs without approval although it has pending work, as a fleet's checks do
  */
 public record RunSettings(
         String run,
@@ -21,7 +22,20 @@ public record RunSettings(
         Prompter prompt,
         KnownSecrets secrets,
         Duration reconnect,
-        boolean rollsBack) {
+        boolean rollsBack,
+        boolean unapproved) {
+
+    public RunSettings(
+            String run,
+            String holder,
+            int forks,
+            TimeSource time,
+            Prompter prompt,
+            KnownSecrets secrets,
+            Duration reconnect,
+            boolean rollsBack) {
+        this(run, holder, forks, time, prompt, secrets, reconnect, rollsBack, false);
+    }
 
     /** Creates the settings of a run that rolls back a host that fails. */
     public RunSettings(
@@ -42,6 +56,10 @@ public record RunSettings(
     public static final Duration RECONNECT = Duration.ofMinutes(5);
 
     public RunSettings with(Prompter other) {
-        return new RunSettings(run, holder, forks, time, other, secrets, reconnect, rollsBack);
+        return new RunSettings(run, holder, forks, time, other, secrets, reconnect, rollsBack, unapproved);
+    }
+
+    public RunSettings withApproval(boolean approved) {
+        return new RunSettings(run, holder, forks, time, prompt, secrets, reconnect, rollsBack, !approved);
     }
 }

@@ -10,6 +10,7 @@ import dev.rappel.engine.module.Module;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.Probe;
 import dev.rappel.engine.module.ServiceClient;
+import dev.rappel.engine.plan.Plan;
 import dev.rappel.engine.plan.PlayPlan;
 import dev.rappel.engine.plan.ValueJson;
 import dev.rappel.engine.plan.resolve.CallResolution;
@@ -18,6 +19,7 @@ import dev.rappel.engine.plan.resolve.FollowUps;
 import dev.rappel.engine.plan.resolve.RegisteredResultBuilder;
 import dev.rappel.engine.plan.resolve.ResultJudge;
 import dev.rappel.engine.plan.resolve.TaskEvaluation;
+import dev.rappel.engine.plan.resolve.TaskLookups;
 import dev.rappel.engine.playbook.model.Play;
 import dev.rappel.engine.playbook.model.Task;
 import dev.rappel.engine.registry.Plugin;
@@ -70,6 +72,7 @@ public final class HostTaskRun {
     private final Task task;
     private final int number;
     private final Host host;
+    private final TaskLookups lookups;
     private final TaskEvaluation started;
     private final List<Value.MapValue> results = new ArrayList<>();
     private final SequencedMap<String, Value> facts = new LinkedHashMap<>();
@@ -110,7 +113,22 @@ public final class HostTaskRun {
         this.task = task;
         this.number = number;
         this.host = inputs.host(host);
+        this.lookups = new TaskLookups(
+                host,
+                log.state().plan().resumed().lookups(host, plan.number(), number),
+                this::mayRunLookups,
+                result -> log.emit(new Event.LookupRan(
+                        log.now(), place(nextIteration, task.module().name()), result)),
+                log.secrets());
         this.started = evaluation().withFixedItems();
+    }
+
+    /** A plan without pending work runs without approval, and a loop is evaluated even if its task is skipped. */
+    private boolean mayRunLookups() {
+        Plan approved = log.state().plan();
+        return !control.settings().unapproved()
+                && (approved.hasPendingWork() || approved.mayChangeOnFailure())
+                && !new TaskEvaluation(play, task, host, variables()).isSkippedEntirely();
     }
 
     /** Returns the values for later tasks: facts, variables and the registered result. */
@@ -192,6 +210,10 @@ public final class HostTaskRun {
 
     /** Returns the variables visible on the host, including those set by earlier loop iterations. */
     private NameBindings seen() {
+        return variables().withLookups(lookups);
+    }
+
+    private NameBindings variables() {
         NameBindings before = inputs.values().bindings(host.name());
         return name -> {
             Value fact = facts.get(name);
@@ -240,6 +262,14 @@ public final class HostTaskRun {
                 end(place, Event.TaskEnd.SKIPPED, condition, watch);
                 yield new HostResult.Succeeded();
             }
+            case CallResolution.Later(var names)
+            when lookups.hasRefused() ->
+                failed(
+                        place,
+                        Failure.of(Failure.Kind.REFUSED, place.title())
+                                .why(String.join(", ", names) + " runs only after approval")
+                                .help("approve it in advance with --yes"),
+                        watch);
             case CallResolution.Later(var names) ->
                 failedRescuably(
                         place,
@@ -340,8 +370,8 @@ public final class HostTaskRun {
         for (int n = 1; ; n++) {
             AttemptJudge judge;
             try {
-                judge = AttemptJudge.of(
-                        new TaskEvaluation(play, task, host, iteration.bind(seenByIteration())), ready, log.secrets());
+                NameBindings names = iteration.bind(seenByIteration()).withLookups(lookups.forAttempt());
+                judge = AttemptJudge.of(new TaskEvaluation(play, task, host, names), ready, log.secrets());
             } catch (Failure invalid) {
                 return failed(place, invalid, watch);
             }
