@@ -31,6 +31,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  */
 @LabTest
 @Tag("lab")
+@Tag("slow")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class StylesIT {
     private static final List<String> MINORS = List.of("3.4", "3.5", "3.6", "3.7");

@@ -17,6 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** A host gets dirty in the ways in which tests make it dirty, and is clean again. */
 @LabTest
 @Tag("lab")
+@Tag("slow")
 final class ResetIT {
     private static final String LAB = "reset-it";
     private static final CacheDirectory CACHE = CacheDirectory.ofThisUser();
