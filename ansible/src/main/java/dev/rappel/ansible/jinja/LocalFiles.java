@@ -9,6 +9,7 @@ import dev.rappel.ansible.jinja.runtime.JinjaException;
 import dev.rappel.ansible.jinja.runtime.Syntax;
 import dev.rappel.ansible.jinja.runtime.TemplateLoader;
 import dev.rappel.engine.inventory.VaultDetector;
+import dev.rappel.engine.inventory.config.AnsibleConfig;
 import dev.rappel.engine.text.DiagnosticCollector;
 import dev.rappel.engine.text.SourceSpan;
 import dev.rappel.engine.text.SourceText;
@@ -35,11 +36,22 @@ public final class LocalFiles implements TemplateLoader {
     private record TemplateKey(SourceText source, Syntax syntax, boolean included) {}
 
     private final Vault vault;
+    private final String managedText;
     private final Map<Path, Content> contents = new ConcurrentHashMap<>();
     private final Map<TemplateKey, JinjaTemplate> templates = new ConcurrentHashMap<>();
 
     public LocalFiles(Vault vault) {
+        this(vault, AnsibleConfig.NONE);
+    }
+
+    public LocalFiles(Vault vault, AnsibleConfig config) {
         this.vault = vault;
+        this.managedText = config.managedText();
+    }
+
+    @Override
+    public String managedText() {
+        return managedText;
     }
 
     /** Returns the text of a file, as a secret if it is encrypted. */

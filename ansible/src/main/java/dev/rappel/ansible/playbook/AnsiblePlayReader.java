@@ -102,7 +102,8 @@ final class AnsiblePlayReader {
         List<RoleUse> roles = expander.roles().load(YamlFiles.list(Nodes.get(node, "roles"), "roles"), place);
         variables.describe(
                 MagicVariables.ofPlay(name.orElse(pattern.text()), hosts, selection, strategy, roles, expander.meta()));
-        if (settings.flag("gather_facts", true) && (Nodes.get(node, "tags").isEmpty() || expander.isSelected(place))) {
+        if (settings.flag("gather_facts", context.ansible().config().gathersByDefault())
+                && (Nodes.get(node, "tags").isEmpty() || expander.isSelected(place))) {
             expander.gatherFacts(place, span);
         }
         expandTasks(expander, roles, place);

@@ -46,7 +46,10 @@ final class PlaybookState {
         this.knownTags = knownTags;
         this.problems = problems;
         this.variables = new PlaybookVariables(
-                context.extra(), new LocalFiles(Vault.current()), new AnsibleBridge(context.ansible()), groups);
+                context.extra(),
+                new LocalFiles(Vault.current(), context.ansible().config()),
+                new AnsibleBridge(context.ansible()),
+                groups);
         this.files = new YamlFiles(variables::addSource);
     }
 

@@ -58,6 +58,7 @@ final class PlaybookLoader {
                 config.collectionsPath(),
                 become || config.isTrue(AnsibleSetting.BECOME),
                 verbosity,
+                config,
                 options.hosts().access().inputs().ansibleCore(config));
     }
 

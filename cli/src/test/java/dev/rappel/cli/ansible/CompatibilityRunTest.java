@@ -68,6 +68,30 @@ final class CompatibilityRunTest {
     }
 
     @Test
+    void the_configuration_sets_ansible_managed_and_turns_fact_gathering_off() throws Exception {
+        write("banner.j2", "{{ ansible_managed }}");
+        String config = "--ansible-config="
+                + write("ansible.cfg", "[defaults]\nansible_managed = Hands off\ngathering = explicit\n");
+        String task = tasks(
+                result(
+                        "{{ lookup('template', 'banner.j2') }} {{ ansible_managed is defined }} {{ ansible_system is defined }}"));
+
+        run(write("site.yml", "- hosts: all\n" + task.indent(2)), config).expect(0);
+        assertResult("Hands off False False");
+
+        run(
+                        write("site.yml", "- hosts: all\n  gather_facts: true\n" + task.indent(2)),
+                        config,
+                        "-e",
+                        "ansible_managed=Mine")
+                .expect(0);
+        assertResult("Mine True True");
+
+        write("ansible.cfg", "[defaults]\nansible_managed = Written on {host}\n");
+        assertThat(run(task, config).expect(INVALID).text()).contains("remove its placeholders");
+    }
+
+    @Test
     void a_playbook_finds_the_roles_of_its_collection() throws Exception {
         String collection = "installed/ansible_collections/acme/db/";
         write(collection + "roles/hello/tasks/main.yml", "- debug: {msg: greetings}\n");

@@ -91,7 +91,10 @@ public final class TemplateFiles {
         variables.put("template_fullpath", file.toAbsolutePath().toString());
         variables.put("ansible_managed", new Evaluation.Pending(() -> {
             Binding given = evaluation.context().variables().apply("ansible_managed");
-            return given instanceof Binding.Undefined ? new Binding.Known(new Value.Text("Ansible managed")) : given;
+            return given instanceof Binding.Undefined
+                    ? new Binding.Known(
+                            new Value.Text(evaluation.context().files().managedText()))
+                    : given;
         }));
         return variables;
     }

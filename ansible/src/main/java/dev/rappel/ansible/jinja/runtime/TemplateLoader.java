@@ -13,6 +13,9 @@ public interface TemplateLoader {
         String text(Evaluation evaluation);
     }
 
+    /** Returns the value of {@code ansible_managed} in a template file, unless a variable overrides it. */
+    String managedText();
+
     /** Returns the text of a file, as a secret if it is encrypted. */
     Value text(Path file);
 

@@ -39,6 +39,18 @@ public record AnsibleConfig(Optional<String> file, Map<String, List<String>> val
         return list(setting).contains("true");
     }
 
+    /** Whether a play without {@code gather_facts} gathers facts. */
+    public boolean gathersByDefault() {
+        return text(AnsibleSetting.GATHERING)
+                .filter(mode -> mode.strip().equalsIgnoreCase("explicit"))
+                .isEmpty();
+    }
+
+    /** Returns the value of {@code ansible_managed} in templates, unless a variable overrides it. */
+    public String managedText() {
+        return text(AnsibleSetting.ANSIBLE_MANAGED).orElse("Ansible managed");
+    }
+
     public List<Path> rolesPath() {
         return searchPath(
                 AnsibleSetting.ROLES_PATH,

@@ -10,6 +10,8 @@ public enum AnsibleSetting {
     INVENTORY(Type.PATH_LIST, "defaults.inventory ANSIBLE_INVENTORY"),
     INVENTORY_IGNORE_EXTENSIONS(
             Type.LIST, "defaults.inventory_ignore_extensions inventory.ignore_extensions ANSIBLE_INVENTORY_IGNORE"),
+    GATHERING(Type.TEXT, "defaults.gathering ANSIBLE_GATHERING"),
+    ANSIBLE_MANAGED(Type.TEXT, "defaults.ansible_managed"),
     FORKS(Type.NUMBER, "defaults.forks ANSIBLE_FORKS"),
     REMOTE_USER(Type.TEXT, "defaults.remote_user ANSIBLE_REMOTE_USER"),
     REMOTE_PORT(Type.NUMBER, "defaults.remote_port ANSIBLE_REMOTE_PORT"),

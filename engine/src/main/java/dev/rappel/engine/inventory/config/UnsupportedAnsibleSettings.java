@@ -32,8 +32,8 @@ final class UnsupportedAnsibleSettings {
                     "merge the mappings with the `combine` filter"),
             refuse(
                     "defaults.ansible_managed",
-                    "Ansible managed",
-                    "set the variable `ansible_managed` in group_vars/all instead"),
+                    "[^{}%]*",
+                    "remove its placeholders, or set the variable `ansible_managed` in group_vars/all instead"),
             refuse("defaults.jinja2_extensions ANSIBLE_JINJA2_EXTENSIONS", NOTHING, REMOVE),
             refuse(
                     "defaults.error_on_undefined_vars ANSIBLE_ERROR_ON_UNDEFINED_VARS",
@@ -59,7 +59,10 @@ final class UnsupportedAnsibleSettings {
                     "(artifacts|credentials|[, ])*",
                     "move those files out of the inventory directory"),
             refuse("inventory.host_pattern_mismatch ANSIBLE_HOST_PATTERN_MISMATCH", "warning|ignore", REMOVE),
-            refuse("defaults.gathering ANSIBLE_GATHERING", "implicit|smart", "set `gather_facts: false` on the plays"),
+            refuse(
+                    "defaults.gathering ANSIBLE_GATHERING",
+                    "implicit|explicit|smart",
+                    "use `implicit`, `explicit` or `smart`"),
             refuse("defaults.strategy ANSIBLE_STRATEGY", "(ansible\\.builtin\\.|mitogen_)?linear", REMOVE),
             refuse(
                     "defaults.force_handlers ANSIBLE_FORCE_HANDLERS",

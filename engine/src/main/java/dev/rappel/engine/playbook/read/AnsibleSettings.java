@@ -1,5 +1,6 @@
 package dev.rappel.engine.playbook.read;
 
+import dev.rappel.engine.inventory.config.AnsibleConfig;
 import java.nio.file.Path;
 import java.util.List;
 
@@ -18,11 +19,18 @@ public record AnsibleSettings(
         List<Path> collectionsPath,
         boolean become,
         int verbosity,
+        AnsibleConfig config,
         AnsibleCoreUse core) {
 
     /** Native playbooks, with no installed roles or collections. */
     public static final AnsibleSettings NONE = new AnsibleSettings(
-            false, List.of(), List.of(), false, 0, new AnsibleCoreUse(AnsibleCoreUse.Mode.FORBIDDEN, List.of()));
+            false,
+            List.of(),
+            List.of(),
+            false,
+            0,
+            AnsibleConfig.NONE,
+            new AnsibleCoreUse(AnsibleCoreUse.Mode.FORBIDDEN, List.of()));
 
     public AnsibleSettings {
         rolesPath = List.copyOf(rolesPath);
@@ -31,10 +39,10 @@ public record AnsibleSettings(
 
     /** Returns the same settings for reading an Ansible playbook. */
     public AnsibleSettings enable() {
-        return new AnsibleSettings(true, rolesPath, collectionsPath, become, verbosity, core);
+        return new AnsibleSettings(true, rolesPath, collectionsPath, become, verbosity, config, core);
     }
 
     public AnsibleSettings with(AnsibleCoreUse other) {
-        return new AnsibleSettings(enabled, rolesPath, collectionsPath, become, verbosity, other);
+        return new AnsibleSettings(enabled, rolesPath, collectionsPath, become, verbosity, config, other);
     }
 }
