@@ -21,18 +21,18 @@ final class ExternalPluginsTest {
 
     private final List<ExternalPlugins.Call> calls = new ArrayList<>();
 
-    /** Has {@code echo}, which returns its first argument, and {@code fail}, which quotes it in an error. */
+    /** Has {@code echo} and {@code ipaddr}, which return their first argument, and {@code fail}, which quotes it in an error. */
     private final ExternalPlugins plugins = new ExternalPlugins() {
         @Override
         public Optional<Diagnostic> findProblem(Reference plugin) {
-            return Optional.of(plugin.unsupported()).filter(_ -> plugin.name().equals("nope"));
+            return Optional.of(plugin.unsupported()).filter(_ -> plugin.name().matches("nope|ipv4"));
         }
 
         @Override
         public Binding call(Call call) {
             calls.add(call);
             Value first = call.arguments().items().getFirst();
-            return call.plugin().name().equals("echo")
+            return call.plugin().name().matches("echo|ipaddr")
                     ? new Binding.Known(first)
                     : new Binding.Failed(Diagnostic.error(
                             JinjaErrorCode.BAD_VALUE,
@@ -65,6 +65,20 @@ final class ExternalPluginsTest {
         assertThat(JsonValues.write(calls.getFirst().keywords())).isEqualTo("{\"a\":{\"b\":1.5}}");
         assertThat(evaluate("{{ [true, false] | map('echo') | select('echo') | length }}"))
                 .isEqualTo(new Binding.Known(new Value.Int(1)));
+    }
+
+    @Test
+    void a_call_that_the_own_filter_lacks_goes_to_the_external_one() {
+        assertThat(evaluate("{{ '10.0.0.1/8' | ipaddr('address') }}")).isEqualTo(Templates.text("10.0.0.1"));
+        assertThat(error("{{ 1 | first }}").code()).isEqualTo(JinjaErrorCode.BAD_VALUE);
+        assertThat(calls).isEmpty();
+
+        assertThat(evaluate("{{ ['10.0.0.1'] | map('ipaddr', 'private') | first }}"))
+                .isEqualTo(Templates.text("10.0.0.1"));
+        assertThat(calls)
+                .extracting(call -> JsonValues.write(call.arguments()))
+                .containsExactly("[\"10.0.0.1\",\"private\"]");
+        assertThat(error("{{ '10.0.0.1' | ipv4('private') }}").title()).contains("the address query `private`");
     }
 
     @Test

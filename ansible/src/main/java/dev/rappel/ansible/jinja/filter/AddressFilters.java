@@ -89,7 +89,7 @@ final class AddressFilters {
                     yield hostBits == 0 ? query(network, "", given) : nth(network, new BigInteger(query));
                 }
                 Network range = Network.parse(query)
-                        .orElseThrow(() -> JinjaException.unsupported("the address query `" + query + "`"));
+                        .orElseThrow(() -> JinjaException.unimplemented("the address query `" + query + "`"));
                 boolean inside = range.bits() == network.bits()
                         && range.first().compareTo(network.first()) <= 0
                         && range.last().compareTo(network.last()) >= 0;

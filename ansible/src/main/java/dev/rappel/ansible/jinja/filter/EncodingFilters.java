@@ -39,7 +39,7 @@ public final class EncodingFilters {
 
     public static void requireUtf8(Object encoding) {
         if (!Py.string(encoding).matches("(?i)utf-?8")) {
-            throw JinjaException.unsupported("an encoding other than UTF-8");
+            throw JinjaException.unimplemented("an encoding other than UTF-8");
         }
     }
 
@@ -51,7 +51,7 @@ public final class EncodingFilters {
         try {
             return MessageDigest.getInstance(ALGORITHMS.getOrDefault(name, ""));
         } catch (NoSuchAlgorithmException _) {
-            throw JinjaException.unsupported("the hash `" + name + "`");
+            throw JinjaException.unimplemented("the hash `" + name + "`");
         }
     }
 

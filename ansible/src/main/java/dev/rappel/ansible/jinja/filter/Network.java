@@ -31,7 +31,7 @@ record Network(BigInteger address, int bits, int prefix, boolean hasPrefix) {
             if (parts[0].matches("[1-9]\\d*(\\.(0|[1-9]\\d*)){3,}")) {
                 return Optional.empty();
             }
-            throw JinjaException.unsupported("the address notation `" + text + "`");
+            throw JinjaException.unimplemented("the address notation `" + text + "`");
         }
         return (numeric ? Optional.of(join(parts[0].split("\\.", -1), 10, 8)) : parseIpv6(parts[0]))
                 .flatMap(address -> withPrefix(address, numeric ? 32 : 128, parts));
@@ -49,7 +49,7 @@ record Network(BigInteger address, int bits, int prefix, boolean hasPrefix) {
         return Optional.of(parse(parts[1])
                 .map(mask -> new Network(address, bits, mask.address().bitCount(), true))
                 .filter(network -> network.format(network.netmask()).equals(parts[1]))
-                .orElseThrow(() -> JinjaException.unsupported("the netmask `" + parts[1] + "`")));
+                .orElseThrow(() -> JinjaException.unimplemented("the netmask `" + parts[1] + "`")));
     }
 
     private static Optional<BigInteger> parseIpv6(String text) {
@@ -108,7 +108,7 @@ record Network(BigInteger address, int bits, int prefix, boolean hasPrefix) {
         }
         long high = value.shiftRight(32).min(BigInteger.valueOf(Long.MAX_VALUE)).longValue();
         if (high == 0xffff || (high == 0 && value.bitLength() > 16)) {
-            throw JinjaException.unsupported("an IPv6 address that embeds an IPv4 address");
+            throw JinjaException.unimplemented("an IPv6 address that embeds an IPv4 address");
         }
         String text = split(value, 16, 16, ":");
         return ZERO_GROUPS

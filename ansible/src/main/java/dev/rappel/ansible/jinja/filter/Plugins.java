@@ -76,20 +76,37 @@ public final class Plugins {
         return found.map(test -> (input, arguments) -> arguments.invoke(_ -> test.apply(input, arguments)));
     }
 
-    /** Returns the interpreter's own filter or test. */
+    /** Returns the interpreter's own filter or test, which leaves the calls that it lacks to the external one. */
     public static Optional<Plugin> find(ExternalPlugins.Reference plugin) {
-        return plugin.type() == ExternalPlugins.Type.TEST ? findTest(plugin.name()) : findFilter(plugin.name());
+        Optional<Plugin> found =
+                plugin.type() == ExternalPlugins.Type.TEST ? findTest(plugin.name()) : findFilter(plugin.name());
+        return found.map(own -> (input, arguments) -> {
+            Arguments unconsumed = arguments.copy();
+            try {
+                return own.apply(input, arguments);
+            } catch (JinjaException e) {
+                if (!e.isUnimplemented()) {
+                    throw e;
+                }
+                arguments.evaluation().externalCalls().require(plugin, e);
+                return external(plugin).apply(input, unconsumed);
+            }
+        });
     }
 
     /** Returns the interpreter's own filter or test, or else the external one. Fails if there is neither. */
     public static Plugin require(ExternalPlugins.Reference plugin, Evaluation evaluation) {
         return find(plugin).orElseGet(() -> {
             evaluation.externalCalls().require(plugin);
-            return (input, arguments) -> arguments.invoke(_ -> {
-                List<Object> positional = new ArrayList<>(List.of(arguments.read(input)));
-                positional.addAll(arguments.rest());
-                return evaluation.externalCalls().call(plugin, positional, arguments);
-            });
+            return external(plugin);
+        });
+    }
+
+    private static Plugin external(ExternalPlugins.Reference plugin) {
+        return (input, arguments) -> arguments.invoke(_ -> {
+            List<Object> positional = new ArrayList<>(List.of(arguments.read(input)));
+            positional.addAll(arguments.rest());
+            return arguments.evaluation().externalCalls().call(plugin, positional, arguments);
         });
     }
 

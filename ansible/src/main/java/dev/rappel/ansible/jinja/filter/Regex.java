@@ -13,7 +13,7 @@ public record Regex(Pattern pattern) {
 
     public static Regex compile(String source, boolean ignoreCase, boolean multiline) {
         PythonRegex.findUntranslated(source).ifPresent(syntax -> {
-            throw JinjaException.unsupported("`" + syntax + "` in a regular expression");
+            throw JinjaException.unimplemented("`" + syntax + "` in a regular expression");
         });
         int flags = Pattern.UNICODE_CHARACTER_CLASS
                 | (ignoreCase ? Pattern.CASE_INSENSITIVE : 0)

@@ -47,7 +47,7 @@ final class SizeFilters {
         String unit = Objects.requireNonNullElse(
                 size.group(2), defaultUnit == Py.Constant.NONE ? "B" : Py.string(defaultUnit));
         if (!unit.matches("(?i:[" + UNITS + "])|[" + UNITS.substring(1) + "]" + suffix)) {
-            throw JinjaException.unsupported("the unit `" + unit + "`");
+            throw JinjaException.unimplemented("the unit `" + unit + "`");
         }
         int power = UNITS.indexOf(Character.toUpperCase(unit.charAt(0)));
         return Py.exact(Math.rint(Math.scalb(Double.parseDouble(size.group(1)), 10 * power)))

@@ -50,7 +50,7 @@ final class Versions {
             default -> throw JinjaException.badValue("unknown version type `" + scheme + "`");
         };
         if (!Printer.str(version).matches(release)) {
-            throw JinjaException.unsupported("`" + Printer.str(version) + "` as a " + scheme + " version");
+            throw JinjaException.unimplemented("`" + Printer.str(version) + "` as a " + scheme + " version");
         }
         while (!parts.isEmpty() && parts.getLast().equals(0L)) {
             parts.removeLast();

@@ -28,6 +28,11 @@ public final class Arguments {
         return new Arguments(otherPositional, otherNamed, evaluation, span);
     }
 
+    /** Returns the arguments that are left, for a second attempt at the call. */
+    public Arguments copy() {
+        return with(positional, named);
+    }
+
     public SourceSpan span() {
         return span;
     }
@@ -119,10 +124,10 @@ public final class Arguments {
 
     private void requireAllUsed() {
         if (!positional.isEmpty()) {
-            throw JinjaException.unsupported("this number of arguments");
+            throw JinjaException.unimplemented("this number of arguments");
         }
         if (!named.isEmpty()) {
-            throw JinjaException.unsupported(
+            throw JinjaException.unimplemented(
                     "the argument `" + named.keySet().iterator().next() + "`");
         }
     }

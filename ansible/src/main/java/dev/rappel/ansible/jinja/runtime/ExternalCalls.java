@@ -23,6 +23,18 @@ public final class ExternalCalls {
         });
     }
 
+    /** Fails with the interpreter's own error, and a remedy, if the plugin cannot take over the call. */
+    public void require(ExternalPlugins.Reference plugin, JinjaException cause) {
+        evaluation.context().plugins().findProblem(plugin).ifPresent(problem -> {
+            Diagnostic error = cause.toDiagnostic(plugin.span(), false);
+            throw JinjaException.of(problem.helps().stream()
+                            .findFirst()
+                            .map(error::help)
+                            .orElse(error))
+                    .deferrable();
+        });
+    }
+
     /** Calls a plugin with these values, followed by the keyword arguments that are left. */
     public Object call(ExternalPlugins.Reference plugin, List<Object> positional, Arguments keywords) {
         Value.ListValue values = new Value.ListValue(

@@ -12,6 +12,7 @@ public final class JinjaException extends RuntimeException {
     private transient Optional<Py.Undefined> undefined = Optional.empty();
     private transient Optional<Diagnostic> details = Optional.empty();
     private boolean deferrable;
+    private boolean unimplemented;
 
     JinjaException(JinjaErrorCode code, String message) {
         super(message, null, false, false);
@@ -24,6 +25,13 @@ public final class JinjaException extends RuntimeException {
 
     public static JinjaException unsupported(String what) {
         return new JinjaException(JinjaErrorCode.UNSUPPORTED, what + " is not supported");
+    }
+
+    /** Like {@link #unsupported}, for a call that Ansible's own filter or test can evaluate from the same values. */
+    public static JinjaException unimplemented(String what) {
+        JinjaException error = unsupported(what);
+        error.unimplemented = true;
+        return error;
     }
 
     public static JinjaException badValue(String message) {
@@ -74,6 +82,10 @@ public final class JinjaException extends RuntimeException {
     JinjaException deferrable() {
         deferrable = true;
         return this;
+    }
+
+    public boolean isUnimplemented() {
+        return unimplemented;
     }
 
     public boolean isDeferrable() {
