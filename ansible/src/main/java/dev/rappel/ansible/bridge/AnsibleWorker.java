@@ -35,6 +35,7 @@ public final class AnsibleWorker implements AutoCloseable {
             .enable(JsonReadFeature.ALLOW_NON_NUMERIC_NUMBERS)
             .streamReadConstraints(StreamReadConstraints.builder()
                     .maxStringLength(Integer.MAX_VALUE)
+                    .maxNumberLength(Integer.MAX_VALUE) // The modulus of an RSA key is a number.
                     .build())
             .build());
 

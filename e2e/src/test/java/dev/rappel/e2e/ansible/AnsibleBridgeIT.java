@@ -38,6 +38,11 @@ final class AnsibleBridgeIT {
                     .isEqualTo(second.call(request("os.getppid"), TIMEOUT));
             assertThat(first.call(request("os.getpid"), TIMEOUT))
                     .isNotEqualTo(second.call(request("os.getpid"), TIMEOUT));
+            String modulus = "7".repeat(1233);
+            assertThat(first.call(request("json.loads").put("s", modulus), TIMEOUT)
+                            .asText())
+                    .isEqualTo(modulus);
+
             ObjectNode ask = request("rappel_channel.ask").put("question", "größe\n");
             assertThat(first.call(
                                     ask,
