@@ -28,7 +28,10 @@ record FallbackActs(String module, FallbackArguments args) {
 
     /** Returns the act of a task whose changes are known only afterwards. */
     Act unknown() {
-        return describe(Act.quiet(Act.Kind.CHANGE, module, "through Ansible; what it changes is known later"));
+        String description = args.checkMode()
+                ? "through Ansible, in check mode, which may have effects"
+                : "through Ansible; what it changes is known later";
+        return describe(Act.quiet(Act.Kind.CHANGE, module, description));
     }
 
     /** Like {@link #unknown}, for a module whose check mode may still yield a diff during the run. */
@@ -80,7 +83,7 @@ record FallbackActs(String module, FallbackArguments args) {
 
     /** Returns what a run reports once the task has ended. */
     String outcome() {
-        return ("through Ansible  " + shownArguments()).strip();
+        return ("through Ansible" + (args.checkMode() ? ", in check mode  " : "  ") + shownArguments()).strip();
     }
 
     private SequencedMap<String, String> details() {

@@ -21,7 +21,10 @@ public record FallbackArguments(
         Duration deadline,
 
         @Doc("The unit that the module may stop or restart, or `none`.")
-        Optional<String> disrupts) {
+        Optional<String> disrupts,
+
+        @Doc("Whether the module runs in check mode.") @DefaultValue("false")
+        boolean checkMode) {
 
     /** The value of {@code disrupts} for a task that interrupts nothing. */
     static final String NONE = "none";

@@ -93,6 +93,7 @@ public record FallbackModule(
                 change(acts.unchecked().withNote("its check mode fails: " + firstLine(result.fields())), state);
             case FallbackState.Checked(var result) ->
                 RegisteredResultBuilder.isTrue(result, ResultJudge.CHANGED)
+                                && !call.args().checkMode()
                         ? new Change.Some<>(List.of(acts.checked(result)), state, Set.of("the result"))
                         : new Change.None<>();
             case FallbackState.Previewed(var own) ->

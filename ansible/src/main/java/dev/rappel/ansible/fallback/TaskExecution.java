@@ -55,7 +55,8 @@ record TaskExecution(InstalledModule module, HostAccess host, ModuleCall<Fallbac
     private Value.MapValue execute(boolean checkMode) throws Failure, InterruptedException {
         Value arguments = new Value.MapValue(new LinkedHashMap<>(call.args().arguments()));
         ObjectNode request = module.request("rappel_tasks.run")
-                .put("check_mode", checkMode)
+                .put("check_mode", checkMode || call.args().checkMode())
+                .put("diff", checkMode)
                 .put("has_secrets", variables.containsSecret(NamedSecrets.conceal("", arguments)))
                 .put("is_controller", host.name().equals("localhost") && host.isLocal())
                 .put("interpreter", interpreter().orElse(null));

@@ -21,7 +21,9 @@ record AnsibleResultFormat(String module, Optional<Loop> loop, boolean hasFailed
     @Override
     public Value.MapValue ofIteration(Value.MapValue result) {
         SequencedMap<String, Value> fields = new LinkedHashMap<>(result.fields());
-        if (TRUE.equals(fields.get("skipped"))) {
+        if (TRUE.equals(fields.get("skipped")) && fields.containsKey("msg")) {
+            fields.putIfAbsent("failed", FALSE); // The module has skipped itself.
+        } else if (TRUE.equals(fields.get("skipped"))) {
             fields.putIfAbsent("skip_reason", new Value.Text("Conditional result was False"));
         } else {
             fields.remove("skipped");

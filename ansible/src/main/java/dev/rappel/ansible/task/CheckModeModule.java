@@ -1,5 +1,6 @@
 package dev.rappel.ansible.task;
 
+import dev.rappel.engine.command.UserCommand;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Change;
 import dev.rappel.engine.module.LocalFileReader;
@@ -10,10 +11,8 @@ import dev.rappel.engine.module.ObservationMethod;
 import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.value.Value;
 import java.nio.file.Path;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
-import java.util.SequencedMap;
 import java.util.stream.Collectors;
 
 /** Reports what another module would do. It never has acts, so it cannot change a host. */
@@ -61,14 +60,12 @@ record CheckModeModule<A extends Record, S>(Module<A, S> module) implements Loca
 
     @Override
     public Value.MapValue result(S state, ModuleCall<A> call) {
-        if (!(module.diff(state, call) instanceof Change.Some<S> change)) {
-            return module.result(state, call);
-        }
-        SequencedMap<String, Value> fields =
-                new LinkedHashMap<>(module.result(change.promised(), call).fields());
-        change.unknown().forEach(fields::remove);
-        fields.put("changed", new Value.Bool(true));
-        return new Value.MapValue(fields);
+        return module.checkModeResult(state, call);
+    }
+
+    @Override
+    public Value.MapValue facts(S state) {
+        return module.facts(state);
     }
 
     @Override
@@ -79,9 +76,10 @@ record CheckModeModule<A extends Record, S>(Module<A, S> module) implements Loca
     @Override
     public Optional<Message> message(S state, ModuleCall<A> call) {
         if (!(module.diff(state, call) instanceof Change.Some<S> change)) {
-            return Optional.empty();
+            return module.message(state, call);
         }
         String subjects = change.acts().stream().map(Act::subject).distinct().collect(Collectors.joining(", "));
-        return Optional.of(new Message(new Value.Text("check mode: would change " + subjects), 0));
+        String verb = module instanceof UserCommand.Source<?, ?> ? "would run " : "would change ";
+        return Optional.of(new Message(new Value.Text("check mode: " + verb + subjects), 0));
     }
 }

@@ -20,6 +20,7 @@ import dev.rappel.engine.registry.Modules;
 import dev.rappel.engine.text.Diagnostic;
 import dev.rappel.engine.text.DidYouMean;
 import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.value.Value;
 import dev.rappel.engine.value.ValueType;
 import dev.rappel.engine.value.YamlNode;
 import java.util.ArrayList;
@@ -46,9 +47,11 @@ final class FallbackTask {
     private final Keywords keywords;
     private final PlaybookVariables playbook;
     private final InstalledModule installed;
+    private final boolean checkMode;
 
     /** @param collections the collections that a short name may be in */
-    FallbackTask(Modules modules, Action action, TaskContext context, List<String> collections) {
+    FallbackTask(Modules modules, Action action, TaskContext context, List<String> collections, boolean checkMode) {
+        this.checkMode = checkMode;
         this.modules = modules;
         this.action = action;
         this.keywords = context.keywords();
@@ -95,7 +98,8 @@ final class FallbackTask {
         SequencedMap<String, YamlNode.Entry> given = given(names);
         SequencedMap<String, YamlNode.Entry> forRappel = new LinkedHashMap<>();
         Optional.ofNullable(given.remove(DISRUPTS)).ifPresent(entry -> forRappel.put(DISRUPTS, entry));
-        Optional<NativePreview<?, ?>> preview = own.flatMap(this::preview);
+        // In check mode, the acts of Rappel's own module would be predicted and guarded without ever happening.
+        Optional<NativePreview<?, ?>> preview = own.filter(_ -> !checkMode).flatMap(this::preview);
         FallbackModule module = new FallbackModule(installed, preview);
         ModuleSpec<?> spec = module.spec();
         ModuleArguments.Compiled common = ModuleArguments.compile(
@@ -112,6 +116,9 @@ final class FallbackTask {
                 "arguments",
                 JinjaExpression.of(checked, Nodes.string(action.name(), action.span()))
                         .toValue(ValueType.Simple.ANY));
+        if (checkMode) {
+            arguments.put("check_mode", new TemplatedValue.Known(new Value.Bool(true), action.span()));
+        }
         List<Evaluable> parts = new ArrayList<>(List.of(checked));
         parts.addAll(common.parts());
         if (preview.isPresent()) {

@@ -60,10 +60,17 @@ public record TaskCompiler(Modules modules, boolean becomeByDefault, Constants c
             throws Refusal {
         Keywords keywords = context.keywords();
         Optional<Async> async = Async.of(node, context, constants);
+        boolean checkMode = isTrue("check_mode", context);
+        if (checkMode && async.isPresent()) {
+            throw Refusal.unsupported(
+                            "`async` together with `check_mode`", async.get().span())
+                    .help("Ansible rejects it too: remove one of them");
+        }
         ModuleArguments.Compiled arguments = arguments(
                 new FactNames(constants, context, loop.isPresent()).resolve(action),
                 async.map(one -> one.limit(context)).orElse(context),
-                collections);
+                collections,
+                checkMode);
         ModuleSpec<?> module = async.isPresent() ? async.get().apply(arguments.spec(), modules) : arguments.spec();
         Optional<JinjaExpression> delegate = Connection.delegate(action, keywords);
         JinjaExpression user = Connection.user(keywords, delegate, becomeByDefault, action.span());
@@ -79,7 +86,7 @@ public record TaskCompiler(Modules modules, boolean becomeByDefault, Constants c
         Optional<YamlNode> register = Nodes.get(node, "register");
         return new Task(
                 Optional.of(title(node, action)),
-                CheckMode.apply(module, keywords, modules),
+                checkMode && !module.isThroughAnsible() ? CheckMode.apply(module, modules) : module,
                 arguments.arguments(),
                 context.includes(),
                 context.sections(),
@@ -115,20 +122,21 @@ public record TaskCompiler(Modules modules, boolean becomeByDefault, Constants c
                 action.span());
     }
 
-    private ModuleArguments.Compiled arguments(Action action, TaskContext context, List<String> collections)
-            throws Refusal {
+    private ModuleArguments.Compiled arguments(
+            Action action, TaskContext context, List<String> collections, boolean checkMode) throws Refusal {
         Optional<AnsibleModule> found = modules.findAnsible(action.name())
                 .or(() -> modules.find(action.name())
                         .filter(spec ->
                                 spec.name().equals(action.name()) && spec.name().contains("."))
                         .map(spec -> AnsibleModule.of(spec, () -> modules.module(spec))));
         if (found.isEmpty()) {
-            return new FallbackTask(modules, action, context, collections).ofUnknownModule();
+            return new FallbackTask(modules, action, context, collections, checkMode).ofUnknownModule();
         }
         ModuleArguments.Compiled own = ModuleArguments.compile(found.get(), action, context.keywords());
         return own.unimplemented().isEmpty()
                 ? own
-                : new FallbackTask(modules, action, context, collections).ofUnknownArgument(found.get(), own);
+                : new FallbackTask(modules, action, context, collections, checkMode)
+                        .ofUnknownArgument(found.get(), own);
     }
 
     /** Returns a task that fails with this error on the hosts that reach it. */

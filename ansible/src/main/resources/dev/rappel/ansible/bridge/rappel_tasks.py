@@ -50,6 +50,7 @@ def run(
     collections: list[str],
     arguments: dict[str, Any],
     check_mode: bool,
+    diff: bool,
     has_secrets: bool,
     is_controller: bool,
     interpreter: str | None,
@@ -68,7 +69,8 @@ def run(
     task.action = name
     task.args = untemplated(arguments)
     task.collections = _search_list(collections)
-    task.check_mode = task.diff = check_mode
+    task.check_mode = check_mode
+    task.diff = diff
 
     action = _load_action(task, variables, has_secrets)
     try:
@@ -108,7 +110,8 @@ def _load_action(task: Task, variables: Variables, has_secrets: bool) -> Any:
     loader.set_basedir(variables.get("playbook_dir", os.getcwd()))
     task.set_loader(loader)
     context = PlayContext()
-    context.check_mode = context.diff = task.check_mode
+    context.check_mode = task.check_mode
+    context.diff = task.diff
     connection = Connection(context, has_secrets)
     # The task's user may have no home directory.
     connection._shell.set_options(direct={"remote_tmp": "/tmp"})

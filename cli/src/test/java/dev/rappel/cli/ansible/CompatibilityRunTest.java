@@ -304,6 +304,27 @@ final class CompatibilityRunTest {
         assertThat(file).hasContent("a");
     }
 
+    @Test
+    void check_mode_runs_no_command_and_skips_the_modules_that_lack_it() throws Exception {
+        String check = "{check_mode: '{{ dry }}', register: %s, %s}";
+        String touch = "touch {{ playbook_dir }}/ran";
+        String[] tasks = {
+            check.formatted("plain", "shell: '" + touch + "', changed_when: true, failed_when: true"),
+            check.formatted("needed", "command: '" + touch + " creates={{ playbook_dir }}/ran'"),
+            check.formatted("done", "command: '" + touch + " creates={{ playbook_dir }}'"),
+            check.formatted("raw", "raw: '" + touch + "'"),
+            check.formatted("temporary", "tempfile: {path: '{{ playbook_dir }}', prefix: ran}"),
+            check.formatted("waited", "wait_for: {path: '{{ playbook_dir }}/ran', timeout: 1}"),
+            result("{% for r in [plain, needed, done, raw, temporary, waited] %}"
+                    + "{{ r is changed }}/{{ r is skipped }} {% endfor %}{{ plain.rc }}")
+        };
+
+        assertThat(run("vars: {dry: true}\n" + tasks(tasks)).expect(0).text()).contains("check mode: would run");
+
+        assertResult("False/True True/False False/False False/True False/True False/True 0");
+        assertThat(directory).isDirectoryNotContaining("glob:**/ran*");
+    }
+
     @ParameterizedTest
     @CsvSource({"yes, one one 1", "no, one two 2"})
     void run_once_may_depend_on_a_result(String once, String expected) throws Exception {

@@ -41,8 +41,8 @@ final class RefusalsTest {
         {command: "true", async: -1}                                  # a number of seconds
         {command: "true", async: "{{ later.rc }}"}                    # known only after
         {async_status: {jid: ../x}}                                   # not the ID of a job
-        {command: "true", check_mode: true}                           # `check_mode`
-        {file: {path: /x}, check_mode: "{{ later.rc == 0 }}"}         # `check_mode` other than
+        {command: "true", check_mode: true, async: 5}                 # `async` together with `check_mode`
+        {file: {path: /x}, check_mode: "{{ later.rc == 0 }}"}         # known only after
         {command: "true", become_method: su}                          # `become_method`
         {command: "true", connection: docker}                         # the connection `docker`
         {command: "true", loop: [1], loop_control: {pause: 1}}        # `loop_control.pause`

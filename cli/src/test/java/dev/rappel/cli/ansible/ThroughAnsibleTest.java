@@ -48,6 +48,27 @@ final class ThroughAnsibleTest {
     }
 
     @Test
+    void check_mode_is_planned_as_a_change_that_needs_approval() throws Exception {
+        PlannedOutcome.Acts outcome = (PlannedOutcome.Acts) last(plan("db_tune: {}, check_mode: true"));
+
+        assertThat(outcome.cannotUndo()).isPresent();
+        assertThat(outcome.acts().getFirst().line()).contains("through Ansible, in check mode");
+    }
+
+    @Test
+    void check_mode_restarts_no_member() throws Exception {
+        assertThat(cluster.run("""
+            - hosts: db
+              gather_facts: false
+              tasks:
+                - {service: {name: db, state: restarted}, check_mode: true, register: r}
+                - assert: {that: r is changed}
+            """)).isEmpty();
+
+        assertThat(cluster.log).isEmpty();
+    }
+
+    @Test
     void a_declared_interruption_gets_the_guard() throws Exception {
         assertThat(plan("db_tune: {disrupts: db}").clusters().getFirst().hosts())
                 .endsWith("h1");
@@ -105,7 +126,6 @@ final class ThroughAnsibleTest {
         REHEARSAL | service: {name: db, state: restarted, x: 1}  | the argument `x`
         REHEARSAL | ansible.posix.synchronize: {src: a, dest: b} | its own SSH connection
         REHEARSAL | db_tune: {}, module_defaults: {group/db: {}} | an action group
-        REHEARSAL | db_tune: {}, check_mode: true                | `check_mode`
         REHEARSAL | db_tune: {}, async: 5                        | `async` for a task that runs through Ansible
         """)
     void a_task_is_refused(AnsibleCoreUse.Mode mode, String task, String message) throws Exception {

@@ -2,6 +2,8 @@ package dev.rappel.engine.module;
 
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
+import java.util.LinkedHashMap;
+import java.util.SequencedMap;
 
 /**
  * The implementation of a task, as four operations: observe, diff, act and undo.
@@ -47,6 +49,26 @@ public interface Module<A extends Record, S>
 
     /** Returns the value for {@code register}, of the type that the spec declares. Has no side effects. */
     Value.MapValue result(S state, ModuleCall<A> call);
+
+    /**
+     * Returns the result of a task with Ansible's {@code check_mode}, whose acts are never performed. By default, it is
+     * what a plan knows of the result. Has no side effects.
+     */
+    default Value.MapValue checkModeResult(S state, ModuleCall<A> call) {
+        if (!(diff(state, call) instanceof Change.Some<S> change)) {
+            return result(state, call);
+        }
+        SequencedMap<String, Value> fields =
+                new LinkedHashMap<>(result(change.promised(), call).fields());
+        change.unknown().forEach(fields::remove);
+        if (!change.unknown().isEmpty() || !fields.containsKey("changed")) {
+            fields.put(
+                    "changed",
+                    new Value.Bool(
+                            change.acts().stream().anyMatch(act -> act.kind().changes())));
+        }
+        return new Value.MapValue(fields);
+    }
 
     /**
      * A message for the operator; see {@link #message}.

@@ -25,6 +25,7 @@ public record ResultJudge(TaskEvaluation iteration) {
 
     public static final String CHANGED = "changed";
     public static final String FAILED = "failed";
+    private static final String SKIPPED = "skipped";
 
     /** Replaces the details of a failure. */
     public static final String HIDDEN = "the details are hidden by `no_log`";
@@ -52,6 +53,9 @@ public record ResultJudge(TaskEvaluation iteration) {
 
     /** @param facts the facts and variables that the iteration has set */
     public Verdict judge(Value.MapValue result, Map<String, Value> facts) {
+        if (RegisteredResultBuilder.isTrue(result, SKIPPED)) {
+            return new Judged(result); // As in Ansible, the conditions do not apply if the module has skipped itself.
+        }
         Verdict changed = override(CHANGED, rules().changedWhen(), result, facts);
         return changed instanceof Judged(var updated)
                 ? override(FAILED, rules().failedWhen(), updated, facts)

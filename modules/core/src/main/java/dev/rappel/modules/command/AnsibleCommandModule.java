@@ -290,4 +290,9 @@ public final class AnsibleCommandModule<A extends Record & AnsibleCommand>
     public Value.MapValue result(AnsibleCommandState state, ModuleCall<A> call) {
         return job.isPresent() ? BackgroundJob.result(state.ran()) : AnsibleCommandResult.of(state, call);
     }
+
+    @Override
+    public Value.MapValue checkModeResult(AnsibleCommandState state, ModuleCall<A> call) {
+        return state.ran().isPresent() ? result(state, call) : AnsibleCommandResult.ofCheckMode(state, call);
+    }
 }

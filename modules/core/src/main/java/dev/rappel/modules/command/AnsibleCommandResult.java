@@ -32,7 +32,21 @@ final class AnsibleCommandResult {
                     .orElseGet(() -> finished(ran, call))
                     .fields();
         }
-        return state.isSkipped() ? skipped(state, call).fields() : ModuleCall.nothing();
+        return state.isSkipped() ? skipped(state, "Did", call).fields() : ModuleCall.nothing();
+    }
+
+    /** Only {@code creates} and {@code removes} show whether a command would change anything. */
+    static Value.MapValue ofCheckMode(AnsibleCommandState state, ModuleCall<? extends AnsibleCommand> call) {
+        if (state.isSkipped()) {
+            return skipped(state, "Would", call).fields();
+        }
+        boolean conditional = call.args().context().isConditional();
+        ResultBuilder result = call.args().style().usesPython()
+                ? notRun("", call).put("rc", 0).put("msg", "Command would have run if not in check mode")
+                : conditional
+                        ? new ResultBuilder()
+                        : new ResultBuilder().put("msg", "Check mode is not supported for this task.");
+        return result.put("changed", conditional).put("skipped", !conditional).fields();
     }
 
     private static ResultBuilder finished(Ran ran, ModuleCall<? extends AnsibleCommand> call) {
@@ -83,7 +97,8 @@ final class AnsibleCommandResult {
                 .put("msg", "Error executing command.");
     }
 
-    private static ResultBuilder skipped(AnsibleCommandState state, ModuleCall<? extends AnsibleCommand> call) {
+    private static ResultBuilder skipped(
+            AnsibleCommandState state, String verb, ModuleCall<? extends AnsibleCommand> call) {
         String argument = state.existing().isPresent() ? "creates" : "removes";
         String finding = state.existing().isPresent() ? " exists" : " does not exist";
         String path = call.secret().contains(argument)
@@ -97,7 +112,7 @@ final class AnsibleCommandResult {
         }
         return notRun("skipped, since " + path + finding, call)
                 .put("rc", 0)
-                .put("msg", "Did not run command since '" + path + "'" + finding);
+                .put("msg", verb + " not run command since '" + path + "'" + finding);
     }
 
     private static ResultBuilder notRun(String stdout, ModuleCall<? extends AnsibleCommand> call) {

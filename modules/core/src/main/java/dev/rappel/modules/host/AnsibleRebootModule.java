@@ -13,6 +13,7 @@ import dev.rappel.engine.value.Doc;
 import dev.rappel.engine.value.ExampleValue;
 import dev.rappel.engine.value.Value;
 import dev.rappel.modules.DisruptingModule;
+import dev.rappel.modules.ResultBuilder;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
@@ -107,5 +108,14 @@ public final class AnsibleRebootModule implements DisruptingModule<AnsibleReboot
                 (_, time) ->
                         time instanceof Value.Decimal(double seconds, var _) ? new Value.Int((long) seconds) : time);
         return new Value.MapValue(fields);
+    }
+
+    @Override
+    public Value.MapValue checkModeResult(BootState state, ModuleCall<Arguments> call) {
+        return new ResultBuilder()
+                .put("changed", true)
+                .put("elapsed", 0)
+                .put("rebooted", true)
+                .fields();
     }
 }

@@ -51,6 +51,10 @@ public final class AnsiblePackageModule
         private Value.MapValue result(ModuleCall<?> call) {
             return module.result(state, DelegatedCalls.with(call, args));
         }
+
+        private Value.MapValue checkModeResult(ModuleCall<?> call) {
+            return module.checkModeResult(state, DelegatedCalls.with(call, args));
+        }
     }
 
     @Override
@@ -127,5 +131,10 @@ public final class AnsiblePackageModule
     @Override
     public Value.MapValue result(Delegate<?, ?> state, ModuleCall<AnsiblePackageArguments> call) {
         return state.result(call);
+    }
+
+    @Override
+    public Value.MapValue checkModeResult(Delegate<?, ?> state, ModuleCall<AnsiblePackageArguments> call) {
+        return state.checkModeResult(call);
     }
 }

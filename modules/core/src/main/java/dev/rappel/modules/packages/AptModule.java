@@ -213,6 +213,20 @@ public final class AptModule implements Remover<AptArguments, AptState>, Disrupt
         return steps.isEmpty() ? new Undo.Nothing() : SecretEnvironment.undo(steps);
     }
 
+    /** Returns the result as if the acts had succeeded without output. */
+    @Override
+    public Value.MapValue checkModeResult(AptState state, ModuleCall<AptArguments> call) {
+        List<Act> acts = acts(state, call);
+        ResultBuilder done = new ResultBuilder();
+        if (AptEffect.COMMAND_RUN.isIn(acts)) {
+            done.put(STDOUT, "");
+        }
+        if (AptEffect.LISTS_REFRESHED.isIn(acts)) {
+            done.put(CACHE_UPDATED, true);
+        }
+        return result(state, call.done(done.fields()));
+    }
+
     /** As in Ansible, marks never count as a change, and a refresh or a cleanup counts only without packages. */
     @Override
     public Value.MapValue result(AptState state, ModuleCall<AptArguments> call) {
