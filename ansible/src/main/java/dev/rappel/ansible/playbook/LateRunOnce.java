@@ -26,7 +26,9 @@ record LateRunOnce(TaskExpander expander) {
         if (node.isEmpty()) {
             return List.of(place);
         }
-        Evaluable flag = Conditions.flag(node.get()).evaluable();
+        Evaluable flag = Conditions.flag(place.context().keywords(), KEYWORD, false)
+                .orElseThrow()
+                .evaluable();
         if (expander.statics().scopes(place.variables()).stream()
                 .noneMatch(scope -> flag.evaluate(scope) instanceof Binding.Unknown)) {
             return List.of(place);

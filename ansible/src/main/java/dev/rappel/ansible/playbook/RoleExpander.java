@@ -134,10 +134,11 @@ final class RoleExpander {
 
     private static Evaluable target(Invocation task) throws Refusal {
         List<Evaluable> parts = new ArrayList<>(List.of(Templates.of(name(task))));
+        Value main = new Value.Text(RoleUse.EntryFiles.MAIN);
         FROM.forEach(argument -> parts.add(task.action()
                 .argument(argument)
-                .map(Templates::of)
-                .orElse(Evaluable.of(new Value.Text(RoleUse.EntryFiles.MAIN)))));
+                .map(node -> Templates.of(node).orIfOmitted(main))
+                .orElse(Evaluable.of(main))));
         return Templates.sequence(parts)
                 .then((all, _) -> new Binding.Known(
                         new Value.Text(StaticValues.flatten(all).collect(Collectors.joining(SEPARATOR)))));
@@ -210,7 +211,7 @@ final class RoleExpander {
         }
         int before = expander.playbook().taskCount();
         expander.expand(file.get(), place, span);
-        if (expander.playbook().taskCount() == before || use.allowsDuplicates()) {
+        if (expander.playbook().taskCount() == before || (use.allowsDuplicates() && !use.isFromTask())) {
             return;
         }
         if (conditions.isEmpty()

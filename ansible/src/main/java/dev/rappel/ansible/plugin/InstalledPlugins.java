@@ -96,12 +96,13 @@ public final class InstalledPlugins {
         }
         return lookups.map(running ->
                         new LookupCall(call, new PluginCall(workers, call, variables)).runOnce(running, context))
-                .orElseGet(() -> new Binding.Unknown(call.plugin().describe()));
+                .orElseGet(() -> new Binding.Unknown(
+                        DeferredLookups.NAME_PREFIX + "`" + call.plugin().name() + "`"));
     }
 
     /**
-     * Calls a filter or a test. Its result is kept unless it has read a variable, so that a plan and its run agree even
-     * on a random salt.
+     * Calls a filter or a test. A filter's result is kept unless it has read a variable, so that a plan and its run agree
+     * even on a random salt. A test may examine files that the run changes.
      */
     public Binding call(Call call, String host, Function<String, Binding> variables) {
         if (bridge.isRehearsal()) {
@@ -114,7 +115,9 @@ public final class InstalledPlugins {
         }
         PluginCall evaluation = new PluginCall(workers, call, variables);
         Binding result = evaluation.run();
-        return result instanceof Binding.Known && !evaluation.hasReadVariables()
+        return result instanceof Binding.Known
+                        && call.plugin().type() == ExternalPlugins.Type.FILTER
+                        && !evaluation.hasReadVariables()
                 ? results.computeIfAbsent(key, _ -> result)
                 : result;
     }

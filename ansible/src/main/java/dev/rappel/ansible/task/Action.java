@@ -49,6 +49,11 @@ public record Action(
         Optional<YamlNode> line = Optional.of(entry.value()).filter(value -> !Nodes.isNull(value));
         if (entry.value() instanceof YamlNode.Mapping mapping) {
             mapping.entries().forEach(argument -> arguments.put(argument.key().text(), argument));
+            if (indirect && Nodes.get(mapping, "args").orElse(null) instanceof YamlNode.Mapping nested) {
+                arguments.remove("args");
+                nested.entries()
+                        .forEach(argument -> arguments.put(argument.key().text(), argument));
+            }
             line = Optional.ofNullable(indirect ? arguments.remove("module") : null)
                     .map(YamlNode.Entry::value);
         }

@@ -17,6 +17,7 @@ record AnsibleResultFormat(String module, Optional<Loop> loop, boolean hasFailed
         implements ResultFormat {
     private static final Value TRUE = new Value.Bool(true);
     private static final Value FALSE = new Value.Bool(false);
+    private static final Value NO_TRACEBACK = new Value.Text("(traceback unavailable)");
 
     @Override
     public Value.MapValue ofIteration(Value.MapValue result) {
@@ -33,7 +34,10 @@ record AnsibleResultFormat(String module, Optional<Loop> loop, boolean hasFailed
                 fields.put("finished", TRUE);
             }
             if (hasFailedWhen) {
-                fields.put("failed_when_result", fields.get("failed"));
+                fields.putIfAbsent("failed_when_result", fields.get("failed"));
+            }
+            if (TRUE.equals(fields.get("failed"))) {
+                fields.putIfAbsent("exception", NO_TRACEBACK);
             }
         }
         return new Value.MapValue(fields);
@@ -43,6 +47,14 @@ record AnsibleResultFormat(String module, Optional<Loop> loop, boolean hasFailed
     public Value.MapValue ofSkipped(Value.MapValue result, String condition) {
         SequencedMap<String, Value> fields = new LinkedHashMap<>(result.fields());
         fields.put("false_condition", condition.matches("(?i)false|no|off") ? FALSE : new Value.Text(condition));
+        return new Value.MapValue(fields);
+    }
+
+    @Override
+    public Value.MapValue ofSuppressedFailure(Value.MapValue result) {
+        SequencedMap<String, Value> fields = new LinkedHashMap<>(result.fields());
+        fields.remove("exception");
+        fields.put("failed_when_suppressed_exception", NO_TRACEBACK);
         return new Value.MapValue(fields);
     }
 
@@ -75,7 +87,7 @@ record AnsibleResultFormat(String module, Optional<Loop> loop, boolean hasFailed
                 .map(one -> one.fields().getOrDefault(BuiltInNames.ITEM, new Value.Nothing()))
                 .toList();
         List<Value> results = new ArrayList<>();
-        for (int i = 0; i < iterations.size(); i++) {
+        for (int i = 0; i < iterations.size() && !LoopBreak.isAfterBreak(iterations.get(i)); i++) {
             SequencedMap<String, Value> fields =
                     new LinkedHashMap<>(iterations.get(i).fields());
             fields.remove(BuiltInNames.ITEM);

@@ -13,6 +13,7 @@ import dev.rappel.engine.value.Value;
 import dev.rappel.engine.value.ValueType;
 import dev.rappel.engine.value.YamlNode;
 import java.util.List;
+import java.util.Optional;
 
 /** Compiles {@code when} and the other keywords that hold conditions or booleans. */
 public final class Conditions {
@@ -41,9 +42,17 @@ public final class Conditions {
         };
     }
 
-    /** Compiles a keyword such as {@code no_log}, which is a boolean or a template that yields one. */
-    public static JinjaExpression flag(YamlNode node) {
-        return JinjaExpression.of(revealed(Coercion.to(ValueType.Simple.BOOL, Templates.of(node)), node), node);
+    /**
+     * Compiles a keyword such as {@code no_log}, which is a boolean or a template that yields one.
+     *
+     * @param byDefault its value if it is {@code omit} wherever it is set
+     * @return empty if it is set nowhere
+     */
+    public static Optional<JinjaExpression> flag(Keywords keywords, String keyword, boolean byDefault) {
+        Evaluable value = keywords.inherited(
+                keyword, node -> revealed(Coercion.to(ValueType.Simple.BOOL, Templates.of(node)), node));
+        return keywords.get(keyword)
+                .map(node -> JinjaExpression.of(value.orIfOmitted(new Value.Bool(byDefault)), node));
     }
 
     private static Evaluable compile(YamlNode node) {

@@ -15,6 +15,7 @@ import dev.rappel.engine.text.SourceSpan;
 import dev.rappel.engine.value.Value;
 import dev.rappel.engine.value.ValueType;
 import dev.rappel.engine.value.YamlNode;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -25,6 +26,7 @@ public final class Connection {
     private static final Value LOCALHOST = new Value.Text("localhost");
     private static final Value LOCAL = new Value.Text("local");
     private static final String ADDRESS = "ansible_host";
+    private static final String DELEGATED_VARIABLES = "ansible_delegated_vars";
     private static final Set<String> SSH = Set.of("ssh", "smart", "paramiko", "paramiko_ssh");
     private static final Set<String> PER_TASK = Set.of("ansible_become", "ansible_become_user");
 
@@ -121,6 +123,25 @@ public final class Connection {
                 .onlyIf(scope -> new Binding.Known(new Value.Bool(!hasAddress(scope))));
     }
 
+    /** Returns {@code ansible_delegated_vars}, which has the task's variables on its delegate, under that host's name. */
+    static Layer delegatedVariables(JinjaExpression delegate) {
+        Evaluable variables = delegate.evaluable()
+                .then((to, scope) -> to instanceof Value.Text(String name)
+                        ? Templates.mapping(new LinkedHashMap<>(Map.of(name, _ -> variablesOn(name, scope))))
+                                .evaluate(scope)
+                        : new Binding.Undefined(DELEGATED_VARIABLES));
+        return Layer.ofEvaluables(Map.of(DELEGATED_VARIABLES, variables));
+    }
+
+    /** As in Ansible, {@code inventory_hostname} stays that of the task's own host. */
+    private static Binding variablesOn(String delegate, HostScope scope) {
+        Value own = scope.host().<Value>map(host -> new Value.Text(host.name())).orElse(LOCALHOST);
+        return scope.on(delegate)
+                .orElse(scope)
+                .with(Map.of("inventory_hostname", own))
+                .asMapping();
+    }
+
     private static boolean hasAddress(HostScope host) {
         return host.inventoryVariables().find(ADDRESS).isPresent();
     }
@@ -140,8 +161,8 @@ public final class Connection {
                         .help("a run uses one login on each host, and sudo to change the user");
             }
         }
-        Optional<Evaluable> become = keywords.get("become").map(Templates::of);
-        Optional<Evaluable> user = keywords.get("become_user").map(Templates::of);
+        Evaluable become = keywords.inherited("become", Templates::of);
+        Evaluable user = keywords.inherited("become_user", Templates::of);
         Evaluable evaluable = scope -> {
             HostScope target = delegate.map(to -> target(to.evaluable().evaluate(scope), scope))
                     .orElse(scope);
@@ -162,7 +183,7 @@ public final class Connection {
                         "become", keywords.get("become").map(YamlNode::span).orElse(span)));
     }
 
-    private static Evaluable setting(String variable, Optional<Evaluable> keyword, Value fallback, HostScope target) {
+    private static Evaluable setting(String variable, Evaluable keyword, Value fallback, HostScope target) {
         return scope -> {
             Binding value = target.lookup(variable);
             // Before the run, any variable may be unknown because some task could set it.
@@ -175,7 +196,7 @@ public final class Connection {
             if (defined && !isOption) {
                 return value;
             }
-            Binding own = keyword.map(given -> given.evaluate(scope)).orElseGet(Binding.Omitted::new);
+            Binding own = keyword.evaluate(scope);
             if (!(own instanceof Binding.Omitted)) {
                 return own;
             }

@@ -1,10 +1,13 @@
 package dev.rappel.ansible.task;
 
+import dev.rappel.ansible.jinja.runtime.Binding;
+import dev.rappel.ansible.vars.Evaluable;
 import dev.rappel.engine.text.DidYouMean;
 import dev.rappel.engine.value.YamlNode;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -74,6 +77,27 @@ public record Keywords(List<YamlNode.Mapping> sources) {
         return sources.reversed().stream()
                 .flatMap(source -> Nodes.get(source, keyword).stream())
                 .findFirst();
+    }
+
+    /**
+     * Compiles the innermost value of a keyword. Where that is {@code omit}, the next one further out applies.
+     *
+     * @return evaluates to {@code omit} if none has a value
+     */
+    public Evaluable inherited(String keyword, Function<YamlNode, Evaluable> compiler) {
+        List<Evaluable> values = sources.reversed().stream()
+                .flatMap(source -> Nodes.get(source, keyword).stream())
+                .map(compiler)
+                .toList();
+        return scope -> {
+            for (Evaluable value : values) {
+                Binding result = value.evaluate(scope);
+                if (!(result instanceof Binding.Omitted)) {
+                    return result;
+                }
+            }
+            return new Binding.Omitted();
+        };
     }
 
     /** Returns the elements of a keyword that accumulates, such as {@code when}, outermost first. */

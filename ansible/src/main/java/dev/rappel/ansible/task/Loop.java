@@ -36,6 +36,8 @@ import org.jspecify.annotations.Nullable;
  * @param variable the name of the loop variable
  * @param extended whether {@code ansible_loop} is defined
  * @param listsAllItems whether {@code ansible_loop} has {@code allitems}
+ * @param pause the seconds between two iterations. An include ignores it: Ansible pauses before it runs any included task
+ * @param breakWhen the conditions that end the loop after an iteration
  */
 public record Loop(
         Evaluable items,
@@ -44,10 +46,16 @@ public record Loop(
         String variable,
         Optional<String> indexVariable,
         boolean extended,
-        boolean listsAllItems) {
+        boolean listsAllItems,
+        Optional<YamlNode> pause,
+        List<YamlNode> breakWhen) {
 
-    private static final Set<String> CONTROLS =
-            Set.of("loop_var", "index_var", "label", "extended", "extended_allitems");
+    private static final Set<String> LITERAL_CONTROLS =
+            Set.of("loop_var", "index_var", "extended", "extended_allitems");
+
+    /** The actions that evaluate their whole loop at once, and so have no result of an iteration to break on. */
+    private static final Set<String> WITHOUT_ITERATIONS =
+            Keywords.words("add_host group_by include_role include_tasks include_vars");
 
     /** @param action the task's module, which decides where {@code with_first_found} searches */
     public static Optional<Loop> of(YamlNode.Mapping task, String action) throws Refusal {
@@ -66,8 +74,7 @@ public record Loop(
         for (YamlNode control : Nodes.elements(task, "loop_control")) {
             for (YamlNode.Entry entry : Nodes.mapping(control, "`loop_control`").entries()) {
                 controls.put(entry.key().text(), entry.value());
-                if (!CONTROLS.contains(entry.key().text())
-                        || (!entry.key().text().equals("label") && Templates.containsTemplate(entry.value()))) {
+                if (!isSupported(entry, action)) {
                     Diagnostic error = AnsibleErrorCode.unsupported(
                             "this `loop_control." + entry.key() + "`",
                             entry.key().span());
@@ -84,7 +91,19 @@ public record Loop(
                 name(controls.get("loop_var")).orElse("item"),
                 name(controls.get("index_var")),
                 is(controls.get("extended"), true),
-                !is(controls.get("extended_allitems"), false)));
+                !is(controls.get("extended_allitems"), false),
+                Optional.ofNullable(controls.get("pause")).filter(pause -> !Nodes.isNull(pause)),
+                Optional.ofNullable(controls.get("break_when"))
+                        .map(Nodes::elements)
+                        .orElse(List.of())));
+    }
+
+    private static boolean isSupported(YamlNode.Entry control, String action) {
+        return switch (control.key().text()) {
+            case "label", "pause" -> true;
+            case "break_when" -> !WITHOUT_ITERATIONS.contains(action);
+            default -> LITERAL_CONTROLS.contains(control.key().text()) && !Templates.containsTemplate(control.value());
+        };
     }
 
     public static boolean isLoop(YamlNode.Entry keyword) {
@@ -147,7 +166,7 @@ public record Loop(
     }
 
     Loop withItems(Evaluable other) {
-        return new Loop(other, node, isSingle, variable, indexVariable, extended, listsAllItems);
+        return new Loop(other, node, isSingle, variable, indexVariable, extended, listsAllItems, pause, breakWhen);
     }
 
     /** Returns the names of the variables of an iteration. */

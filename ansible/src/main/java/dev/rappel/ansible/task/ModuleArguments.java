@@ -18,6 +18,7 @@ import dev.rappel.engine.text.Diagnostic;
 import dev.rappel.engine.text.DiagnosticCollector;
 import dev.rappel.engine.text.DidYouMean;
 import dev.rappel.engine.text.SourceSpan;
+import dev.rappel.engine.value.DeferredLookups;
 import dev.rappel.engine.value.EvaluationResult;
 import dev.rappel.engine.value.NodeDecoder;
 import dev.rappel.engine.value.Value;
@@ -204,12 +205,20 @@ final class ModuleArguments {
 
     /** Compiles the {@code var} of {@code debug}: a template that yields an expression, which may be undefined. */
     private static Evaluable expression(YamlNode node) {
+        // The text of a template may come from a host, and must not run a command on the controller.
+        boolean isLiteral = !Templates.containsTemplate(node);
         return Templates.of(node).then((text, scope) -> {
             Binding result = text instanceof Value.Text(String expression)
                     ? Templates.compile(JinjaTemplate.Kind.EXPRESSION, expression, (_, _) -> node.span())
-                            .evaluate(scope)
+                            .evaluate(isLiteral ? scope : scope.withoutLookups())
                             .force()
                     : new Binding.Known(text);
+            if (!isLiteral
+                    && result instanceof Binding.Unknown(String name)
+                    && name.startsWith(DeferredLookups.NAME_PREFIX)) {
+                return new Binding.Failed(AnsibleErrorCode.unsupported(name + " in a templated `var`", node.span())
+                        .help("remove the braces, or use `msg`"));
+            }
             boolean undefined = result instanceof Binding.Undefined
                     || (result instanceof Binding.Failed(Diagnostic error) && error.code() == JinjaErrorCode.UNDEFINED);
             return undefined ? new Binding.Known(new Value.Text("VARIABLE IS NOT DEFINED!")) : result;

@@ -13,8 +13,7 @@ public record NoLog(Evaluable condition) {
     private static final int MIN_MASKED_LENGTH = 8;
 
     public static Optional<NoLog> of(Keywords keywords) {
-        return keywords.get("no_log")
-                .map(node -> new NoLog(Conditions.flag(node).evaluable()));
+        return Conditions.flag(keywords, "no_log", false).map(flag -> new NoLog(flag.evaluable()));
     }
 
     /** A condition that cannot be evaluated counts as true. */

@@ -74,7 +74,12 @@ public record TaskCompiler(Modules modules, boolean becomeByDefault, Constants c
         ModuleSpec<?> module = async.isPresent() ? async.get().apply(arguments.spec(), modules) : arguments.spec();
         Optional<JinjaExpression> delegate = Connection.delegate(action, keywords);
         JinjaExpression user = Connection.user(keywords, delegate, becomeByDefault, action.span());
-        List<JinjaExpression> when = Conditions.of(keywords.all("when"));
+        Optional<String> register = register(node);
+        List<JinjaExpression> when = new ArrayList<>(Conditions.of(keywords.all("when")));
+        if (loop.isPresent() && !loop.get().breakWhen().isEmpty()) {
+            register = Optional.of(register.orElse(LoopBreak.PREVIOUS_RESULT));
+            when.addFirst(new LoopBreak(loop.get(), register.get()).notReached());
+        }
         List<JinjaExpression> changedWhen = Conditions.of(Nodes.elements(node, "changed_when"));
         List<JinjaExpression> failedWhen = Conditions.of(Nodes.elements(node, "failed_when"));
         List<JinjaExpression> until = Conditions.of(Nodes.elements(node, "until"));
@@ -83,7 +88,6 @@ public record TaskCompiler(Modules modules, boolean becomeByDefault, Constants c
         Stream.of(when, changedWhen, failedWhen, until)
                 .flatMap(List::stream)
                 .forEach(condition -> parts.add(condition.evaluable()));
-        Optional<YamlNode> register = Nodes.get(node, "register");
         return new Task(
                 Optional.of(title(node, action)),
                 checkMode && !module.isThroughAnsible() ? CheckMode.apply(module, modules) : module,
@@ -91,16 +95,18 @@ public record TaskCompiler(Modules modules, boolean becomeByDefault, Constants c
                 context.includes(),
                 context.sections(),
                 List.copyOf(when),
-                register.isPresent() ? Optional.of(Nodes.text(register.get(), "`register`")) : Optional.empty(),
+                register,
                 retry(node, until),
                 loop.map(TaskCompiler::items),
+                loop.flatMap(Loop::pause).map(pause -> value(pause, ValueType.Simple.DURATION)),
                 // Ansible pauses once for all hosts.
                 isTrue("run_once", context) || action.name().equals("pause"),
                 delegate.map(host -> host.toValue(ValueType.Simple.TEXT)),
                 new BecomeSettings(Optional.of(true), Optional.of(user.toValue(ValueType.Simple.TEXT))),
                 new AnsibleTaskScope(
-                        delegate.map(Connection::delegatedAddress)
-                                .map(context.variables()::withMagic)
+                        delegate.map(to -> context.variables()
+                                        .withMagic(Connection.delegatedAddress(to))
+                                        .withMagic(Connection.delegatedVariables(to)))
                                 .orElse(context.variables()),
                         parts,
                         action.span()),
@@ -114,7 +120,7 @@ public record TaskCompiler(Modules modules, boolean becomeByDefault, Constants c
                         List.copyOf(failedWhen),
                         flag(keywords, "ignore_errors"),
                         flag(keywords, "no_log"),
-                        keywords.get("diff").map(Conditions::flag),
+                        Conditions.flag(keywords, "diff", true).map(Expression.class::cast),
                         delegate.isPresent() && isTrue("delegate_facts", context)),
                 notified(keywords),
                 throttle(context),
@@ -185,6 +191,7 @@ public record TaskCompiler(Modules modules, boolean becomeByDefault, Constants c
                 Optional.empty(),
                 Optional.empty(),
                 loop.map(TaskCompiler::items),
+                Optional.empty(),
                 runOnce,
                 Optional.empty(),
                 new BecomeSettings(Optional.of(false), Optional.empty()),
@@ -201,6 +208,16 @@ public record TaskCompiler(Modules modules, boolean becomeByDefault, Constants c
                 OptionalInt.empty(),
                 Set.of(),
                 span);
+    }
+
+    /** Returns the variable that stores the task's result. */
+    public static Optional<String> register(YamlNode.Mapping node) throws Refusal {
+        Optional<YamlNode> name = Nodes.get(node, "register");
+        if (name.isPresent() && !Nodes.text(name.get(), "`register`").matches("[A-Za-z_]\\w*")) {
+            throw Refusal.malformed("`register` must be the name of a variable", Nodes.start(name.get()))
+                    .help("use letters, digits and `_`, and do not start with a digit");
+        }
+        return name.map(String::valueOf);
     }
 
     /** Returns the task's name, or that of its module. */
@@ -225,7 +242,7 @@ public record TaskCompiler(Modules modules, boolean becomeByDefault, Constants c
 
     private static List<Expression> flag(Keywords keywords, String keyword) {
         return keywords.get(keyword).filter(node -> !Nodes.is(node, false)).stream()
-                .<Expression>map(Conditions::flag)
+                .<Expression>flatMap(_ -> Conditions.flag(keywords, keyword, false).stream())
                 .toList();
     }
 
@@ -253,7 +270,12 @@ public record TaskCompiler(Modules modules, boolean becomeByDefault, Constants c
     public boolean isTrue(String keyword, TaskContext context) throws Refusal {
         Optional<YamlNode> node = context.keywords().get(keyword);
         return node.isPresent()
-                && constants.evaluate(Conditions.flag(node.get()).evaluable(), node.get(), context.variables())
+                && constants.evaluate(
+                                Conditions.flag(context.keywords(), keyword, false)
+                                        .orElseThrow()
+                                        .evaluable(),
+                                node.get(),
+                                context.variables())
                         instanceof Value.Bool flag
                 && flag.truth();
     }

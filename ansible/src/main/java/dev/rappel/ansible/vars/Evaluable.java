@@ -27,6 +27,14 @@ public interface Evaluable {
         };
     }
 
+    /** Replaces {@code omit} with a default. */
+    default Evaluable orIfOmitted(Value fallback) {
+        return scope -> {
+            Binding result = evaluate(scope);
+            return result instanceof Binding.Omitted ? new Binding.Known(fallback) : result;
+        };
+    }
+
     /** Like {@link #then}, for a step that sees the plain value of a secret. Its result is secret again. */
     default Evaluable thenRevealed(BiFunction<Value, HostScope, Binding> step) {
         return then((value, scope) -> {

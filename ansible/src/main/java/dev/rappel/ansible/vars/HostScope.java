@@ -38,7 +38,10 @@ import java.util.function.Predicate;
  * variables may have the same names as a guard's settings by accident.
  */
 public final class HostScope implements NameBindings {
-    private static final Set<String> UNBOUNDED = Set.of("vars", "hostvars", "ansible_facts");
+    private static final Set<String> UNBOUNDED = Set.of("vars", "hostvars", "ansible_facts", "ansible_delegated_vars");
+
+    /** The variables that {@code vars} does not list, because they contain variables themselves. */
+    private static final Set<String> SELF_CONTAINING = Set.of("vars", "hostvars", "ansible_delegated_vars");
 
     private final VariableStack stack;
     private final List<Layer> layers;
@@ -114,7 +117,7 @@ public final class HostScope implements NameBindings {
     }
 
     /** Returns a scope that runs no lookup, for evaluating variables that the task has not asked for. */
-    HostScope withoutLookups() {
+    public HostScope withoutLookups() {
         return shared.lookups.isEmpty()
                 ? this
                 : new HostScope(
@@ -195,7 +198,8 @@ public final class HostScope implements NameBindings {
         return scope.bindings(on, learned, shared.mask).find(name);
     }
 
-    Binding asMapping() {
+    /** Returns the variable {@code vars}. */
+    public Binding asMapping() {
         return new Binding.Mapping(this::lookup, () -> withoutLookups().definedNames());
     }
 
@@ -203,7 +207,7 @@ public final class HostScope implements NameBindings {
         return layers.stream()
                 .flatMap(layer -> layer.names(this).stream())
                 .distinct()
-                .filter(name -> !name.equals("vars") && !name.equals("hostvars"))
+                .filter(name -> !SELF_CONTAINING.contains(name))
                 .filter(name -> !(lookup(name) instanceof Binding.Undefined))
                 .toList();
     }

@@ -82,6 +82,9 @@ final class FakeCluster implements Hosts, ServiceGuard, TimeSource {
 
     Optional<Confinement> confinement = Optional.empty();
 
+    /** The users that have accessed a host. */
+    final Set<RunAs> users = ConcurrentHashMap.newKeySet();
+
     private final Map<String, Duration> startedAt = new ConcurrentHashMap<>();
     private final Set<String> stopped = ConcurrentHashMap.newKeySet();
     private final AtomicReference<Duration> clock = new AtomicReference<>(Duration.ZERO);
@@ -181,6 +184,7 @@ final class FakeCluster implements Hosts, ServiceGuard, TimeSource {
 
     @Override
     public HostAccess to(String host, RunAs runAs) {
+        users.add(runAs);
         return new FakeHost(host);
     }
 

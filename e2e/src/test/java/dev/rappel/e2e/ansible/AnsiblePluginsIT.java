@@ -167,6 +167,7 @@ final class AnsiblePluginsIT {
 
         for (String task : List.of(
                 "{debug: {msg: \"{{ lookup('pipe', 'echo x >> calls') }}\"}}",
+                "{assert: {that: \"lookup('pipe', 'echo x >> calls') == ''\"}}",
                 "{stat: {path: /}, failed_when: \"lookup('pipe', 'echo x >> calls') != ''\"}")) {
             play("- " + task);
             rappel(REFUSED, "run");
@@ -175,6 +176,27 @@ final class AnsiblePluginsIT {
 
         rappel(0, "run", "-y");
         assertThat(calls()).isEqualTo(Map.of("x", 1L));
+    }
+
+    @Test
+    void a_templated_var_of_debug_runs_no_lookup() throws Exception {
+        play("""
+            - set_fact: {text: "lookup('pipe', 'echo x >> calls')"}
+            - debug: {var: "{{ text }}"}
+            """);
+
+        assertThat(rappel(REFUSED, "run", "-y")).contains("the lookup `pipe` in a templated `var`");
+        assertThat(directory.resolve("calls")).doesNotExist();
+    }
+
+    @Test
+    void a_test_sees_the_files_that_the_run_creates() throws Exception {
+        play("""
+            - file: {src: missing, dest: "{{ playbook_dir }}/link", state: link, force: true, follow: false}
+            - debug: {msg: "exists: {{ (playbook_dir ~ '/link') is link_exists }}"}
+            """);
+
+        assertThat(rappel(0, "run", "-y")).contains("exists: True");
     }
 
     @Test

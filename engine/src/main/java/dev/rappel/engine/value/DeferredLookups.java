@@ -8,6 +8,9 @@ import java.util.function.Supplier;
  * have one only while a run executes that task; everywhere else, the value of such a lookup is unknown.
  */
 public interface DeferredLookups {
+    /** Starts the name under which the value of a lookup is unknown. No variable has such a name. */
+    String NAME_PREFIX = "the lookup ";
+
     /**
      * One use of a lookup, however often the engine evaluates it.
      *

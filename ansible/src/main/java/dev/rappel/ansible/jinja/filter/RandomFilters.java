@@ -30,6 +30,9 @@ final class RandomFilters {
         filters.put("shuffle", (value, arguments) -> {
             Object seed = arguments.get("seed", Py.Constant.NONE);
             MersenneTwister random = generator(Py.isTrue(seed) ? seed : Py.Constant.NONE, arguments);
+            if (Py.isNumber(value) || value == Py.Constant.NONE) {
+                return value;
+            }
             List<Object> items = Py.items(value);
             for (int i = items.size() - 1; i > 0; i--) {
                 Collections.swap(items, i, (int) random.below(i + 1L));

@@ -31,7 +31,7 @@ final class SetFilters {
                 "symmetric_difference",
                 operation(
                         (_, _) -> {
-                            throw JinjaException.unsupported("`symmetric_difference` of integers");
+                            throw JinjaException.unimplemented("`symmetric_difference` of integers");
                         },
                         (inLeft, inRight) -> !inLeft.equals(inRight)));
     }

@@ -69,6 +69,11 @@ final class ValueTests {
         Stream.of("started", "finished")
                 .forEach(name ->
                         tests.put(name, (value, _) -> Py.entry(value, name).isEmpty() || hasFlag(value, name)));
+        // Ansible's own versions would see plain values, and always be false.
+        Stream.of("timedout", "vault_encrypted")
+                .forEach(name -> tests.put(name, (_, _) -> {
+                    throw JinjaException.unsupported("the test `" + name + "`");
+                }));
         tests.put("unreachable", (value, _) -> hasFlag(value, "unreachable"));
         tests.put("reachable", (value, _) -> !hasFlag(value, "unreachable"));
     }

@@ -40,8 +40,9 @@ final class YamlFilters {
         });
         filters.put(
                 "from_yaml_all",
-                (value, arguments) ->
-                        Py.string(value).isBlank() ? List.of() : parse(Py.string(value), arguments.evaluation()));
+                (value, arguments) -> value instanceof String text
+                        ? text.isBlank() ? List.of() : parse(text, arguments.evaluation())
+                        : value == Py.Constant.NONE ? List.of() : value);
     }
 
     private static String write(Object value, Object indent, Object flowStyle, Arguments arguments) {

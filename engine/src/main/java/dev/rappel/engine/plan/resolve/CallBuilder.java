@@ -11,6 +11,7 @@ import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.ModuleSpec;
 import dev.rappel.engine.module.Sha256;
 import dev.rappel.engine.plan.ValueJson;
+import dev.rappel.engine.playbook.model.TaskScope;
 import dev.rappel.engine.playbook.model.TemplatedValue;
 import dev.rappel.engine.playbook.model.TemplatedValueEvaluator;
 import dev.rappel.engine.registry.ModuleUseErrorCode;
@@ -18,6 +19,7 @@ import dev.rappel.engine.text.Diagnostic;
 import dev.rappel.engine.text.DiagnosticCollector;
 import dev.rappel.engine.text.KnownSecrets;
 import dev.rappel.engine.text.SourceSpan;
+import dev.rappel.engine.value.DeferredLookups;
 import dev.rappel.engine.value.EvaluationResult;
 import dev.rappel.engine.value.NameBindings;
 import dev.rappel.engine.value.NamedSecrets;
@@ -207,12 +209,20 @@ public final class CallBuilder<A extends Record> {
                 case EvaluationResult.Known(Value value) ->
                     verdicts.add(judged(
                             expression, Optional.of(value instanceof Value.Bool(boolean truth, String _) && truth)));
-                case EvaluationResult.Unknown _ -> verdicts.add(judged(expression, Optional.empty()));
+                case EvaluationResult.Unknown(var pending) -> {
+                    // A check alone needs no approval, and without approval no lookup runs.
+                    pending.stream().filter(CallBuilder::needsAnsible).forEach(unknown::add);
+                    verdicts.add(judged(expression, Optional.empty()));
+                }
                 case EvaluationResult.Failed(var diagnostic) -> fail(diagnostic);
             }
         }
         judged.put(name, verdicts);
         given.put(name, new Value.ListValue(texts));
+    }
+
+    private static boolean needsAnsible(String name) {
+        return name.startsWith(DeferredLookups.NAME_PREFIX) || name.equals(TaskScope.NEEDS_ANSIBLE);
     }
 
     private ModuleCall.Judged judged(Expression expression, Optional<Boolean> truth) {

@@ -27,6 +27,9 @@ public record ResultJudge(TaskEvaluation iteration) {
     public static final String FAILED = "failed";
     private static final String SKIPPED = "skipped";
 
+    /** The value of {@code failed_when}. Where a result has it, it decides whether the task has failed. */
+    public static final String FAILED_WHEN_RESULT = "failed_when_result";
+
     /** Replaces the details of a failure. */
     public static final String HIDDEN = "the details are hidden by `no_log`";
 
@@ -57,9 +60,24 @@ public record ResultJudge(TaskEvaluation iteration) {
             return new Judged(result); // As in Ansible, the conditions do not apply if the module has skipped itself.
         }
         Verdict changed = override(CHANGED, rules().changedWhen(), result, facts);
-        return changed instanceof Judged(var updated)
-                ? override(FAILED, rules().failedWhen(), updated, facts)
-                : changed;
+        if (!(changed instanceof Judged(var updated))) {
+            return ignoringError(changed, CHANGED, result);
+        }
+        Verdict verdict = ignoringError(override(FAILED, rules().failedWhen(), updated, facts), FAILED, updated);
+        return verdict instanceof Judged judged && !judged.hasFailed() && RegisteredResultBuilder.isTrue(result, FAILED)
+                ? new Judged(rules().format().ofSuppressedFailure(judged.result()))
+                : verdict;
+    }
+
+    /** Turns the error of a condition into a failed result, if {@code ignore_errors} covers it. */
+    private Verdict ignoringError(Verdict verdict, String field, Value.MapValue result) {
+        if (!(verdict instanceof Undecided(CallResolution.Invalid(var error)))
+                || ignored(error).isEmpty()) {
+            return verdict;
+        }
+        Value.MapValue failed = RegisteredResultBuilder.with(result, FAILED, new Value.Bool(true));
+        return new Judged(
+                RegisteredResultBuilder.with(failed, field + "_when_result", new Value.Text(describe(error))));
     }
 
     private Verdict override(
@@ -105,7 +123,13 @@ public record ResultJudge(TaskEvaluation iteration) {
     /** Whether the results of a task's iterations notify its handlers. They do not after an ignored failure. */
     public static boolean notifies(List<Value.MapValue> results) {
         return results.stream().anyMatch(result -> RegisteredResultBuilder.isTrue(result, CHANGED))
-                && results.stream().noneMatch(result -> RegisteredResultBuilder.isTrue(result, FAILED));
+                && results.stream().noneMatch(ResultJudge::isFailure);
+    }
+
+    private static boolean isFailure(Value.MapValue result) {
+        return result.fields().get(FAILED_WHEN_RESULT) instanceof Value.Bool decided
+                ? decided.truth()
+                : RegisteredResultBuilder.isTrue(result, FAILED);
     }
 
     public Map<String, Value> facts(Value.MapValue result) {
@@ -159,6 +183,12 @@ public record ResultJudge(TaskEvaluation iteration) {
 
     /** Explains why a result counts as failed. */
     public Failure failure(String title, Value.MapValue result) {
+        for (String keyword : List.of("changed_when", "failed_when")) {
+            if (result.fields().get(keyword + "_result") instanceof Value.Text(String error)) {
+                return Failure.of(Failure.Kind.FAILED, "cannot evaluate `" + keyword + "` of " + title)
+                        .why(error);
+            }
+        }
         String why = rules().failedWhen().isEmpty()
                 ? text(result, "msg")
                 : "`failed_when` is true: "

@@ -19,6 +19,11 @@ public interface ResultFormat {
         return result;
     }
 
+    /** Completes the result of a module whose failure {@code failed_when} has overridden. */
+    default Value.MapValue ofSuppressedFailure(Value.MapValue result) {
+        return result;
+    }
+
     /** Converts the result of a loop, whose iterations have been converted and have their {@code item}. */
     default Value.MapValue ofLoop(Value.MapValue result) {
         return result;

@@ -25,6 +25,7 @@ import java.util.stream.Stream;
  * @param register the variable that stores the result
  * @param retry the retry settings, if the task has {@code until}
  * @param loop a list; the task runs once per element
+ * @param loopPause the time between two iterations, a duration
  * @param runOnce whether to run only on the first host of the play or batch
  * @param delegateTo the host to run on instead of the current host
  * @param become the effective settings, including those inherited from the play
@@ -45,6 +46,7 @@ public record Task(
         Optional<String> register,
         Optional<RetrySettings> retry,
         Optional<TemplatedValue> loop,
+        Optional<TemplatedValue> loopPause,
         boolean runOnce,
         Optional<TemplatedValue> delegateTo,
         BecomeSettings become,
@@ -93,6 +95,7 @@ public record Task(
                 register,
                 retry,
                 loop,
+                loopPause,
                 runOnce,
                 delegateTo,
                 become,

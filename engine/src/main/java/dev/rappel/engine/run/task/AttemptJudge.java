@@ -47,14 +47,19 @@ record AttemptJudge(
         if (iteration.task().retry().isPresent()) {
             RetrySettings retry = iteration.task().retry().get();
             retries = Math.clamp(
-                    evaluate(retry.retries(), Value.Int.class, iteration).number(), 0, Integer.MAX_VALUE - 1);
-            delay = evaluate(retry.delay(), Value.Time.class, iteration).duration();
+                    evaluate(retry.retries(), "`retries`", Value.Int.class, iteration)
+                            .number(),
+                    0,
+                    Integer.MAX_VALUE - 1);
+            delay = evaluate(retry.delay(), "`delay`", Value.Time.class, iteration)
+                    .duration();
         }
         return new AttemptJudge(
                 new ResultJudge(iteration), call.title(), 1 + retries, delay, call.changedEarlier(), secrets);
     }
 
-    private static <V extends Value> V evaluate(TemplatedValue setting, Class<V> type, TaskEvaluation iteration)
+    /** Evaluates a keyword that must have a value of this type. */
+    static <V extends Value> V evaluate(TemplatedValue setting, String keyword, Class<V> type, TaskEvaluation iteration)
             throws Failure {
         EvaluationResult result = TemplatedValueEvaluator.evaluate(setting, iteration.names());
         if (result instanceof EvaluationResult.Known(Value value) && type.isInstance(value)) {
@@ -62,8 +67,7 @@ record AttemptJudge(
         }
         throw Failure.of(
                         Failure.Kind.REFUSED,
-                        "cannot evaluate `retries` or `delay` at "
-                                + setting.span().at())
+                        "cannot evaluate " + keyword + " at " + setting.span().at())
                 .why(result instanceof EvaluationResult.Failed(var error) ? error.title() : "");
     }
 
@@ -125,6 +129,12 @@ record AttemptJudge(
         boolean retry = wantsRetry && number < maxAttempts;
         // Once the retries are used up, Ansible reports their number instead.
         Value.MapValue last = judge.withAttempts(failed(judged.result()), wantsRetry ? number - 1 : number);
+        // In Ansible, a false `failed_when` also overrides an `until` that is never met.
+        if (!retry && !judged.hasFailed() && !task().results().failedWhen().isEmpty()) {
+            Value.MapValue overridden =
+                    RegisteredResultBuilder.with(last, ResultJudge.FAILED_WHEN_RESULT, new Value.Bool(false));
+            return new Outcome(succeeded(done, overridden, facts), Optional.of(failure), Optional.empty());
+        }
         return !retry && judge.ignoresErrors()
                 ? new Outcome(succeeded(done, last, facts), Optional.of(failure), Optional.empty())
                 : new Outcome(

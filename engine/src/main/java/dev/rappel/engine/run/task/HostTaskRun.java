@@ -39,10 +39,12 @@ import dev.rappel.engine.run.state.RunLog;
 import dev.rappel.engine.run.state.TaskInputs;
 import dev.rappel.engine.text.Diagnostic;
 import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.value.DurationText;
 import dev.rappel.engine.value.NameBindings;
 import dev.rappel.engine.value.NamedSecrets;
 import dev.rappel.engine.value.SecretTexts;
 import dev.rappel.engine.value.Value;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -279,8 +281,40 @@ public final class HostTaskRun {
                         Optional.empty(),
                         watch);
             case CallResolution.Invalid(Diagnostic diagnostic) -> endInvalid(place, iteration, diagnostic, watch);
-            case CallResolution.Ready<?, ?> ready -> runAttempts(place, iteration, ready, watch);
+            case CallResolution.Ready<?, ?> ready -> {
+                try {
+                    pauseBetweenIterations(place, iteration, ready);
+                } catch (Failure invalid) {
+                    yield failed(place, invalid, watch);
+                }
+                yield runAttempts(place, iteration, ready, watch);
+            }
         };
+    }
+
+    /** A deferred iteration has paused before, and one that an earlier run has finished does nothing now. */
+    private void pauseBetweenIterations(
+            Event.TaskPlace place, CallResolver.Iteration iteration, CallResolution.Ready<?, ?> ready)
+            throws Failure, InterruptedException {
+        if (task.loopPause().isEmpty()
+                || place.iteration() == 0
+                || queued
+                || ready.resumption().finished().isPresent()) {
+            return;
+        }
+        TaskEvaluation evaluation = new TaskEvaluation(play, task, host, iteration.bind(seenByIteration()));
+        Duration pause = AttemptJudge.evaluate(
+                        task.loopPause().get(), "`loop_control.pause`", Value.Time.class, evaluation)
+                .duration();
+        log.progress(place, "pausing for " + DurationText.print(pause) + " (`loop_control.pause`)");
+        pause(pause);
+    }
+
+    private void pause(Duration duration) throws InterruptedException {
+        boolean _ = control.stop().interruptibly(() -> {
+            control.time().pause(duration);
+            return true;
+        });
     }
 
     private HostResult endInvalid(
@@ -417,10 +451,7 @@ public final class HostTaskRun {
                     log.progress(place, "attempt " + n + " of " + maxAttempts + ": " + failure.getMessage());
                 }
             }
-            boolean _ = control.stop().interruptibly(() -> {
-                control.time().pause(judge.delay());
-                return true;
-            });
+            pause(judge.delay());
             if (iteration.prepare(seenByIteration()) instanceof CallResolution.Ready<?, ?> retry) {
                 ready = retry.forRetry();
             }
