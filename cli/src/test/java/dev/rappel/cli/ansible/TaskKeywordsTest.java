@@ -20,9 +20,9 @@ final class TaskKeywordsTest {
 
     @Test
     void a_loop_pauses_between_the_items_that_run() throws Exception {
-        String task = "debug: {}, run_once: true, loop: [1, 2, 3, 4], when: item != 3, loop_control: {pause: '%s'}";
+        String task = "debug: {}, run_once: true, loop: [1, 2, 3, 4], when: item != 3, loop_control: {pause: 3600}";
 
-        assertThat(cluster.run(play("", task.formatted("{{ 60 * 60 }}")))).isEmpty();
+        assertThat(cluster.run(play("", task))).isEmpty();
 
         assertThat(cluster.monotonic().toHours()).isEqualTo(2);
     }
