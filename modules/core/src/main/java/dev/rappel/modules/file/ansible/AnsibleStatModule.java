@@ -54,7 +54,8 @@ public final class AnsibleStatModule implements ReadOnlyModule<AnsibleStatArgume
             boolean follow = args.follow() || path.endsWithSlash();
             PathQuery query = new PathQuery(path.location(), follow, Optional.empty(), FileOwnership.ANY, false);
             List<String> parameters = List.of(
-                    path.text(),
+                    // Scripts do not run in the login directory.
+                    path.text().startsWith("/") ? path.text() : path.resolved(),
                     args.follow() ? "-L" : "",
                     args.getChecksum() ? args.checksumAlgorithm().name().toLowerCase(Locale.ROOT) + "sum" : "",
                     args.getMime() ? "1" : "0",

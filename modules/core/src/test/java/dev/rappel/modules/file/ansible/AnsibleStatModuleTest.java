@@ -40,4 +40,14 @@ class AnsibleStatModuleTest extends FileModulesFixture {
         Act install = Act.quiet(Act.Kind.CREATE, "nginx", "install").withDetails(Map.of("version", "1"));
         assertThat(stat("path: @/n", List.of(install))).isEmpty();
     }
+
+    @Test
+    void resolves_a_relative_path_against_the_login_directory() throws Exception {
+        sh("touch f");
+        // A connection's shell stores the login directory in this variable, and runs scripts elsewhere.
+        Value.MapValue file =
+                stat("path: f, environment: {rappel_directory: @}", List.of()).orElseThrow();
+        assertThat(text(file, "exists")).isEqualTo("true");
+        assertThat(text(file, "path")).isEqualTo("f");
+    }
 }
