@@ -126,4 +126,15 @@ class AnsibleUriTest {
         Rounds.undo(host, round.undo());
         assertThat(file).doesNotExist();
     }
+
+    @Test
+    void a_second_response_in_one_file_is_known_later(@TempDir Path directory) throws Exception {
+        var call = call(server.serve("/a", "x"), "dest: '%s'".formatted(directory.resolve("f")));
+        var observed = Rounds.observe(host, module, call);
+        var first = (Change.Some<?>) module.diff(observed, call);
+        assertThat(module.diff(module.predict(observed, call, first.acts()), call))
+                .isInstanceOfSatisfying(
+                        Change.Blocked.class,
+                        blocked -> assertThat(blocked.lifted()).isEqualTo(Change.Lifted.BY_ACTS));
+    }
 }

@@ -106,7 +106,10 @@ public record DownloadTarget(HostPath file, PathState state, int umask, Requeste
 
     /** Returns the change that stands in a plan for {@link #store}. */
     public Change<DownloadTarget> planStoring(String request) {
-        return diff(new ResponseContent(request));
+        // The response to an earlier request has no hash yet either, and must not count as the same content.
+        return sha256().filter(String::isEmpty).isPresent()
+                ? FileOwnership.unpredictable(file).blocked()
+                : diff(new ResponseContent(request));
     }
 
     /** Returns the rollback of {@link #store}. */
