@@ -50,6 +50,10 @@ public final class AnsibleEditModule<A extends Record & TextEdit> extends PathMo
     /** Marks a finished edit that would change its own output, so that it is neither verified nor repeated. */
     private static final String NOT_IDEMPOTENT = PathPlan.INTERNAL_PREFIX + "not_idempotent";
 
+    // Ansible's `rc` of a failed edit, which roles test to tolerate a missing file.
+    private static final int RC_NOT_A_FILE = 256;
+    private static final int RC_MISSING = 257;
+
     private final ModuleSpec<A> spec;
 
     public AnsibleEditModule(ModuleSpec<A> spec) {
@@ -96,7 +100,8 @@ public final class AnsibleEditModule<A extends Record & TextEdit> extends PathMo
         }
         if (before.isEmpty() && !args.create()) {
             throw new BlockedException(
-                    "Path " + path.text() + " does not exist", "correct `path`, or create the file first");
+                            "Path " + path.text() + " does not exist", "correct `path`, or create the file first")
+                    .returning(new ResultBuilder().put("rc", RC_MISSING).fields());
         }
         TextEdit.Outcome outcome = edit(args, before);
         outcome.fields().forEach(plan.result()::put);
@@ -166,7 +171,9 @@ public final class AnsibleEditModule<A extends Record & TextEdit> extends PathMo
                         Change.Lifted.BY_ACTS);
             case PathEntry.Link _ ->
                 throw new BlockedException(path.text() + " is " + entry.noun(), "set `path` to the link's target");
-            default -> throw new BlockedException(path.text() + " is " + entry.noun(), "correct `path`");
+            default ->
+                throw new BlockedException(path.text() + " is " + entry.noun(), "correct `path`")
+                        .returning(new ResultBuilder().put("rc", RC_NOT_A_FILE).fields());
         };
     }
 }

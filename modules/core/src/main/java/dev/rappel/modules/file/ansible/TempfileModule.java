@@ -28,7 +28,7 @@ import java.util.SequencedMap;
 import java.util.Set;
 
 /** Creates a temporary file or directory. Its name is chosen before the act, so that the rollback can name it. */
-public final class TempfileModule implements Module<TempfileArguments, TempfileModule.State> {
+public class TempfileModule implements Module<TempfileArguments, TempfileModule.State> {
     public static final ModuleSpec<TempfileArguments> SPEC = ModuleSpec.of(
                     "tempfile", TempfileArguments.class, """
         Creates a private file or directory with a random name, on every run. Remove it with \
@@ -48,8 +48,13 @@ public final class TempfileModule implements Module<TempfileArguments, TempfileM
     /**
      * @param path the entry that the task has created or will create; empty if its directory is not writable
      * @param created whether the task has created it and it still exists
+     * @param status the output of {@code stat} for the created entry
      */
-    record State(Optional<HostPath> path, boolean created) {}
+    record State(Optional<HostPath> path, boolean created, Optional<String> status) {
+        State(Optional<HostPath> path) {
+            this(path, true, Optional.empty());
+        }
+    }
 
     private record Created(HostPath path) implements Effect {}
 
@@ -79,7 +84,10 @@ public final class TempfileModule implements Module<TempfileArguments, TempfileM
                                 .map(directory -> new HostPath("/")
                                         .leadsTo(directory)
                                         .in(name(args, RandomHex.of(RANDOM_LENGTH / 2))));
-                        return new State(earlier.or(() -> fresh), output.containsKey("exists"));
+                        return new State(
+                                earlier.or(() -> fresh),
+                                output.containsKey("status"),
+                                Optional.ofNullable(output.get("status")));
                     });
         });
     }
@@ -114,14 +122,14 @@ public final class TempfileModule implements Module<TempfileArguments, TempfileM
                         ScriptFactory.step(CREATE, path.text(), isDirectory(call) ? "1" : "0"))
                 .withEffects(List.of(new Created(path), new FileEffect.Modified(path)))
                 .withDetails(Map.of("state", kind));
-        return new Change.Some<>(List.of(act), new State(state.path(), true), Set.of("path"));
+        return new Change.Some<>(List.of(act), new State(state.path()), Set.of("path"));
     }
 
     @Override
     public Value.MapValue act(HostAccess host, ModuleCall<TempfileArguments> call, Act act)
             throws Failure, InterruptedException {
         var _ = Module.super.act(host, call, act);
-        return result(new State(act.effects(Created.class).findFirst().map(Created::path), true), call);
+        return result(new State(act.effects(Created.class).findFirst().map(Created::path)), call);
     }
 
     @Override

@@ -74,4 +74,11 @@ class AnsibleEditModuleTest extends FileModulesFixture {
         assertThat(acts(line, "path: @/f, line: b", earlier).getFirst().difference())
                 .contains(new Act.Difference(new Value.Text("a\n"), new Value.Text("a\nb\n")));
     }
+
+    @Test
+    void fails_with_the_rc_of_ansible() throws Exception {
+        assertThat(text(blockedResult(replace, "path: @/none, regexp: a"), "rc"))
+                .isEqualTo("257");
+        assertThat(text(blockedResult(line, "path: @, line: a"), "rc")).isEqualTo("256");
+    }
 }

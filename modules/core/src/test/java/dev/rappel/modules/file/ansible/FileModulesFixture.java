@@ -85,6 +85,11 @@ abstract class FileModulesFixture {
         return ((Change.Blocked<S>) plan(module, yaml, List.of())).why();
     }
 
+    <A extends Record, S> Value.MapValue blockedResult(Module<A, S> module, String yaml) throws Exception {
+        ModuleCall<A> call = call(module, yaml);
+        return module.blockedResult(Rounds.observe(host(), module, call), call);
+    }
+
     String sh(String script) throws InterruptedException {
         ScriptResult reply = host().run(Script.of(
                 "umask 022; cd \"$1\" || exit\n" + script,
