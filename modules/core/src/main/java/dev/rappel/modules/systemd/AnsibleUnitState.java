@@ -29,6 +29,9 @@ public record AnsibleUnitState(
     /** The property that is set if a generator creates the unit at the next daemon-reload. */
     private static final String GENERATED = "generated";
 
+    /** The property that is set if links enable the unit under another name, or the units in its {@code Also=}. */
+    private static final String HAS_LINKS = "has_links";
+
     static ObservationMethod.Scripted<AnsibleUnitState> observe(AnsibleSystemdArguments args) {
         if (args.name().isEmpty()) {
             return new ObservationMethod.Scripted<>(
@@ -77,7 +80,11 @@ public record AnsibleUnitState(
 
     /** Whether {@code enabled: true} has nothing to do. That includes units that cannot be enabled. */
     boolean isEnabled() {
-        return List.of("enabled", "static", "generated", "transient").contains(unit.get("UnitFileState"));
+        return switch (unit.get("UnitFileState")) {
+            case "enabled", "static", "generated", "transient" -> true;
+            case "alias", "indirect" -> !unit.get(HAS_LINKS).isEmpty();
+            default -> false;
+        };
     }
 
     boolean isMasked() {

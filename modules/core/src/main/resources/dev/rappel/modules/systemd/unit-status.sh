@@ -11,6 +11,11 @@ case $status in *LoadState=loaded*) ;; *) needs_file_state=true ;; esac
 if [ "$needs_file_state" = true ]; then
   file_state=$(systemctl is-enabled -- "$unit" 2> /dev/null)
   echo "UnitFileState=${file_state#not-found}"
+  # These states do not say whether the unit is enabled. --full adds a line for each link that enables it.
+  case $file_state in alias | indirect)
+    [ "$(systemctl is-enabled --full -- "$unit" 2> /dev/null)" = "$file_state" ] || echo has_links=yes
+    ;;
+  esac
   if [ -f "/etc/init.d/${unit%.service}" ] || [ -f "/etc/containers/systemd/${unit%.service}.container" ]; then
     echo generated=yes
   fi

@@ -69,6 +69,10 @@ class AnsibleUnitPlannerTest {
                 "enabled: true | UnitFileState=static | nothing",
                 "enabled: true | UnitFileState=enabled-runtime | enable",
                 "enabled: false | UnitFileState=static | disable",
+                "enabled: true | UnitFileState=indirect | enable",
+                "enabled: true | UnitFileState=alias has_links=yes | nothing",
+                "enabled: false | UnitFileState=indirect | nothing",
+                "enabled: false | UnitFileState=indirect has_links=yes | disable",
                 "masked: true | LoadState=not-found UnitFileState= | mask",
                 "masked: true, enabled: false, state: stopped | Type=simple | mask stop!",
                 "masked: false, enabled: true, state: started | LoadState=masked ActiveState=inactive UnitFileState=masked | unmask enable start"
