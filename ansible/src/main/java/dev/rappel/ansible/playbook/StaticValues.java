@@ -26,6 +26,8 @@ import java.util.stream.Stream;
 
 /** Evaluates templates while a playbook is read. Facts and the results of tasks are unknown. */
 final class StaticValues implements TaskCompiler.Constants {
+    private static final String READING = "reading the playbook";
+
     private final List<Optional<Host>> hosts;
     private final Set<String> assigned;
 
@@ -40,6 +42,11 @@ final class StaticValues implements TaskCompiler.Constants {
         this.assigned = assigned;
     }
 
+    /** Whether a scope is one of this class, so that what it yields shapes the list of tasks. */
+    static boolean owns(HostScope scope) {
+        return scope.learned(READING).isPresent();
+    }
+
     List<String> hostNames() {
         return hosts.stream().flatMap(Optional::stream).map(Host::name).toList();
     }
@@ -52,7 +59,8 @@ final class StaticValues implements TaskCompiler.Constants {
     private HostScope scope(VariableStack variables, Optional<Host> host) {
         Map<String, Value> known = predicted.computeIfAbsent(host, _ -> new HashMap<>());
         NameBindings learned = name -> {
-            Value value = known.get(name);
+            Value value =
+                    NameBindings.Qualified.parse(name).name().equals(READING) ? new Value.Bool(true) : known.get(name);
             if (value != null) {
                 return new NameBindings.Known(value);
             }

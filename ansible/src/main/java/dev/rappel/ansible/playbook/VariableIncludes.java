@@ -9,23 +9,25 @@ import dev.rappel.ansible.task.TaskCompiler;
 import dev.rappel.ansible.vars.Evaluable;
 import dev.rappel.ansible.vars.HostScope;
 import dev.rappel.ansible.vars.Layer;
+import dev.rappel.ansible.vars.PlaybookVariables;
 import dev.rappel.ansible.vars.Templates;
 import dev.rappel.engine.inventory.VariableFile;
 import dev.rappel.engine.playbook.model.EnabledGuards;
 import dev.rappel.engine.text.Diagnostic;
 import dev.rappel.engine.text.DiagnosticCollector;
-import dev.rappel.engine.value.PlannedFiles;
 import dev.rappel.engine.value.Value;
 import dev.rappel.engine.value.YamlNode;
 import dev.rappel.engine.value.YamlNodes;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Expands {@code include_vars}, and the {@code vars_files} whose names depend on the host. */
@@ -53,19 +55,28 @@ record VariableIncludes(TaskExpander expander) {
         }
         Optional<YamlNode> directory = action.argument("dir");
         YamlNode name = directory.isPresent() ? directory.get() : task.required("file");
-        Optional<YamlNode> namespace = action.argument("name");
-        Selection selection = expander.select(task, target(name, task.place().searchPath(), directory.isPresent()));
-        Layer layer = layer(
+        Optional<YamlNode> written = action.argument("name");
+        Optional<String> namespace = written.isPresent()
+                ? Optional.of(
+                        expander.statics().text(written.get(), task.place().variables()))
+                : Optional.empty();
+        GeneratedVariables generated =
+                new GeneratedVariables(expander.playbook().files(), namespace, Nodes.start(name));
+        Selection selection = expander.select(
+                task, target(name, task.place().searchPath(), directory.isPresent(), Optional.of(generated)));
+        List<String> possible = possibleTargets(
                 selection,
                 name,
-                namespace.isPresent()
-                        ? Optional.of(expander.statics()
-                                .text(namespace.get(), task.place().variables()))
-                        : Optional.empty(),
+                namespace.isEmpty(),
                 task.place(),
                 task.conditions().isEmpty() && task.place().context().includes().isEmpty());
-        expander.store(selection, selection.entries(), task);
-        expander.playbook().variables().addIncluded(layer);
+        expander.store(selection, generated.deferring(selection.entries()), task);
+        PlaybookVariables variables = expander.playbook().variables();
+        variables.addIncluded(new Included(
+                selection.key(), namespace, possible, expander.playbook().files(), generated::relyOn));
+        variables.addIncluded(generated.pending(
+                selection.key(),
+                possible.stream().flatMap(String::lines).map(Path::of).toList()));
     }
 
     /** Adds one of a play's {@code vars_files} that each host chooses once its facts are gathered. */
@@ -75,15 +86,22 @@ record VariableIncludes(TaskExpander expander) {
                 name.span(),
                 Optional.empty(),
                 List.of(),
-                target(name, place.searchPath(), false));
-        Layer layer = layer(selection, name, Optional.empty(), place, true);
+                target(name, place.searchPath(), false, Optional.empty()));
+        List<String> possible = possibleTargets(selection, name, true, place, true);
         expander.store(
                 new TaskCompiler.Assignment(
                         selection.key(), selection.entries(), TaskExpander.title("vars_files", name.span())),
                 List.of(),
                 false,
                 place);
-        place.variables().play().add(layer);
+        place.variables()
+                .play()
+                .add(new Included(
+                        selection.key(),
+                        Optional.empty(),
+                        possible,
+                        expander.playbook().files(),
+                        _ -> {}));
     }
 
     /** Returns the first of one or more names that is a variable file. */
@@ -93,38 +111,60 @@ record VariableIncludes(TaskExpander expander) {
                 .findFirst();
     }
 
-    private Evaluable target(YamlNode name, List<Path> searchPath, boolean isDirectory) {
+    /** @param generated empty if the run must not write the file */
+    private Evaluable target(
+            YamlNode name, List<Path> searchPath, boolean isDirectory, Optional<GeneratedVariables> generated) {
         return Templates.of(name).thenRevealed((value, scope) -> {
             List<String> names = StaticValues.flatten(value).toList();
+            if (generated.isPresent() && isPending(names, searchPath, scope)) {
+                return Lookups.PENDING_FILE;
+            }
             try {
                 Path found = find(names, searchPath)
                         .orElseThrow(
                                 () -> new Refusal(YamlFiles.missing(String.join("` or `", names), Nodes.start(name))));
-                List<Path> files = isDirectory ? filesIn(found) : List.of(found);
-                for (Path file : files) {
-                    rejectRewritten(file, name, scope);
+                List<String> versions = new ArrayList<>();
+                for (Path file : isDirectory ? filesIn(found) : List.of(found)) {
+                    if (generated.isPresent() && isDirectory && GeneratedVariables.mayBeWritten(file, scope)) {
+                        return Lookups.PENDING_FILE;
+                    }
+                    versions.add(
+                            generated.isPresent() ? generated.get().load(file, scope) : unchanged(file, name, scope));
                     Optional<Diagnostic> misplaced = EnabledGuards.findMisplaced(
-                            expander.playbook().files().definitions(file));
+                            expander.playbook().files().definitionsOf(versions.getLast()));
                     if (misplaced.isPresent()) {
                         return new Binding.Failed(misplaced.get().related(name.span(), "loaded here"));
                     }
                 }
-                return new Binding.Known(
-                        new Value.Text(files.stream().map(Path::toString).collect(Collectors.joining(SEPARATOR))));
+                return new Binding.Known(new Value.Text(String.join(SEPARATOR, versions)));
             } catch (Refusal unreadable) {
                 return new Binding.Failed(unreadable.diagnostic());
             }
         });
     }
 
-    /** A file is loaded once, before the run, so a task that rewrites it would leave the old values in effect. */
-    private void rejectRewritten(Path file, YamlNode name, HostScope scope) throws Refusal {
-        boolean planned = scope.learned(PlannedFiles.KNOWN_PATHS).isPresent()
-                && scope.learned(PlannedFiles.written(file)).orElse(null) instanceof Binding.Known;
-        if (planned || expander.playbook().files().hasChanged(file)) {
-            throw Refusal.unsupported("loading variables from a file that changes during the run", Nodes.start(name))
-                    .help("read it with `set_fact` and `lookup('file', PATH) | from_yaml`");
+    /** Whether an earlier task has yet to write the file that the search would find. */
+    private static boolean isPending(List<String> names, List<Path> searchPath, HostScope scope) {
+        for (Path candidate : names.stream()
+                .flatMap(name -> Lookups.candidates(searchPath, "vars", name))
+                .toList()) {
+            if (GeneratedVariables.mayBeWritten(candidate, scope)) {
+                return true;
+            } else if (Files.exists(candidate)) {
+                return false;
+            }
         }
+        return GeneratedVariables.mayBeCreated(scope);
+    }
+
+    /** Returns the version of one of a play's {@code vars_files}. Guards read them, so they cannot be known later. */
+    private String unchanged(Path file, YamlNode name, HostScope scope) throws Refusal {
+        String version = expander.playbook().files().loadVersion(file);
+        if (GeneratedVariables.isPlanned(file, scope) || !version.equals(file.toString())) {
+            throw Refusal.unsupported("a file in `vars_files` that changes during the run", Nodes.start(name))
+                    .help("load it with `include_vars`");
+        }
+        return version;
     }
 
     /** Returns the files of a directory, followed by those of its subdirectories. */
@@ -134,8 +174,8 @@ record VariableIncludes(TaskExpander expander) {
                 .toList();
     }
 
-    private Layer layer(
-            Selection selection, YamlNode name, Optional<String> namespace, Place place, boolean unconditional) {
+    private List<String> possibleTargets(
+            Selection selection, YamlNode name, boolean checksSpelling, Place place, boolean unconditional) {
         List<Path> directories = place.role().isPresent()
                 ? List.of(
                         place.role().get().role().path().resolve("vars"),
@@ -155,23 +195,24 @@ record VariableIncludes(TaskExpander expander) {
                         .map(Selection.Choice::target)
                         .distinct()
                         .toList();
-        if (namespace.isEmpty()) {
+        if (checksSpelling) {
             // Not through YamlFiles, which would make the plan depend on files that no host chooses.
             possible.stream()
                     .flatMap(String::lines)
                     .forEach(file -> expander.playbook()
                             .checkSpelling(VariableFile.read(Path.of(file), new DiagnosticCollector())));
         }
-        return new Included(
-                selection.key(), namespace, possible, expander.playbook().files());
+        return possible;
     }
 
     /**
      * The variables of the files that a host has chosen.
      *
      * @param possible the targets that it may choose, whose variables are unknown until it has
+     * @param relyOn receives the names whose values, or whose absence, the reading of the playbook has used
      */
-    private record Included(String key, Optional<String> namespace, List<String> possible, YamlFiles files)
+    private record Included(
+            String key, Optional<String> namespace, List<String> possible, YamlFiles files, Consumer<String> relyOn)
             implements Layer {
 
         @Override
@@ -179,6 +220,14 @@ record VariableIncludes(TaskExpander expander) {
             if (namespace.filter(own -> !own.equals(name)).isPresent()) {
                 return Optional.empty();
             }
+            Optional<Binding> found = findChosen(name, scope);
+            if (!(found.orElse(null) instanceof Binding.Unknown) && StaticValues.owns(scope)) {
+                relyOn.accept(name);
+            }
+            return found;
+        }
+
+        private Optional<Binding> findChosen(String name, HostScope scope) {
             return scope.learned(key).flatMap(chosen -> {
                 if (!(chosen instanceof Binding.Known(Value stored))) {
                     boolean mayDefine = namespace.isPresent()
@@ -222,9 +271,9 @@ record VariableIncludes(TaskExpander expander) {
         }
 
         private Stream<Layer> layers(List<String> targets) {
-            return targets.stream().flatMap(String::lines).flatMap(file -> {
+            return targets.stream().flatMap(String::lines).flatMap(version -> {
                 try {
-                    return Stream.of(files.variables(Path.of(file)));
+                    return Stream.of(files.variablesOf(version));
                 } catch (Refusal unreadable) {
                     return Stream.empty(); // The task fails on a host that chooses this file.
                 }

@@ -37,10 +37,16 @@ final class YamlFiles {
 
     private static final long MAX_DIGESTED_SIZE = 64L << 20;
 
+    /** Separates a path from a digest in a version. */
+    private static final String REWRITTEN = " with the digest ";
+
     private final Vault vault = Vault.current();
     private final Consumer<Path> onLoad;
     private final Map<Path, Loaded<Optional<YamlNode>>> documents = new ConcurrentHashMap<>();
     private final Map<Path, Loaded<Variables>> variables = new ConcurrentHashMap<>();
+
+    /** The later contents of variable files, by version. */
+    private final Map<String, Loaded<Variables>> rewritten = new ConcurrentHashMap<>();
 
     /** @param digest that of the file when it was loaded */
     private record Variables(List<InventoryVariable> definitions, Layer layer, String digest) {}
@@ -105,9 +111,34 @@ final class YamlFiles {
         return variableFile(file).definitions();
     }
 
-    /** Whether a variable file differs from what {@link #variables} has loaded. */
-    boolean hasChanged(Path file) throws Refusal {
-        return !variableFile(file).digest().equals(digest(file));
+    boolean isLoaded(Path file) {
+        return variables.containsKey(file);
+    }
+
+    /** Loads what a variable file holds now, and returns its version: its path, unless it has been rewritten. */
+    String loadVersion(Path file) {
+        String digest = digest(file);
+        if (firstVersion(file).content().digest().equals(digest)) {
+            return file.toString();
+        }
+        String version = file + REWRITTEN + digest;
+        rewritten.computeIfAbsent(version, _ -> loadVariables(file));
+        return version;
+    }
+
+    Layer variablesOf(String version) throws Refusal {
+        return version(version).layer();
+    }
+
+    List<InventoryVariable> definitionsOf(String version) throws Refusal {
+        return version(version).definitions();
+    }
+
+    /** A version that another process has loaded stands for the file as it is now. */
+    private Variables version(String version) throws Refusal {
+        Loaded<Variables> later = rewritten.get(version);
+        int end = version.lastIndexOf(REWRITTEN);
+        return later != null ? later.get() : variableFile(Path.of(end < 0 ? version : version.substring(0, end)));
     }
 
     /** Returns empty text for a file that is unreadable, special or too large to load. */
@@ -122,15 +153,19 @@ final class YamlFiles {
     }
 
     private Variables variableFile(Path file) throws Refusal {
-        return variables
-                .computeIfAbsent(
-                        file,
-                        _ -> load(file, problems -> {
-                            String digest = digest(file);
-                            List<InventoryVariable> definitions = VariableFile.read(file, problems);
-                            return new Variables(definitions, Layer.of(definitions), digest);
-                        }))
-                .get();
+        return firstVersion(file).get();
+    }
+
+    private Loaded<Variables> firstVersion(Path file) {
+        return variables.computeIfAbsent(file, this::loadVariables);
+    }
+
+    private Loaded<Variables> loadVariables(Path file) {
+        return load(file, problems -> {
+            String digest = digest(file);
+            List<InventoryVariable> definitions = VariableFile.read(file, problems);
+            return new Variables(definitions, Layer.of(definitions), digest);
+        });
     }
 
     /** Returns the {@code vars} of a play, role, block or task. */

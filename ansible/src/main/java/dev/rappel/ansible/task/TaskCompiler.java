@@ -66,11 +66,12 @@ public record TaskCompiler(Modules modules, boolean becomeByDefault, Constants c
                             "`async` together with `check_mode`", async.get().span())
                     .help("Ansible rejects it too: remove one of them");
         }
-        ModuleArguments.Compiled arguments = arguments(
-                new FactNames(constants, context, loop.isPresent()).resolve(action),
+        FactNames factNames = new FactNames(constants, context, loop);
+        ModuleArguments.Compiled arguments = factNames.complete(arguments(
+                factNames.resolve(action),
                 async.map(one -> one.limit(context)).orElse(context),
                 collections,
-                checkMode);
+                checkMode));
         ModuleSpec<?> module = async.isPresent() ? async.get().apply(arguments.spec(), modules) : arguments.spec();
         Optional<JinjaExpression> delegate = Connection.delegate(action, keywords);
         JinjaExpression user = Connection.user(keywords, delegate, becomeByDefault, action.span());

@@ -11,6 +11,7 @@ import java.util.Collection;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /** The layers whose variables come from the host that a scope is for. */
 final class HostLayers {
@@ -38,7 +39,8 @@ final class HostLayers {
 
         @Override
         public Collection<String> names(HostScope scope) {
-            return scope.play().playbook().assigned().stream()
+            PlaybookVariables playbook = scope.play().playbook();
+            return Stream.concat(playbook.assigned().stream(), playbook.lateFacts().stream())
                     .filter(name -> !name.contains(" "))
                     .toList();
         }

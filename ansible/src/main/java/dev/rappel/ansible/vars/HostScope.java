@@ -30,6 +30,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Resolves variables for one evaluation on one host. Templated variables are evaluated on first use. Not thread-safe.
@@ -52,6 +53,8 @@ public final class HostScope implements NameBindings {
     private final IdentityHashMap<Evaluable, Binding> elements = new IdentityHashMap<>();
     private final Set<JinjaTemplate> inProgress = Collections.newSetFromMap(new IdentityHashMap<>());
 
+    private @Nullable HostScope settingsScope;
+
     /** The state that a scope shares with those derived from it. */
     private static final class Shared {
         final NameBindings learned;
@@ -64,6 +67,9 @@ public final class HostScope implements NameBindings {
 
         /** In an evaluation for a task with {@code no_log}, the ordinary scope of that task. */
         Optional<HostScope> noLog = Optional.empty();
+
+        /** Whether the evaluation is that of a guard's setting. */
+        boolean forSettings;
 
         Shared(NameBindings learned, SecretSink mask, Optional<DeferredLookups> lookups) {
             this.lookups = lookups;
@@ -100,6 +106,16 @@ public final class HostScope implements NameBindings {
         Map<String, Evaluable> unknown = new HashMap<>();
         names.forEach(name -> unknown.put(name, _ -> new Binding.Unknown(name)));
         return with(Layer.ofEvaluables(unknown));
+    }
+
+    /** Returns a scope in which every variable that the run could still define is unknown. */
+    public HostScope withAllPending() {
+        List<Layer> pending = layers.stream()
+                .map(layer -> layer instanceof PendingVariables late
+                        ? new PendingVariables(late.mayDefine(), _ -> true)
+                        : layer)
+                .toList();
+        return new HostScope(stack, pending, host, learned, shared);
     }
 
     private HostScope with(Layer overrides) {
@@ -339,11 +355,24 @@ public final class HostScope implements NameBindings {
         operators.addAll(play().own());
         operators.add(play().playbook().extra());
         for (Layer layer : operators.reversed()) {
-            Optional<Binding> found = layer.find(name, this);
+            Optional<Binding> found = layer.find(name, forSettings());
             if (found.isPresent()) {
                 return found.map(Binding::force);
             }
         }
         return Optional.empty();
+    }
+
+    private HostScope forSettings() {
+        if (settingsScope == null) {
+            Shared settings = new Shared(shared.learned, shared.mask, shared.lookups);
+            settings.forSettings = true;
+            settingsScope = new HostScope(stack, layers, host, learned, settings);
+        }
+        return settingsScope;
+    }
+
+    boolean isForSettings() {
+        return shared.forSettings;
     }
 }

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListSet;
 
 /**
  * The variable sources that all plays of a playbook share. It is filled while the playbook is read, and is thread-safe
@@ -27,6 +28,9 @@ public final class PlaybookVariables {
     private final RuntimeGroups groups;
     private final Map<InventoryVariable, Evaluable> compiled = Collections.synchronizedMap(new IdentityHashMap<>());
     private final List<Layer> included = new ArrayList<>();
+    private final List<Layer> pendingFacts = new ArrayList<>();
+    private final Set<String> lateFacts = new ConcurrentSkipListSet<>();
+    private final Set<String> usedBySettings = ConcurrentHashMap.newKeySet();
     private final Set<String> assigned = new LinkedHashSet<>();
     private final Set<String> sources = ConcurrentHashMap.newKeySet();
 
@@ -72,6 +76,29 @@ public final class PlaybookVariables {
 
     List<Layer> included() {
         return included;
+    }
+
+    /** Adds a {@code set_fact} whose names are evaluated during the run. */
+    public void addPendingFacts(PendingVariables facts) {
+        pendingFacts.add(facts);
+    }
+
+    List<Layer> pendingFacts() {
+        return pendingFacts;
+    }
+
+    /** Records a name that such a task has evaluated to. */
+    public void addLateFact(String name) {
+        lateFacts.add(name);
+    }
+
+    Set<String> lateFacts() {
+        return lateFacts;
+    }
+
+    /** Returns the modifiable set of pending variables that a guard's setting has referred to. */
+    Set<String> usedBySettings() {
+        return usedBySettings;
     }
 
     /** Records the variables that a task may set. */

@@ -65,6 +65,7 @@ public record VariableStack(
                         taskVars,
                         playbook.included(),
                         List.of(HostLayers.ASSIGNED),
+                        playbook.pendingFacts(),
                         role.params(),
                         includeParams,
                         List.of(playbook.extra(), play.settings(), HostLayers.MAGIC, play.magic()),
@@ -79,7 +80,9 @@ public record VariableStack(
         return Stream.of(
                         List.of(Facts.PENDING, HostLayers.INVENTORY, Facts.LAYER),
                         playbook.included(),
-                        List.of(HostLayers.ASSIGNED, playbook.extra(), play.settings(), HostLayers.MAGIC))
+                        List.of(HostLayers.ASSIGNED),
+                        playbook.pendingFacts(),
+                        List.of(playbook.extra(), play.settings(), HostLayers.MAGIC))
                 .flatMap(List::stream)
                 .toList();
     }

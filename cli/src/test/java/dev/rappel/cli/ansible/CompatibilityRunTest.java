@@ -245,32 +245,6 @@ final class CompatibilityRunTest {
     }
 
     @Test
-    void include_vars_never_uses_the_old_content_of_a_file() throws Exception {
-        Path variables = write("join.yml", "token: old\n");
-        write("remote.yml", "token: new\n");
-        String fetch = "fetch: {src: '{{ playbook_dir }}/remote.yml', dest: '{{ playbook_dir }}/join.yml', flat: true}";
-        String command = "command: cp {{ playbook_dir }}/remote.yml {{ playbook_dir }}/join.yml";
-
-        assertThat(run(tasks(fetch, "include_vars: join.yml", result("{{ token }}")))
-                        .expect(REFUSED)
-                        .text())
-                .contains("from_yaml");
-        assertThat(variables).hasContent("token: old");
-        assertThat(run(tasks(command, "include_vars: join.yml", result("{{ token }}")))
-                        .text())
-                .contains("from_yaml");
-        assertThat(directory.resolve("result")).doesNotExist();
-
-        write("join.yml", "token: old\n");
-        run(tasks(
-                        fetch,
-                        "set_fact: {join: \"{{ lookup('file', 'join.yml') | from_yaml }}\"}",
-                        result("{{ join.token }}")))
-                .expect(0);
-        assertResult("new");
-    }
-
-    @Test
     void set_fact_accepts_a_name_that_is_known_before_the_run() throws Exception {
         run("vars: {service: etcd}\n"
                         + tasks(

@@ -56,8 +56,9 @@ final class RefusalsTest {
         {set_fact: {ansible_host: other}}                             # setting `ansible_host`
         {set_fact: {"{{ 'a-b' }}": 1}}                                # not an identifier
         {set_fact: {"{{ 'ansible_host' }}": other}}                   # setting `ansible_host`
-        {set_fact: {"a{{ later.rc }}": 1}}                            # known only after
-        {set_fact: {"{{ item }}": 1}, loop: [a]}                      # a templated variable name in a loop
+        {set_fact: {"{{ item }}": 1}, loop: [a-b]}                    # not a valid variable name
+        {set_fact: {"{{ item }}": other}, loop: [ansible_host]}       # setting `ansible_host`
+        {set_fact: {"{{ item }}": []}, loop: [rappel_guards]}         # setting `rappel_guards`
         {add_host: {name: new, groups: a}}                            # adding the new host `new`
         {add_host: {name: new, groups: a}, when: later.rc == 0}       # adding the new host `new`
         {add_host: {name: h1, groups: a, port: 1}}                    # the argument `port` of `add_host`

@@ -69,6 +69,21 @@ final class ThroughAnsibleTest {
     }
 
     @Test
+    void a_unit_that_a_late_variable_names_is_guarded() throws Exception {
+        assertThat(cluster.run("""
+            - hosts: db
+              gather_facts: false
+              vars: {unit: web}
+              tasks:
+                - {command: probe, args: {disrupts: none}, register: r}
+                - set_fact: {"{{ r.stdout }}unit": db}
+                - service: {name: "{{ unit }}", state: restarted}
+            """)).isEmpty();
+
+        assertThat(cluster.log).hasSize(4).endsWith("h1 restart db");
+    }
+
+    @Test
     void a_declared_interruption_gets_the_guard() throws Exception {
         assertThat(plan("db_tune: {disrupts: db}").clusters().getFirst().hosts())
                 .endsWith("h1");

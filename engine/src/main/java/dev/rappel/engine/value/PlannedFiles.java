@@ -14,7 +14,15 @@ public final class PlannedFiles {
     /** Defined if any name of {@link #written} is. */
     public static final String KNOWN_PATHS = "local writes to known paths";
 
+    /** Defined in a check that contacts no host, if an earlier task may write any file. */
+    public static final String ANY_PATH = "local writes to any path";
+
     private PlannedFiles() {}
+
+    /** Returns the name that is defined if a local command mentions a variable file of this name. */
+    public static String mentioned(String fileName) {
+        return "local command with " + fileName;
+    }
 
     /** Returns the name that is defined if this file or directory is written. */
     public static String written(Path path) {

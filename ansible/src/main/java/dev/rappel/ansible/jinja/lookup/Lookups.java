@@ -25,6 +25,9 @@ import java.util.stream.Stream;
 
 /** The lookup plugins. Those that run commands, write files or use the network are {@link ExternalPlugins}. */
 public final class Lookups {
+    /** The value of what depends on a local file that has yet to be written. */
+    public static final Binding PENDING_FILE = new Binding.Unknown("a local file that an earlier task writes");
+
     @FunctionalInterface
     interface Lookup {
         List<Object> run(List<Object> terms, Arguments options);
@@ -55,7 +58,7 @@ public final class Lookups {
     }
 
     /** Returns the paths that {@link #findFile} tries, in order. */
-    static Stream<Path> candidates(List<Path> searchPath, String subdirectory, String name) {
+    public static Stream<Path> candidates(List<Path> searchPath, String subdirectory, String name) {
         if (name.indexOf('\0') >= 0) {
             return Stream.empty();
         }

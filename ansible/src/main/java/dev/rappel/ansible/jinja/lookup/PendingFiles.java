@@ -39,7 +39,7 @@ record PendingFiles(Evaluation evaluation) {
 
     private void deferIf(boolean pending) {
         if (pending) {
-            var _ = evaluation.select(new Binding.Unknown("a local file that an earlier task writes"));
+            var _ = evaluation.select(Lookups.PENDING_FILE);
         }
     }
 }

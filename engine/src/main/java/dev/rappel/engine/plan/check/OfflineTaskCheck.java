@@ -127,7 +127,9 @@ public final class OfflineTaskCheck {
 
     private Optional<Diagnostic> errors(Play play, Task task, Host host) {
         NameBindings seen = writesLocally
-                ? assigned.on(host.name()).with(PlannedFiles.UNKNOWN_PATHS, new Value.Bool(true))
+                ? assigned.on(host.name())
+                        .with(PlannedFiles.UNKNOWN_PATHS, new Value.Bool(true))
+                        .with(PlannedFiles.ANY_PATH, new Value.Bool(true))
                 : assigned.on(host.name());
         return calls.iterations(play, task, host, seen).stream()
                 .map(iteration -> iteration.prepare(seen))

@@ -1,5 +1,6 @@
 package dev.rappel.engine.plan.planner;
 
+import dev.rappel.engine.command.UserCommand;
 import dev.rappel.engine.host.Hosts;
 import dev.rappel.engine.host.RunAs;
 import dev.rappel.engine.module.Act;
@@ -13,11 +14,13 @@ import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.PlannedFiles;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
+import java.util.Collection;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Pattern;
 
 /**
  * Tracks what planned tasks write on the controller, so that a task that sends such a file is not planned with its old
@@ -31,6 +34,9 @@ final class LocalWrites {
      * @param path the file or directory; empty if it can be any
      */
     private record Write(Optional<String> host, Optional<Path> path) {}
+
+    private static final Pattern NOT_IN_FILE_NAME = Pattern.compile("[^\\w.+@-]+");
+    private static final Pattern VARIABLE_FILE = Pattern.compile(".*\\.(ya?ml|json)");
 
     private final Hosts hosts;
     private final CallResolver calls;
@@ -62,11 +68,30 @@ final class LocalWrites {
         if (outcome.isUnpredictable()) {
             addUnknown(host);
         }
+        if (ready.module() instanceof UserCommand.Source<A, S> source && calls.isLocal(ready.on())) {
+            source.userCommands(ready.call()).forEach(command -> addMentions(command.arguments()));
+        }
     }
 
     /** Adds a call that may write any file on a host or, without one, on the controller. */
     void addUnknown(Optional<String> host) {
         current.add(new Write(host, Optional.empty()));
+    }
+
+    /** Adds a call whose arguments are known only as source text. */
+    void addUnknown(String host, Collection<String> arguments) {
+        addUnknown(Optional.of(host));
+        if (calls.isLocal(host)) {
+            addMentions(arguments);
+        }
+    }
+
+    private void addMentions(Collection<String> arguments) {
+        arguments.stream()
+                .flatMap(NOT_IN_FILE_NAME::splitAsStream)
+                .filter(VARIABLE_FILE.asMatchPredicate())
+                .map(PlannedFiles::mentioned)
+                .forEach(values::flag);
     }
 
     void finishTask() {

@@ -528,11 +528,12 @@ public final class Planner {
             if (calls.modules().module(task.module()) instanceof LocalFileWriter<?, ?>) {
                 localWrites.addUnknown(Optional.empty());
             } else if (task.delegateTo().isEmpty()) {
-                localWrites.addUnknown(Optional.of(evaluation.host().name()));
+                localWrites.addUnknown(
+                        evaluation.host().name(), task.argumentSources().values());
             } else if (TemplatedValueEvaluator.evaluate(task.delegateTo().get(), evaluation.names())
                             instanceof EvaluationResult.Known(Value.Text(String delegate))
                     && inventory.host(delegate).isPresent()) {
-                localWrites.addUnknown(Optional.of(delegate));
+                localWrites.addUnknown(delegate, task.argumentSources().values());
             }
         }
     }

@@ -27,7 +27,10 @@ public final class AnsibleSetFactModule implements ReadOnlyModule<SetFactArgumen
     public ObservationMethod<Value.MapValue> observe(ModuleCall<SetFactArguments> call) {
         ResultBuilder variables = new ResultBuilder();
         call.args().facts().forEach((name, value) -> {
-            if (!name.equals(CACHEABLE)) {
+            if (name.contains(" ") && value instanceof Value.MapValue(var named)) {
+                // No variable has such a name: the argument holds one whose name is a template.
+                named.forEach((own, content) -> variables.put(own, call.value(name, content)));
+            } else if (!name.equals(CACHEABLE)) {
                 variables.put(name, call.value(name, value));
             }
         });
