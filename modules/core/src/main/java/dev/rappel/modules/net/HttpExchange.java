@@ -123,6 +123,6 @@ public final class HttpExchange {
                         (one, other) -> one + ", " + other));
         byte[] body = new byte[response.content().readableBytes()];
         response.content().readBytes(body);
-        return HttpReply.of(response.status().code(), headers, body);
+        return HttpReply.of(response.status().code(), response.status().reasonPhrase(), headers, body);
     }
 }

@@ -10,10 +10,11 @@ import java.util.regex.Pattern;
 /**
  * An HTTP response.
  *
+ * @param reason the reason phrase of the status line
  * @param headers keyed by lowercase name
  * @param text the body
  */
-public record HttpReply(int status, Map<String, String> headers, String text) {
+public record HttpReply(int status, String reason, Map<String, String> headers, String text) {
     private static final Pattern CHARSET = Pattern.compile("charset=\"?([A-Za-z0-9._:-]+)", Pattern.CASE_INSENSITIVE);
 
     public HttpReply {
@@ -31,9 +32,9 @@ public record HttpReply(int status, Map<String, String> headers, String text) {
                 .isPresent();
     }
 
-    static HttpReply of(int status, Map<String, String> headers, byte[] body) {
+    static HttpReply of(int status, String reason, Map<String, String> headers, byte[] body) {
         String type = headers.getOrDefault("content-type", "");
-        return new HttpReply(status, headers, new String(body, charset(type)));
+        return new HttpReply(status, reason, headers, new String(body, charset(type)));
     }
 
     private static Charset charset(String type) {

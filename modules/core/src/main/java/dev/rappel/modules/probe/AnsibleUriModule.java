@@ -147,12 +147,12 @@ public final class AnsibleUriModule implements Module<AnsibleUriArguments, Ansib
             reply = exchange.send();
             message = reply.status() / 100 == 2
                     ? "OK (" + reply.header("content-length").orElse("unknown") + " bytes)"
-                    : "HTTP Error " + reply.status();
+                    : "HTTP Error " + reply.status() + ": " + reply.reason();
         } catch (IOException | IllegalArgumentException | Failure e) {
             if (e instanceof Failure failure && failure.kind() != Failure.Kind.FAILED) {
                 throw failure;
             }
-            reply = new HttpReply(NO_RESPONSE, Map.of(), "");
+            reply = new HttpReply(NO_RESPONSE, "", Map.of(), "");
             message = "Request failed: " + e.getMessage() + (e instanceof Failure failure ? ": " + failure.why() : "");
         }
         boolean accepted = args.statusCode().contains(reply.status());
@@ -200,7 +200,9 @@ public final class AnsibleUriModule implements Module<AnsibleUriArguments, Ansib
 
     private static String resolve(URI base, String location) {
         try {
-            return base.resolve(location).toString();
+            // As in Python, `https:page` is relative to an https URL.
+            return base.resolve(location.replaceFirst("^" + base.getScheme() + ":(?!//)", ""))
+                    .toString();
         } catch (IllegalArgumentException _) {
             return location;
         }

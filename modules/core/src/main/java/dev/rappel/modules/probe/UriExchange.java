@@ -9,6 +9,7 @@ import dev.rappel.modules.net.UrlParts;
 import dev.rappel.modules.tls.TlsSettings;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -29,7 +30,7 @@ final class UriExchange {
     private final RequestTarget first;
     private final Optional<UrlParts.Credentials> credentials;
     private final Map<String, String> headers = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
-    private final Map<String, String> cookies = new TreeMap<>();
+    private final Map<String, String> cookies = new LinkedHashMap<>();
     private RequestTarget target;
 
     UriExchange(HostAccess host, AnsibleUriArguments args, RequestContext context) {

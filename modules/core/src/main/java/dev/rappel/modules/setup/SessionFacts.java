@@ -68,6 +68,7 @@ final class SessionFacts {
                 .put(
                         "version_info",
                         new Value.ListValue(List.copyOf(version.fields().values())))
+                .put("has_sslcontext", true)
                 .put("type", words.get(5))
                 .put("executable", words.get(6));
         facts.put("python", python.fields()).put("python_version", String.join(".", words.subList(0, 3)));

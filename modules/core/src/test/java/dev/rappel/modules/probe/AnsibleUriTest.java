@@ -137,4 +137,14 @@ class AnsibleUriTest {
                         Change.Blocked.class,
                         blocked -> assertThat(blocked.lifted()).isEqualTo(Change.Lifted.BY_ACTS));
     }
+
+    @Test
+    void reports_the_reason_phrase_and_the_headers_as_python_does() throws Exception {
+        String cookies = server.serve("/c", 200, "", Map.of("Set-Cookie", "z=1, a=2"));
+        assertThat(field(send(cookies, ""), "cookies_string")).isEqualTo("z=1; a=2");
+        Value.MapValue moved =
+                send(server.serve("/d/old", 301, "", Map.of("Location", "http:new")), "follow_redirects: none");
+        assertThat(field(moved, "msg")).endsWith("HTTP Error 301: Moved Permanently");
+        assertThat(field(moved, "location")).endsWith(server.port() + "/d/new");
+    }
 }

@@ -29,7 +29,7 @@ public record FileTimes(
     private static final String SET = ScriptFactory.text(FileTimes.class, "set-times.sh");
     private static final String NOW = "now";
     private static final String PRESERVE = "preserve";
-    private static final Pattern TIMESTAMP = Pattern.compile("(\\d{4})(\\d\\d)(\\d\\d)(\\d\\d)(\\d\\d)\\.(\\d\\d)");
+    private static final Pattern TIMESTAMP = Pattern.compile("(\\d{4})(\\d\\d)(\\d\\d)(\\d\\d)(\\d\\d)\\.(\\d\\d?)");
 
     public FileTimes {
         if (!Stream.concat(modificationTime.stream(), accessTime.stream())

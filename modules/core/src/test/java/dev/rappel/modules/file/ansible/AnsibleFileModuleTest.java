@@ -63,6 +63,9 @@ class AnsibleFileModuleTest extends FileModulesFixture {
         apply(file, "path: @/t, state: touch");
         apply(file, "path: @/t, modification_time: '202001020304.05'");
         assertThat(sh("stat -c %y t | cut -c 1-19; stat -c %a t")).isEqualTo("2020-01-02 03:04:05\n664");
+        // YAML reads an unquoted 202101020304.00 as a number, which loses a zero.
+        apply(file, "path: @/t, modification_time: '202101020304.0'");
+        assertThat(sh("stat -c %y t | cut -c 1-19")).isEqualTo("2021-01-02 03:04:00");
     }
 
     @Test
