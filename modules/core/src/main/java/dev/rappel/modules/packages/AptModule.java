@@ -23,6 +23,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -32,6 +33,7 @@ public final class AptModule implements Remover<AptArguments, AptState>, Disrupt
     private static final String STDOUT = "stdout";
     private static final String CLEANED = "cleaned";
     private static final String MARK = "apt-mark \"$@\"";
+    private static final String IS_AT_LEAST = "dpkg --compare-versions \"$1\" ge \"$2\"";
 
     public static final ModuleSpec<AptArguments> SPEC =
             ModuleSpec.of("ansible.builtin.apt", AptArguments.class, """
@@ -63,7 +65,32 @@ public final class AptModule implements Remover<AptArguments, AptState>, Disrupt
         boolean refresh = !isDone(call, CACHE_UPDATED)
                 && (AptState.needsRefresh(args, database) || AptState.lacksLists(args, database, request))
                 && (request.needsLists() || args.options().deb().isPresent());
-        return AptState.simulated(database, request, host.run(new AptScripts(call).simulate(request, refresh)));
+        AptState state =
+                AptState.simulated(database, request, host.run(new AptScripts(call).simulate(request, refresh)));
+        return state.blocker().isEmpty() && request.command().contains("install")
+                ? requireMinimums(host, state, args)
+                : state;
+    }
+
+    /** apt-get has no syntax for a minimum version, so it succeeds even if its candidate is too old. */
+    private static AptState requireMinimums(HostAccess host, AptState state, AptArguments args)
+            throws Failure, InterruptedException {
+        for (var minimum : AptRequest.unmetMinimums(args, state.database()).entrySet()) {
+            Optional<String> candidate = state.plan().changes().stream()
+                    .filter(change -> change.name().equals(minimum.getKey()))
+                    .findFirst()
+                    .flatMap(PackagePlan.Changed::after);
+            if (candidate.isEmpty()
+                    || !host.run(ScriptFactory.reading(IS_AT_LEAST, candidate.get(), minimum.getValue()))
+                            .ok()) {
+                return AptState.blocked(
+                        state.database(),
+                        state.request(),
+                        "no available installation candidate for " + minimum.getKey() + ">=" + minimum.getValue(),
+                        "check the repositories and pins with `apt-cache policy " + minimum.getKey() + "`");
+            }
+        }
+        return state;
     }
 
     private static boolean isDone(ModuleCall<AptArguments> call, String field) {

@@ -91,6 +91,19 @@ record AptRequest(List<String> command, List<String> targets, Set<String> named)
         return new AptRequest(targets.isEmpty() ? List.of() : List.of("install"), targets, named);
     }
 
+    /** Returns the installed packages that are older than the task's {@code NAME>=VERSION}, each with that version. */
+    static Map<String, String> unmetMinimums(AptArguments args, DpkgDatabase database) {
+        Map<String, String> minimums = new TreeMap<>();
+        for (String written : args.selection().names()) {
+            Spec spec = Spec.parse(written);
+            database.find(spec.name())
+                    .filter(entry ->
+                            spec.operator().equals(">=") && entry.isInstalled() && !spec.accepts(entry, database))
+                    .ifPresent(_ -> minimums.put(database.key(spec.name()), spec.version()));
+        }
+        return minimums;
+    }
+
     boolean needsApt() {
         return !command.isEmpty();
     }

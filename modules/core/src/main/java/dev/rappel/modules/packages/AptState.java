@@ -35,6 +35,16 @@ public record AptState(
         return new AptState(database, request, NO_CHANGES, false, Optional.empty());
     }
 
+    /** Returns the state in which the request cannot be met, unless earlier tasks change that. */
+    static AptState blocked(DpkgDatabase database, AptRequest request, String why, String help) {
+        return new AptState(
+                database,
+                request,
+                NO_CHANGES,
+                false,
+                Optional.of(new Change.Blocked<>(why, help, Change.Lifted.BY_ACTS)));
+    }
+
     /** Parses a simulation. */
     static AptState simulated(DpkgDatabase database, AptRequest request, ScriptResult reply) {
         PackagePlan plan;
@@ -44,12 +54,7 @@ public record AptState(
             // An earlier task may add the repository or the package file.
             String why = String.join("\n", failure.why(), String.join("\n", failure.evidence()))
                     .strip();
-            return new AptState(
-                    database,
-                    request,
-                    NO_CHANGES,
-                    false,
-                    Optional.of(new Change.Blocked<>(why, failure.help(), Change.Lifted.BY_ACTS)));
+            return blocked(database, request, why, failure.help());
         }
         List<PackagePlan.Changed> changes = new ArrayList<>(plan.changes());
         // A package that an interrupted installation left unconfigured has no `Inst` line.

@@ -163,4 +163,16 @@ class AptModuleTest {
                 Arguments.call(DnfArguments.class, "{name: [db], enablerepo: [epel], disablerepo: ['*']}"));
         assertThat(directory.resolve("calls")).content().contains("install db --disablerepo=* --enablerepo=epel");
     }
+
+    @Test
+    void failsIfTheCandidateIsOlderThanTheMinimumVersion() throws Exception {
+        host.tool("dpkg", """
+     [ "$1" = --compare-versions ] || exec echo amd64
+     [ "${2%.*}" -ge "${4%.*}" ]
+     """);
+        assertThat(acts("{name: ['db>=2.0']}")).hasSize(1);
+        assertThat(Rounds.diff(host, apt, call("{name: ['db>=3.0']}"))).isInstanceOf(Change.Blocked.class);
+        host.tool("apt-get", "echo 'db is already the newest version'");
+        assertThat(Rounds.diff(host, apt, call("{name: ['db>=2.0']}"))).isInstanceOf(Change.Blocked.class);
+    }
 }
