@@ -35,6 +35,10 @@
       debug: {msg: "{{ r.exception is defined }} {{ r.failed_when_suppressed_exception is defined }}"}
     - {command: "false", failed_when: false, register: r}
     - *exceptions
+    - {assert: {that: [missing is defined, missing > 1], fail_msg: set it}, ignore_errors: true, register: r}
+    - debug: {msg: "{{ r.msg }}: {{ r.assertion }}"}
+    - {set_fact: {of_failed_task: 1}, failed_when: true, ignore_errors: true}
+    - debug: {msg: "fact {{ of_failed_task is defined }}"}
   handlers:
     - {name: polled, debug: {msg: notified}}
 
@@ -53,6 +57,10 @@
         - {fail: {}, ignore_errors: "{{ omit }}"}
         - debug: {msg: "delegated to {{ ansible_delegated_vars | list }} as {{ ansible_delegated_vars.h2.inventory_hostname }}"}
     - {debug: {msg: "shown {{ ansible_delegated_vars is defined }}"}, no_log: "{{ omit }}"}
+    - {debug: {msg: polled}, until: true, retries: "{{ omit }}", delay: "{{ omit }}", changed_when: true, notify: "{{ omit }}"}
+    - set_fact: {kept: old}
+    - set_fact: {kept: "{{ omit }}", unset: "{{ missing | default(omit) }}", other: 1}
+    - debug: {msg: "{{ kept }} {{ unset is defined }} {{ other }}"}
     - action: {module: debug, args: {msg: nested arguments}}
 
 - name: A task overrides the role's allow_duplicates
@@ -62,3 +70,30 @@
     - include_role: {name: repeatable, allow_duplicates: false, tasks_from: "{{ omit }}"}
     - include_role: {name: repeatable}
     - include_role: {name: repeatable, allow_duplicates: false}
+
+- name: Some files of a directory, and files that may be missing
+  hosts: h1
+  vars: {suffix: text}
+  gather_facts: false
+  tasks:
+    - include_vars: {dir: vars/tree, depth: 1, name: found}
+    - &found
+      debug: {msg: "{{ found | sort | join(' ') }} {{ found.last | default('') }}"}
+    - include_vars: {dir: vars/tree, files_matching: "^[0c]", name: found}
+    - *found
+    - include_vars: {dir: vars/tree, ignore_files: b.yml c.yml, name: found}
+    - *found
+    - include_vars: {dir: vars, extensions: [json], ignore_unknown_extensions: true, name: found}
+    - *found
+    - {include_vars: {file: missing.yml, name: absent}, ignore_errors: true}
+    - {include_vars: "{{ item }}", with_first_found: [missing.yml], ignore_errors: true}
+    - debug: {msg: "loaded {{ absent is defined }}"}
+    - include_vars: >
+        {{ item }}
+      loop: [missing.yml, tree/b.yml]
+      failed_when: false
+    - debug: {msg: "{{ last }}"}
+    - block:
+        - {include_vars: missing.yml, ignore_errors: "{{ number == 9 }}"}
+      rescue:
+        - debug: {msg: not ignored}

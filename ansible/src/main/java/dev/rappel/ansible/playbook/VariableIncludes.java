@@ -3,11 +3,14 @@ package dev.rappel.ansible.playbook;
 import dev.rappel.ansible.jinja.lookup.Lookups;
 import dev.rappel.ansible.jinja.runtime.Binding;
 import dev.rappel.ansible.task.Action;
+import dev.rappel.ansible.task.Conditions;
+import dev.rappel.ansible.task.Keywords;
 import dev.rappel.ansible.task.Nodes;
 import dev.rappel.ansible.task.Refusal;
 import dev.rappel.ansible.task.TaskCompiler;
 import dev.rappel.ansible.vars.Evaluable;
 import dev.rappel.ansible.vars.HostScope;
+import dev.rappel.ansible.vars.JinjaExpression;
 import dev.rappel.ansible.vars.Layer;
 import dev.rappel.ansible.vars.PlaybookVariables;
 import dev.rappel.ansible.vars.Templates;
@@ -22,7 +25,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -32,28 +34,21 @@ import java.util.stream.Stream;
 
 /** Expands {@code include_vars}, and the {@code vars_files} whose names depend on the host. */
 record VariableIncludes(TaskExpander expander) {
-    private static final int MAX_DEPTH = 10;
 
     /** Separates the files of a directory in a {@link Selection}'s target. */
     private static final String SEPARATOR = "\n";
 
+    /** The target of an item whose error is ignored. */
+    private static final String NO_FILE = "none";
+
     void includeVars(Invocation task) throws Refusal {
         Action action = task.action();
-        action.allowOnly(Set.of("file", "dir", "name"));
-        if (task.place()
-                        .context()
-                        .keywords()
-                        .get("ignore_errors")
-                        .filter(flag -> !Nodes.is(flag, false))
-                        .isPresent()
-                || Nodes.get(task.node(), "failed_when").isPresent()) {
-            throw Refusal.unsupported("ignoring the errors of `include_vars`", action.span())
-                    .help("use `with_first_found` with `skip: true`");
-        }
+        Optional<YamlNode> directory = action.argument("dir");
+        action.allowOnly(Keywords.union(
+                Set.of("file", "dir", "name"), directory.isPresent() ? VariableDirectory.ARGUMENTS : Set.of()));
         if (expander.isTrue("delegate_facts", task.place())) {
             throw Refusal.unsupported("`delegate_facts` on `include_vars`", action.span());
         }
-        Optional<YamlNode> directory = action.argument("dir");
         YamlNode name = directory.isPresent() ? directory.get() : task.required("file");
         Optional<YamlNode> written = action.argument("name");
         Optional<String> namespace = written.isPresent()
@@ -62,21 +57,54 @@ record VariableIncludes(TaskExpander expander) {
                 : Optional.empty();
         GeneratedVariables generated =
                 new GeneratedVariables(expander.playbook().files(), namespace, Nodes.start(name));
-        Selection selection = expander.select(
-                task, target(name, task.place().searchPath(), directory.isPresent(), Optional.of(generated)));
+        Optional<VariableDirectory> files =
+                directory.isPresent() ? Optional.of(VariableDirectory.of(task, expander.statics())) : Optional.empty();
+        Evaluable ignoresErrors = ignoresErrors(task);
+        Evaluable target = target(name, task.place().searchPath(), files, Optional.of(generated));
+        Selection selection = expander.select(task, orIfIgnored(target, ignoresErrors, new Value.Text(NO_FILE)));
         List<String> possible = possibleTargets(
                 selection,
                 name,
                 namespace.isEmpty(),
                 task.place(),
                 task.conditions().isEmpty() && task.place().context().includes().isEmpty());
-        expander.store(selection, generated.deferring(selection.entries()), task);
+        Evaluable entries = orIfIgnored(selection.entries(), ignoresErrors, new Value.ListValue(List.of()));
+        expander.store(selection, generated.deferring(entries), task);
         PlaybookVariables variables = expander.playbook().variables();
         variables.addIncluded(new Included(
                 selection.key(), namespace, possible, expander.playbook().files(), generated::relyOn));
         variables.addIncluded(generated.pending(
                 selection.key(),
                 possible.stream().flatMap(String::lines).map(Path::of).toList()));
+    }
+
+    private static Evaluable ignoresErrors(Invocation task) throws Refusal {
+        Optional<YamlNode> failedWhen = Nodes.get(task.node(), "failed_when");
+        if (failedWhen.isPresent() && !Nodes.is(failedWhen.get(), false)) {
+            throw Refusal.unsupported(
+                            "`failed_when` other than `false` on `include_vars`",
+                            failedWhen.get().span())
+                    .help("check the variables with `assert`");
+        }
+        return Conditions.flag(task.place().context().keywords(), "ignore_errors", false)
+                .filter(_ -> failedWhen.isEmpty())
+                .map(JinjaExpression::evaluable)
+                .orElse(Evaluable.of(new Value.Bool(failedWhen.isPresent())));
+    }
+
+    /** Replaces an error that the task ignores, such as a missing file. */
+    private static Evaluable orIfIgnored(Evaluable value, Evaluable ignoresErrors, Value fallback) {
+        return scope -> {
+            Binding result = value.evaluate(scope).force();
+            boolean isIgnorable = result instanceof Binding.Undefined
+                    || (result instanceof Binding.Failed(Diagnostic error)
+                            && error.code().isRescuable());
+            return isIgnorable
+                    ? ignoresErrors
+                            .then((flag, _) -> ((Value.Bool) flag).truth() ? new Binding.Known(fallback) : result)
+                            .evaluate(scope)
+                    : result;
+        };
     }
 
     /** Adds one of a play's {@code vars_files} that each host chooses once its facts are gathered. */
@@ -86,7 +114,7 @@ record VariableIncludes(TaskExpander expander) {
                 name.span(),
                 Optional.empty(),
                 List.of(),
-                target(name, place.searchPath(), false, Optional.empty()));
+                target(name, place.searchPath(), Optional.empty(), Optional.empty()));
         List<String> possible = possibleTargets(selection, name, true, place, true);
         expander.store(
                 new TaskCompiler.Assignment(
@@ -113,9 +141,14 @@ record VariableIncludes(TaskExpander expander) {
 
     /** @param generated empty if the run must not write the file */
     private Evaluable target(
-            YamlNode name, List<Path> searchPath, boolean isDirectory, Optional<GeneratedVariables> generated) {
+            YamlNode name,
+            List<Path> searchPath,
+            Optional<VariableDirectory> directory,
+            Optional<GeneratedVariables> generated) {
         return Templates.of(name).thenRevealed((value, scope) -> {
-            List<String> names = StaticValues.flatten(value).toList();
+            List<String> names = StaticValues.flatten(value)
+                    .map(text -> text.replaceFirst("\\n+\\z", ""))
+                    .toList();
             if (generated.isPresent() && isPending(names, searchPath, scope)) {
                 return Lookups.PENDING_FILE;
             }
@@ -124,8 +157,10 @@ record VariableIncludes(TaskExpander expander) {
                         .orElseThrow(
                                 () -> new Refusal(YamlFiles.missing(String.join("` or `", names), Nodes.start(name))));
                 List<String> versions = new ArrayList<>();
-                for (Path file : isDirectory ? filesIn(found) : List.of(found)) {
-                    if (generated.isPresent() && isDirectory && GeneratedVariables.mayBeWritten(file, scope)) {
+                for (Path file : directory.map(files -> files.filesIn(found)).orElse(List.of(found))) {
+                    if (generated.isPresent()
+                            && directory.isPresent()
+                            && GeneratedVariables.mayBeWritten(file, scope)) {
                         return Lookups.PENDING_FILE;
                     }
                     versions.add(
@@ -167,13 +202,6 @@ record VariableIncludes(TaskExpander expander) {
         return version;
     }
 
-    /** Returns the files of a directory, followed by those of its subdirectories. */
-    private static List<Path> filesIn(Path directory) {
-        return YamlFiles.under(directory, MAX_DEPTH).stream()
-                .sorted(Comparator.comparing(YamlFiles::directoryOf))
-                .toList();
-    }
-
     private List<String> possibleTargets(
             Selection selection, YamlNode name, boolean checksSpelling, Place place, boolean unconditional) {
         List<Path> directories = place.role().isPresent()
@@ -193,6 +221,7 @@ record VariableIncludes(TaskExpander expander) {
         List<String> possible =
                 selection.choices(expander.statics(), place.variables(), guesses, unconditional).all().stream()
                         .map(Selection.Choice::target)
+                        .filter(target -> !target.equals(NO_FILE))
                         .distinct()
                         .toList();
         if (checksSpelling) {
@@ -235,7 +264,7 @@ record VariableIncludes(TaskExpander expander) {
                                     .anyMatch(layer -> layer.names(scope).contains(name));
                     return Optional.<Binding>of(new Binding.Unknown(name)).filter(_ -> mayDefine);
                 }
-                List<String> targets = Selection.targets(stored);
+                List<String> targets = loaded(stored);
                 if (namespace.isEmpty() || targets.isEmpty()) {
                     return find(targets, name, scope);
                 }
@@ -252,9 +281,15 @@ record VariableIncludes(TaskExpander expander) {
                     .map(List::of)
                     .orElseGet(() -> names(
                             scope.learned(key).orElse(null) instanceof Binding.Known(Value stored)
-                                    ? Selection.targets(stored)
+                                    ? loaded(stored)
                                     : possible,
                             scope));
+        }
+
+        private static List<String> loaded(Value stored) {
+            return Selection.targets(stored).stream()
+                    .filter(target -> !target.equals(NO_FILE))
+                    .toList();
         }
 
         private List<String> names(List<String> targets, HostScope scope) {

@@ -29,6 +29,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Loads and caches the YAML files of a playbook and its roles. Thread-safe, since {@code include_vars} loads late. */
@@ -191,9 +192,14 @@ final class YamlFiles {
 
     /** Returns the YAML files in a directory, sorted by path. */
     static List<Path> under(Path directory, int depth) {
+        return under(directory, depth, name -> EXTENSIONS.stream().anyMatch(name::endsWith));
+    }
+
+    /** Returns the files in a directory whose names pass a test, sorted by path. */
+    static List<Path> under(Path directory, int depth, Predicate<String> isSelected) {
         try (Stream<Path> files = Files.walk(directory, depth, FileVisitOption.FOLLOW_LINKS)) {
             return files.filter(Files::isRegularFile)
-                    .filter(file -> EXTENSIONS.stream().anyMatch(file.toString()::endsWith))
+                    .filter(file -> isSelected.test(String.valueOf(file.getFileName())))
                     .sorted()
                     .toList();
         } catch (IOException | UncheckedIOException missing) {

@@ -185,22 +185,13 @@ final class ModuleArguments {
             case VALUE, FILE -> {
                 Evaluable value = Templates.of(node);
                 if (spec.argument(name).isEmpty()) {
-                    value = rejectingOmit(value, node);
+                    value = value.orIfOmitted(AnsibleModule.OMITTED);
                 } else if (name.endsWith("mode") && typeOf(name) == ValueType.Simple.TEXT) {
                     value = value.thenRevealed((mode, _) -> new Binding.Known(Coercion.mode(mode)));
                 }
                 values.put(name, JinjaExpression.of(Coercion.to(typeOf(name), value), node));
             }
         }
-    }
-
-    private static Evaluable rejectingOmit(Evaluable value, YamlNode node) {
-        return scope -> {
-            Binding result = value.evaluate(scope);
-            return result instanceof Binding.Omitted
-                    ? new Binding.Failed(AnsibleErrorCode.unsupported("setting a variable to `omit`", node.span()))
-                    : result;
-        };
     }
 
     /** Compiles the {@code var} of {@code debug}: a template that yields an expression, which may be undefined. */

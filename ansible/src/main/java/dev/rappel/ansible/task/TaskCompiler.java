@@ -249,8 +249,10 @@ public record TaskCompiler(Modules modules, boolean becomeByDefault, Constants c
 
     private static List<TemplatedValue> notified(Keywords keywords) {
         return keywords.get("notify").map(Nodes::elements).orElse(List.of()).stream()
-                .map(topic ->
-                        value(topic, Templates.containsTemplate(topic) ? ValueType.Simple.ANY : ValueType.Simple.TEXT))
+                .map(topic -> Templates.containsTemplate(topic)
+                        ? JinjaExpression.of(Templates.of(topic).orIfOmitted(new Value.ListValue(List.of())), topic)
+                                .toValue(ValueType.Simple.ANY)
+                        : value(topic, ValueType.Simple.TEXT))
                 .toList();
     }
 
@@ -261,11 +263,21 @@ public record TaskCompiler(Modules modules, boolean becomeByDefault, Constants c
         }
         return Optional.of(new RetrySettings(
                 List.copyOf(until),
-                retries.map(count -> value(count, ValueType.Simple.WHOLE))
-                        .orElse(new TemplatedValue.Known(new Value.Int(RetrySettings.RETRIES), node.span())),
-                Nodes.get(node, "delay")
-                        .map(delay -> value(delay, ValueType.Simple.DURATION))
-                        .orElse(new TemplatedValue.Known(new Value.Time(RetrySettings.DELAY), node.span()))));
+                setting(
+                        node,
+                        "retries",
+                        ValueType.Simple.WHOLE,
+                        new Value.Int(until.isEmpty() ? 0 : RetrySettings.RETRIES)),
+                setting(node, "delay", ValueType.Simple.DURATION, new Value.Time(RetrySettings.DELAY))));
+    }
+
+    /** @param fallback the value if the keyword is missing or {@code omit} */
+    private static TemplatedValue setting(YamlNode.Mapping task, String keyword, ValueType type, Value fallback) {
+        return Nodes.get(task, keyword)
+                .map(node -> JinjaExpression.of(
+                                Coercion.to(type, Templates.of(node)).orIfOmitted(fallback), node)
+                        .toValue(type))
+                .orElseGet(() -> new TemplatedValue.Known(fallback, task.span()));
     }
 
     public boolean isTrue(String keyword, TaskContext context) throws Refusal {

@@ -74,7 +74,10 @@ final class RefusalsTest {
         {include_role: {name: r}, delegate_to: h2}                    # `delegate_to` is not a keyword of `include_role`
         {include_role: {name: missing}}                               # role `missing` was not found
         {import_tasks: other.yml, loop: [1]}                          # cannot have a loop
-        {include_vars: {dir: ., depth: 1}}                            # the argument `depth`
+        {include_vars: {file: a.yml, depth: 1}}                       # the argument `depth`
+        {include_vars: {dir: ., depth: deep}}                         # `depth` must be a number
+        {include_vars: {dir: ., files_matching: "("}}                 # invalid regular expression
+        {include_vars: a.yml, failed_when: later.rc == 1}             # `failed_when` other than
         {include_vars: a.yml, delegate_to: h2, delegate_facts: true}  # `delegate_facts`
         {debug: {msg: "{{ a }}"}, vars: {a: "{{ b }}", b: "{{ a }}"}} # in terms of itself
         {debug: {msg: "{{ a }}"}, vars: {a: ["{{ a }}"]}}             # itself

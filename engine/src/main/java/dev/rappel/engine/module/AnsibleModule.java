@@ -1,5 +1,7 @@
 package dev.rappel.engine.module;
 
+import dev.rappel.engine.value.Value;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
@@ -17,6 +19,10 @@ import java.util.stream.Stream;
  */
 public record AnsibleModule(
         List<String> names, ModuleRegistration registration, Map<String, String> aliases, Source source) {
+
+    /** Stands for {@code omit} in an argument that is a variable, for which null is a value like any other. */
+    public static final Value OMITTED =
+            new Value.MapValue(new LinkedHashMap<>(Map.of("an omitted value", new Value.Bool(true))));
 
     /** The meaning of a module's {@code src} argument. */
     public enum Source {

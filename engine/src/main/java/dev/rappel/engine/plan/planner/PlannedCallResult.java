@@ -253,7 +253,7 @@ record PlannedCallResult(
                 ? known(
                         new PlannedOutcome.Same(Optional.of("ignored: " + failure.getMessage())),
                         judged.result(),
-                        facts)
+                        Map.of())
                 : of(blocked(failure));
     }
 

@@ -205,6 +205,9 @@ public final class CallBuilder<A extends Record> {
         List<Value> texts = new ArrayList<>();
         for (Expression expression : expressions) {
             texts.add(new Value.Text(expression.text()));
+            if (verdicts.stream().anyMatch(earlier -> earlier.truth().equals(Optional.of(false)))) {
+                continue; // It may rely on the earlier ones, as `x > 1` does on `x is defined`.
+            }
             switch (expression.evaluate(names)) {
                 case EvaluationResult.Known(Value value) ->
                     verdicts.add(judged(

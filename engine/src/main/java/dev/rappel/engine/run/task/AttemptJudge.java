@@ -136,7 +136,7 @@ record AttemptJudge(
             return new Outcome(succeeded(done, overridden, facts), Optional.of(failure), Optional.empty());
         }
         return !retry && judge.ignoresErrors()
-                ? new Outcome(succeeded(done, last, facts), Optional.of(failure), Optional.empty())
+                ? new Outcome(succeeded(done, last, new LinkedHashMap<>()), Optional.of(failure), Optional.empty())
                 : new Outcome(
                         new AttemptResult.Failed(failure, retry),
                         Optional.empty(),

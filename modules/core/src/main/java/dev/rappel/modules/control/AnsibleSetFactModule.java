@@ -1,5 +1,6 @@
 package dev.rappel.modules.control;
 
+import dev.rappel.engine.module.AnsibleModule;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.ModuleSpec;
 import dev.rappel.engine.module.ObservationMethod;
@@ -29,12 +30,18 @@ public final class AnsibleSetFactModule implements ReadOnlyModule<SetFactArgumen
         call.args().facts().forEach((name, value) -> {
             if (name.contains(" ") && value instanceof Value.MapValue(var named)) {
                 // No variable has such a name: the argument holds one whose name is a template.
-                named.forEach((own, content) -> variables.put(own, call.value(name, content)));
+                named.forEach((own, content) -> put(variables, own, content, call.value(name, content)));
             } else if (!name.equals(CACHEABLE)) {
-                variables.put(name, call.value(name, value));
+                put(variables, name, value, call.value(name, value));
             }
         });
         return new ObservationMethod.Known<>(variables.fields());
+    }
+
+    private static void put(ResultBuilder variables, String name, Value plain, Value value) {
+        if (!plain.equals(AnsibleModule.OMITTED)) {
+            variables.put(name, value);
+        }
     }
 
     @Override
