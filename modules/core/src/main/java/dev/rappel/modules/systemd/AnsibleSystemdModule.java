@@ -54,7 +54,7 @@ public final class AnsibleSystemdModule implements UnitController<AnsibleSystemd
             AnsibleUnitState observed, ModuleCall<AnsibleSystemdArguments> call, List<Act> earlier) {
         UnitState unit = call.args().name().isEmpty()
                 ? observed.unit()
-                : SystemdModule.predict(observed.unit(), List.of(), earlier);
+                : AnsibleUnitState.afterLinks(SystemdModule.predict(observed.unit(), List.of(), earlier), earlier);
         boolean predicted = !unit.equals(observed.unit());
         return new AnsibleUnitState(DaemonReload.predict(unit, earlier), observed.status(), predicted, false);
     }

@@ -1,11 +1,13 @@
 package dev.rappel.modules.systemd;
 
+import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.ObservationMethod;
 import dev.rappel.engine.module.ScriptResult;
 import dev.rappel.engine.module.StepRunner;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.NameValueParser;
 import dev.rappel.modules.ScriptFactory;
+import dev.rappel.modules.file.path.PlannedLink;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -85,6 +87,21 @@ public record AnsibleUnitState(
             case "alias", "indirect" -> !unit.get(HAS_LINKS).isEmpty();
             default -> false;
         };
+    }
+
+    /** Predicts that a disabled unit counts as enabled once an earlier task links it as an alias or a dependency. */
+    static UnitState afterLinks(UnitState unit, List<Act> earlier) {
+        boolean linked = earlier.stream()
+                .flatMap(act -> act.effects(PlannedLink.class))
+                .anyMatch(link -> link.path().startsWith("/etc/systemd/system/")
+                        && !UnitFileMatcher.isFile(link.path(), unit.unit())
+                        && ("/" + link.target()).endsWith("/" + unit.unit()));
+        boolean disabledByTask = earlier.stream()
+                .anyMatch(act ->
+                        act.subject().equals(unit.unit()) && act.effects().contains(UnitAction.DISABLE));
+        return linked && !disabledByTask && unit.get("UnitFileState").equals("disabled")
+                ? unit.with("UnitFileState", "enabled")
+                : unit;
     }
 
     boolean isMasked() {

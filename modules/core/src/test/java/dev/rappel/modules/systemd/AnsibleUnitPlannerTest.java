@@ -11,6 +11,7 @@ import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
 import dev.rappel.modules.Arguments;
 import dev.rappel.modules.ResultBuilder;
+import dev.rappel.modules.file.path.PlannedLink;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
@@ -115,5 +116,18 @@ class AnsibleUnitPlannerTest {
         var change = (Change.Some<AnsibleUnitState>) module.diff(state(call, "NeedDaemonReload=yes"), call);
         assertThat(change.acts()).extracting(Act::kind).containsExactly(Act.Kind.CHANGE);
         assertThat(module.result(change.promised(), call).fields()).containsEntry("changed", new Value.Bool(false));
+    }
+
+    @Test
+    void disables_a_unit_that_an_earlier_task_links() throws Failure {
+        var call = call("enabled: false");
+        var disabled = state(call, "UnitFileState=disabled");
+        String path = "/etc/systemd/system/other.service";
+        Act link = Act.quiet(Act.Kind.CREATE, path, "").withEffects(List.of(new PlannedLink(path, "app.service")));
+        var change = module.diff(module.predict(disabled, call, List.of(link)), call);
+        assertThat(describe(change)).isEqualTo("disable");
+        Act disable = ((Change.Some<AnsibleUnitState>) change).acts().getFirst();
+        assertThat(describe(module.diff(module.predict(disabled, call, List.of(link, disable)), call)))
+                .isEqualTo("nothing");
     }
 }
