@@ -34,7 +34,7 @@ final class PackageBoundariesTest {
     static final ArchRule file = boundary(
             "modules.file",
             "AnsibleCopyModule AnsibleEditModule AnsibleFileModule AnsibleGetUrlModule AnsibleStatModule"
-                    + " AnsibleTemplateModule AnsibleUnarchiveModule BackupScripts CopyModule"
+                    + " AnsibleTempfileModule AnsibleTemplateModule AnsibleUnarchiveModule BackupScripts CopyModule"
                     + " DownloadTarget EditModule"
                     + " FetchModule FileEffect FileModule FileOwnership FilePlacement FileSpecs FindModule"
                     + " GetUrlModule HostPath NearestParent NewContent PathChangeSteps PathEntry"
