@@ -9,6 +9,7 @@ import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.LocalFileWriter;
 import dev.rappel.engine.module.ModuleCall;
+import dev.rappel.engine.module.ObservationMethod;
 import dev.rappel.engine.module.Parallel;
 import dev.rappel.engine.plan.AllowancePlanner;
 import dev.rappel.engine.plan.PlannedOutcome;
@@ -110,6 +111,9 @@ public final class Planner {
     private volatile boolean unpredictable;
     private volatile boolean printsMessages;
 
+    /** Whether an Ansible playbook has aborted itself on all hosts of a play, so that no host reaches a later play. */
+    private boolean aborted;
+
     /**
      * @param ordering determines the displayed host order of rolling plays
      * @param forks how many hosts are observed in parallel
@@ -146,9 +150,16 @@ public final class Planner {
         SelectedHosts selected = new SelectedHosts(calls, values);
         for (Playbook playbook : playbooks) {
             for (Play written : playbook.plays()) {
-                Play play = selected.narrow(written);
+                boolean reached = !aborted;
+                Play play = reached ? selected.narrow(written) : written.only(List.of());
                 traits.clear();
                 PlayPlan plan = PointOfNoReturn.mark(play, plan(play, plans.size()));
+                if (reached
+                        && aborted
+                        && !written.equals(playbooks.getLast().plays().getLast())) {
+                    plan = plan.withAddedWarnings(
+                            List.of("the playbook fails on all hosts of this play, so later plays are not planned"));
+                }
                 if (changes || unpredictable) {
                     machines.identifyAll(plan.hosts());
                 }
@@ -289,6 +300,7 @@ public final class Planner {
         recordActs(hostIterations);
         traits.add(AllowancePlanner.TaskTraits.of(task, removals(executors, hostIterations)));
         localWrites.finishTask();
+        aborted |= !hostIterations.isEmpty() && hostIterations.stream().allMatch(HostIterations::aborts);
         List<List<PlannedCallResult>> iterations =
                 hostIterations.stream().map(HostIterations::iterations).toList();
         List<TaskPlan.HostPlan> hostPlans = new ArrayList<>();
@@ -400,6 +412,7 @@ public final class Planner {
      * @param acts the acts, by the host that they run on
      * @param mayChangeHost whether any iteration is of a kind that can modify a host
      * @param fails whether an iteration fails during planning, and is rescued
+     * @param aborts whether an iteration is an Ansible assertion that fails, and is not rescued
      * @param removals what the iterations would remove if they found it
      */
     private record HostIterations(
@@ -407,6 +420,7 @@ public final class Planner {
             Map<String, List<PrecedingAct>> acts,
             boolean mayChangeHost,
             boolean fails,
+            boolean aborts,
             List<String> removals) {}
 
     private HostIterations planIterations(
@@ -424,6 +438,7 @@ public final class Planner {
         Map<String, List<PrecedingAct>> acts = new HashMap<>();
         boolean mayChangeHost = false;
         boolean fails = false;
+        boolean aborts = false;
         Set<String> removals = new LinkedHashSet<>();
         boolean deferred = paths.isDeferred(task, name);
         String deferredBy = task.isRescue() ? "only on failure" : PlannedCallResult.EARLIER;
@@ -492,13 +507,25 @@ public final class Planner {
                             call.outcome().changingActs()));
                 }
             }
+            aborts |= call.outcome() instanceof PlannedOutcome.Blocked && isAnsibleAssertion(task, resolved);
             recordResult(task, name, call);
             results.add(call);
             removals.addAll(
                     new PossibleRemovals(calls, predicted).of(evaluation, resolved, afterChanges || unpredictable));
             mayChangeHost |= mayChangeHost(task, resolved);
         }
-        return new HostIterations(results, acts, mayChangeHost, fails, List.copyOf(removals));
+        return new HostIterations(results, acts, mayChangeHost, fails, aborts, List.copyOf(removals));
+    }
+
+    /** Whether the call only judges values, as {@code assert} and {@code fail} do. Native playbooks list every blocker. */
+    private static boolean isAnsibleAssertion(Task task, CallResolution call) {
+        return !task.results().equals(ResultRules.NATIVE)
+                && call instanceof CallResolution.Ready<?, ?> ready
+                && needsNoHost(ready);
+    }
+
+    private static <A extends Record> boolean needsNoHost(CallResolution.Ready<A, ?> ready) {
+        return ready.module().isReadOnly() && ready.module().observe(ready.call()) instanceof ObservationMethod.Known;
     }
 
     /** Whether the call has failed in the run being resumed, which then continues with a rescue. */
