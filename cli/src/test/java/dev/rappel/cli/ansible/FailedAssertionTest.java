@@ -22,7 +22,9 @@ final class FailedAssertionTest {
         {fail: {msg: too new}}
         """)
     void a_failure_on_all_hosts_ends_the_plan(String task) throws Exception {
-        assertThat(plan(task, REFUSED)).contains("too new", NOT_PLANNED).doesNotContain("Probe", "Configure");
+        assertThat(plan(task, REFUSED))
+                .contains("too new", NOT_PLANNED, ": no hosts")
+                .doesNotContain("Probe", "Configure");
         assertThat(directory.resolve("probed")).doesNotExist();
     }
 

@@ -94,7 +94,8 @@ public final class PlanText {
         String titles = plays.stream().map(PlayPlan::title).distinct().collect(Collectors.joining(", "));
         List<String> lines = new ArrayList<>(List.of(""));
         String reason = moreWork.reason(plays).map(text -> "; " + text).orElse("");
-        style.wrap(0, "", style.line(titles + (reads ? ": only read-only tasks" : ": nothing to do") + reason))
+        String idle = plays.stream().allMatch(play -> play.hosts().isEmpty()) ? ": no hosts" : ": nothing to do";
+        style.wrap(0, "", style.line(titles + (reads ? ": only read-only tasks" : idle) + reason))
                 .forEach(line -> lines.add(style.paint(TextStyle.FAINT, line)));
         return lines;
     }
