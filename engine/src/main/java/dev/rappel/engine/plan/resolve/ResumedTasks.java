@@ -46,6 +46,9 @@ final class ResumedTasks {
     /** The tasks in which a killed run has changed a host, in the order of the playbook. */
     private final List<Position> pinnedTasks;
 
+    /** The last play that has run a command or interrupted a service, or -1. */
+    private final int lastPlayWithSideEffects;
+
     /** @param ledger aligned with the plays */
     ResumedTasks(List<Play> plays, Ledger ledger) {
         this.plays = List.copyOf(plays);
@@ -63,6 +66,11 @@ final class ResumedTasks {
                 .distinct()
                 .sorted(Position.ORDER)
                 .toList();
+        this.lastPlayWithSideEffects = inEffect.stream()
+                .filter(entry -> (entry.ranProgram() && !entry.onlyRead()) || entry.interrupts())
+                .mapToInt(entry -> entry.place().play())
+                .max()
+                .orElse(-1);
         this.outcomes =
                 ledger.outcomes().stream().collect(Collectors.groupingBy(outcome -> HostTask.of(outcome.place())));
         this.phases = ledger.phases().stream().collect(Collectors.groupingBy(Ledger.Phase::host));
@@ -141,6 +149,7 @@ final class ResumedTasks {
                         entry.on().equals(call.on()) && !entry.has(Entry.Mark.OUTDATED) && !attempts.contains(entry))
                 .toList();
         List<Entry> open = all.stream().filter(Entry::isOpen).toList();
+        boolean playFinished = open.stream().noneMatch(entry -> entry.place().play() == place.play());
         return new Resumption(
                 attempts,
                 finished.filter(_ -> !resultNeeded),
@@ -151,10 +160,20 @@ final class ResumedTasks {
                         other -> finished.filter(entry -> hadStarted(other, entry))
                                 .isPresent(),
                         finished.isEmpty() ? List.of() : follows(task),
-                        open.stream().noneMatch(entry -> entry.place().play() == place.play()),
+                        playFinished,
+                        playFinished && isOvertaken(place, all),
                         resultLost,
                         resultNeeded,
                         until -> reversed.skip(place, until)));
+    }
+
+    /** @param own the changes of the call's host */
+    private boolean isOvertaken(Place place, List<Entry> own) {
+        return place.play() < lastPlayWithSideEffects
+                && own.stream()
+                        .anyMatch(entry -> !entry.onlyRead()
+                                && entry.place().play() == place.play()
+                                && entry.place().isBefore(place));
     }
 
     private boolean isAtEndOf(List<Entry> open, Place place) {

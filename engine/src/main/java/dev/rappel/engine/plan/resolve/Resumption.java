@@ -44,6 +44,8 @@ public record Resumption(
      * @param startedEarlier whether another host had started the play by the time of the finished change
      * @param follows the tasks whose changes make the finished call run, as a handler or through its condition
      * @param playFinished whether the host has finished the call's play
+     * @param overtaken whether the call follows a change of its finished play, and a later play has since run a command
+     *     or interrupted a service on any host, which may have changed what the call sees, such as the host's role
      * @param resultLost whether the recorded result contained a secret, which journals do not hold
      * @param resultNeeded whether a remaining task may read that result
      * @param superseded is told up to which change the call is skipped
@@ -52,10 +54,11 @@ public record Resumption(
             Predicate<String> startedEarlier,
             List<TaskPlan.Followed> follows,
             boolean playFinished,
+            boolean overtaken,
             boolean resultLost,
             boolean resultNeeded,
             Consumer<Entry> superseded) {
-        static final History NONE = new History(_ -> false, List.of(), false, false, false, _ -> {});
+        static final History NONE = new History(_ -> false, List.of(), false, false, false, false, _ -> {});
     }
 
     /** Observes the state that a call manages. */
@@ -112,7 +115,7 @@ public record Resumption(
             return Optional.empty();
         }
         if (!ready.mayChangeHost()) {
-            return later.isEmpty() || !isReplayable(ready) ? Optional.empty() : replay;
+            return (later.isEmpty() && !history.overtaken()) || !isReplayable(ready) ? Optional.empty() : replay;
         }
         if (finished.isEmpty() && !attempts.isEmpty() && attempts.getLast().has(Entry.Mark.TOLERATED)) {
             return replay;
