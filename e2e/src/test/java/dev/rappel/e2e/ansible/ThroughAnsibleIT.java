@@ -13,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -32,6 +33,7 @@ final class ThroughAnsibleIT {
     private static final String ANSIBLE = "host1";
     private static final String RAPPEL = "host2";
     private static final String SECRET = "s3cret-" + "of-this-test";
+    private static final String LOG = "killed.log";
     private static final int REFUSED = 4;
     private static final int INVALID = 65;
 
@@ -54,8 +56,8 @@ final class ThroughAnsibleIT {
         site = Site.up("it-through-ansible", 2, directory);
         LocalCommand.of("cp", "-r", "src/test/resources/through-ansible/.", directory.toString())
                 .expect();
-        DebianPackages packages =
-                new DebianPackages("git", List.of("git", "cron", "tzdata", "python3", "python3-cryptography"));
+        DebianPackages packages = new DebianPackages(
+                "setfacl", List.of("acl", "git", "cron", "tzdata", "python3", "python3-cryptography"));
         try (var step = ProgressListener.NO_OP.start("installing Python")) {
             for (String host : List.of(ANSIBLE, RAPPEL)) {
                 packages.install(site.host(host), step);
@@ -169,21 +171,8 @@ final class ThroughAnsibleIT {
                 - note: {path: /srv/second, text: "{{ first.text }}", password: "{{ db_password }}", wait_for: /srv/go}
                   environment: {TOKEN: "{{ db_password }}"}
             """);
-        site.write("roles/own/tasks/none.yml", "[]\n");
-        ProcessBuilder builder = new ProcessBuilder(
-                        Launcher.commandLine("run", "--ansible", "kill.yml", "-i", "hosts.yml", "-l", RAPPEL, "-y"))
-                .directory(site.directory().toFile())
-                .redirectErrorStream(true)
-                .redirectOutput(site.directory().resolve("kill.log").toFile());
-        builder.environment().put("PATH", path());
-        builder.environment()
-                .put("RAPPEL_STATE", site.directory().resolve("state").toString());
-        Process run = builder.start();
-        while (site.on(RAPPEL, "cat /srv/second.calls").isEmpty()) {
-            assertThat(run.waitFor(500, TimeUnit.MILLISECONDS))
-                    .as(Files.readString(site.directory().resolve("kill.log")))
-                    .isFalse();
-        }
+        Process run = start(
+                "kill.yml", () -> !site.on(RAPPEL, "cat /srv/second.calls").isEmpty());
         List<ProcessHandle> python = run.descendants()
                 .filter(process -> process.info().commandLine().orElse("").contains("rappel-ansible-"))
                 .toList();
@@ -197,8 +186,7 @@ final class ThroughAnsibleIT {
                 .doesNotContain(SECRET);
         assertThat(site.on(RAPPEL, "grep -rlF " + SECRET + " /tmp /var/tmp /var/log /run /root /home /srv"))
                 .isEmpty();
-        assertThat(LocalCommand.of(
-                                "grep", "-rlF", "--exclude=*.secrets", SECRET, scratch.toString(), "state", "kill.log")
+        assertThat(LocalCommand.of("grep", "-rlF", "--exclude=*.secrets", SECRET, scratch.toString(), "state", LOG)
                         .in(site.directory())
                         .run()
                         .out())
@@ -215,6 +203,64 @@ final class ThroughAnsibleIT {
                 .expect();
 
         assertThat(site.on(RAPPEL, "cat /srv/first.calls /srv/second").lines()).containsExactly("called", "one None");
+    }
+
+    @Test
+    void a_run_that_is_killed_between_two_tasks_and_resumed_ends_as_under_ansible() throws Exception {
+        site.on(ANSIBLE, "touch /srv/between.go");
+        var _ = ansible.run(site.directory(), "between.yml", ANSIBLE);
+
+        Process run = start(
+                "between.yml", () -> !site.on(RAPPEL, "ls /srv/between.waiting").isEmpty());
+        run.destroyForcibly().waitFor();
+        assertThat(site.on(RAPPEL, "ls /srv/between").lines()).containsExactly("first", "first.calls");
+        site.on(RAPPEL, "touch /srv/between.go");
+        withAnsible(site.rappel("resume", String.valueOf(site.lastRun().getFileName()), "-y"))
+                .expect();
+
+        assertThat(contents(RAPPEL, "/srv/between"))
+                .contains("|*one*| True root", "notified")
+                .isEqualTo(contents(ANSIBLE, "/srv/between"));
+    }
+
+    @Test
+    void groups_jobs_and_lookups_work_over_ssh_with_become_as_under_ansible() throws Exception {
+        for (String host : List.of(ANSIBLE, RAPPEL)) {
+            site.on(host, "useradd --create-home jobs");
+        }
+        var _ = ansible.run(site.directory(), "runtime.yml", ANSIBLE);
+
+        rappel(0, "run", "runtime.yml", "-y");
+
+        assertThat(contents(RAPPEL, "/srv/runtime"))
+                .contains("early=False polled=jobs done=jobs rc=0", "piped", "as_root+privileged")
+                .isEqualTo(contents(ANSIBLE, "/srv/runtime"));
+        assertThat(site.on(RAPPEL, "ls -A /home/jobs/.rappel-async")).isEmpty();
+    }
+
+    /** Returns the owner and the lines of each file in a directory. */
+    private String contents(String host, String directory) throws Exception {
+        return site.on(host, "cd " + directory + " && stat -c '%n %U' * && grep '' *");
+    }
+
+    /** Starts a run, and returns it once the condition holds. */
+    private Process start(String playbook, Callable<Boolean> condition) throws Exception {
+        Path log = site.directory().resolve(LOG);
+        ProcessBuilder builder = new ProcessBuilder(
+                        Launcher.commandLine("run", "--ansible", playbook, "-i", "hosts.yml", "-l", RAPPEL, "-y"))
+                .directory(site.directory().toFile())
+                .redirectErrorStream(true)
+                .redirectOutput(log.toFile());
+        builder.environment().put("PATH", path());
+        builder.environment()
+                .put("RAPPEL_STATE", site.directory().resolve("state").toString());
+        Process run = builder.start();
+        while (!condition.call()) {
+            assertThat(run.waitFor(500, TimeUnit.MILLISECONDS))
+                    .as(Files.readString(log))
+                    .isFalse();
+        }
+        return run;
     }
 
     private void play(String file, String task) throws Exception {

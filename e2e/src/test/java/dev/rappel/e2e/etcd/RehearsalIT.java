@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.rappel.e2e.Launcher;
 import dev.rappel.lab.LabLifecycle;
 import dev.rappel.lab.cluster.ClusterSpec;
 import dev.rappel.lab.cluster.ConfigStyle;
@@ -21,6 +22,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -37,6 +39,7 @@ final class RehearsalIT {
     private static final String TWIN = "it-rehearsal-twin";
     private static final String PASSWORD = "correct-horse-7";
     private static final int KEYS = 20;
+    private static final int INCOMPLETE = 10;
 
     /** Counts what arrives from anywhere but the members: SSH from the gateway, and everything else. */
     private static final String COUNT_PACKETS = """
@@ -207,6 +210,38 @@ final class RehearsalIT {
         assertThat(result.out()).contains("etcd-downgrade-3.7-to-3.6: done", "rappel lab down --name " + TWIN);
         assertThat(rappel(roll, "lab", "status", "--name", TWIN).out()).contains(OLD.toString());
         assertThat(Operator.exec(roll, "etcd1", "etcd --version")).contains(NEW.toString());
+    }
+
+    @Tag("slow")
+    @Test
+    void what_needs_ansible_is_skipped_and_no_ansible_process_starts() throws Exception {
+        TestRoll roll = production(ClusterSpec.of(1, OLD));
+        Path bin = Files.createDirectory(roll.directory().resolve("bin"));
+        Path started = bin.resolve("started");
+        Files.setPosixFilePermissions(
+                Files.writeString(bin.resolve("ansible-playbook"), "#!/bin/sh\ntouch " + started + "\n"),
+                PosixFilePermissions.fromString("rwx------"));
+        Path playbook = roll.written("site.yml", """
+            - hosts: etcd
+              become: true
+              gather_facts: false
+              tasks:
+                - {name: Module, cron: {name: backup, job: /bin/true}}
+                - {name: Lookup, copy: {content: "{{ lookup('pipe', 'date') }}", dest: /etc/etcd/stamp}}
+                - {name: Mark, copy: {content: x, dest: /etc/etcd/marked}}
+            """);
+        List<String> inputs =
+                List.of(playbook.toString(), "--ansible", "-i", roll.inventory().toString());
+
+        LocalCommand.Result result = withCommands(bin, roll, inputs, "rehearse", "--name", TWIN, "--json");
+
+        assertThat(result.status()).as(result.out() + result.err()).isEqualTo(INCOMPLETE);
+        JsonNode ended =
+                new ObjectMapper().readTree(result.out().lines().toList().getLast());
+        assertThat(ended.path("skipped").findValuesAsText("task")).containsOnly("Module", "Lookup");
+        assertThat(started).doesNotExist();
+        assertThat(withCommands(bin, roll, inputs, "check").err()).contains("cannot start ansible-core");
+        assertThat(started).exists();
     }
 
     @Tag("slow")
@@ -389,6 +424,18 @@ final class RehearsalIT {
                 .run(Stream.of(List.of("rehearse", "--name", TWIN), arguments, List.of(more))
                         .flatMap(List::stream)
                         .toList());
+    }
+
+    /** Runs {@code rappel} with the directory {@code bin} first on the PATH. */
+    private static LocalCommand.Result withCommands(Path bin, TestRoll roll, List<String> inputs, String... command)
+            throws Exception {
+        return LocalCommand.of(Launcher.commandLine(
+                        Stream.concat(Stream.of(command), inputs.stream()).toArray(String[]::new)))
+                .in(roll.directory())
+                .with("PATH", bin + ":" + System.getenv("PATH"))
+                .with("RAPPEL_STATE", roll.directory().resolve("state").toString())
+                .within(Duration.ofMinutes(20))
+                .run();
     }
 
     private static LocalCommand.Result rappel(TestRoll roll, String... arguments) throws Exception {

@@ -1,0 +1,3 @@
+class FilterModule:
+    def filters(self):
+        return {"framed": lambda text, frame: frame + text + frame}
