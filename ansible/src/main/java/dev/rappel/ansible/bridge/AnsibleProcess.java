@@ -35,6 +35,7 @@ record AnsibleProcess(Process process, Path socket, String version) {
             "rappel_connection.py",
             "rappel_jinja.py",
             "rappel_tasks.py",
+            "rappel_objects.py",
             "rappel_variables.py",
             "rappel_plugins.py");
 

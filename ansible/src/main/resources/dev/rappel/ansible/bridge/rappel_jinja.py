@@ -7,6 +7,7 @@ import re
 from collections.abc import Iterable, Mapping
 from typing import Any
 
+import rappel_objects
 from ansible import template
 from ansible.parsing.dataloader import DataLoader
 from ansible.plugins import loader as plugins
@@ -56,12 +57,17 @@ def call(kind: str, name: str, arguments: list[Any], keywords: dict[str, Any]) -
     """Returns the `value`, or what is `unsupported` in it."""
     if not NAME.fullmatch(name):
         raise ValueError("invalid plugin name")
+    arguments = [rappel_objects.decode(argument) for argument in arguments]
     variables = Variables(_arguments=untemplated(arguments), _keywords=untemplated(keywords))
     loader = DataLoader()
     if kind == "lookup":
         loader.set_basedir(variables.get("playbook_dir", os.getcwd()))
     try:
-        return {"value": _plain(_evaluate(EXPRESSIONS[kind].format(name=name), loader, variables))}
+        if "_rappel_operation" in keywords:
+            result = rappel_objects.apply(keywords["_rappel_operation"], arguments, keywords["keywords"])
+        else:
+            result = _evaluate(EXPRESSIONS[kind].format(name=name), loader, variables)
+        return {"value": rappel_objects.encode(result) or _plain(result)}
     except _Unsupported as error:
         return {"unsupported": str(error)}
 

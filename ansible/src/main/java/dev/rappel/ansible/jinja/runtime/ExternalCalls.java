@@ -46,11 +46,13 @@ public final class ExternalCalls {
         if (result instanceof Binding.Failed(Diagnostic error)) {
             throw JinjaException.of(error);
         }
-        return evaluation.reveal(evaluation.select(result));
+        return ExternalObject.decode(evaluation.reveal(evaluation.select(result)), plugin, evaluation);
     }
 
     private Value export(Object argument, ExternalPlugins.Reference plugin) {
-        return switch (new ResultExporter(false).export(argument).force()) {
+        return switch (new ResultExporter(false)
+                .export(argument instanceof ExternalObject object ? object.fields() : argument)
+                .force()) {
             case Binding.Known(Value value) -> {
                 if (SecretTexts.isIn(value)) {
                     evaluation.markSecret();

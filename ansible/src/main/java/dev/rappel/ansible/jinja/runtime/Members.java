@@ -60,6 +60,7 @@ public final class Members {
             when tuple.names.contains(missing.name()) -> tuple.get(tuple.names.indexOf(missing.name()));
             case List<?> list -> index(list.size(), key).<Object>map(list::get).orElse(missing);
             case Namespace namespace -> namespace.attributes.get(key);
+            case ExternalObject object -> object.member(missing.name());
             case Loop loop -> loop.attribute(missing.name());
             default -> evaluation.read(owner) instanceof String text ? item(Py.items(text), key, evaluation) : missing;
         };

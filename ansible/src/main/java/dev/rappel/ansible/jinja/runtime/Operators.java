@@ -5,6 +5,7 @@ import java.math.BigInteger;
 import java.math.MathContext;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -71,6 +72,11 @@ public final class Operators {
                 && Py.type(left).equals(Py.type(right))) {
             List<Object> items = Py.list(Stream.concat(Py.view(left).stream(), Py.view(right).stream()));
             return left instanceof Py.Tuple ? new Py.Tuple(items) : items;
+        }
+        Optional<Object> external =
+                left instanceof String ? Optional.empty() : ExternalObject.apply(operator, left, right);
+        if (external.isPresent()) {
+            return external.get();
         }
         if (operator.equals("*") && left instanceof Long count) {
             return repeat(right, count);

@@ -13,6 +13,9 @@ public final class Printer {
         if (value == Py.Constant.NO_ELSE) {
             return "";
         }
+        if (value instanceof ExternalObject object) {
+            return object.text("text");
+        }
         return value instanceof String text ? text : repr(value);
     }
 

@@ -87,6 +87,7 @@ public final class Py {
             case Long _ -> "int";
             case Double _ -> "float";
             case Boolean _ -> "bool";
+            case ExternalObject object -> object.type();
             case Tuple _ -> "tuple";
             case Range _ -> "range";
             case List<?> _ -> "list";
@@ -106,6 +107,7 @@ public final class Py {
             case Boolean truth -> truth;
             case Number number -> number.doubleValue() != 0;
             case String text -> !text.isEmpty();
+            case ExternalObject object -> object.isTrue();
             case Constant constant -> constant == Constant.OMIT;
             case List<?> list -> !list.isEmpty();
             case Map<?, ?> map -> !map.isEmpty();
@@ -220,6 +222,9 @@ public final class Py {
         if (isNumber(left) && isNumber(right)) {
             return compare(left, right) == 0;
         }
+        if (left instanceof ExternalObject && right instanceof ExternalObject) {
+            return isTrue(ExternalObject.apply("==", left, right).orElseThrow());
+        }
         if (left instanceof List<?> a && right instanceof List<?> b) {
             return type(a).equals(type(b))
                     && a.size() == b.size()
@@ -237,6 +242,9 @@ public final class Py {
     public static int compare(Object left, Object right) {
         if (isNumber(left) && isNumber(right)) {
             return exact(left).compareTo(exact(right));
+        }
+        if (left instanceof ExternalObject || right instanceof ExternalObject) {
+            return (int) integer(ExternalObject.apply("compare", left, right).orElseThrow());
         }
         if (left instanceof String a && right instanceof String b) {
             return Arrays.compare(a.codePoints().toArray(), b.codePoints().toArray());
