@@ -2,12 +2,14 @@ package dev.rappel.ansible.plugin;
 
 import dev.rappel.ansible.jinja.runtime.Binding;
 import dev.rappel.ansible.jinja.runtime.ExternalPlugins.Call;
+import dev.rappel.ansible.jinja.runtime.JinjaErrorCode;
 import dev.rappel.engine.text.Diagnostic;
 import dev.rappel.engine.value.DeferredLookups;
 import dev.rappel.engine.value.EvaluationResult;
 import dev.rappel.engine.value.JsonValues;
 import dev.rappel.engine.value.Value;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
@@ -46,7 +48,8 @@ record LookupCall(Call call, PluginCall evaluation) {
                 boolean derived = value instanceof Value.Secret;
                 yield new DeferredLookups.Returned(
                         new EvaluationResult.Known(!derived && (generated || stored) ? new Value.Secret(value) : value),
-                        !stored && !derived);
+                        !stored && !derived && !(generated && hasPasswordFiles()),
+                        Optional.of(replaced()).filter(_ -> generated));
             }
             case Binding.Failed(Diagnostic error) ->
                 new DeferredLookups.Returned(new EvaluationResult.Failed(error), false);
@@ -54,5 +57,21 @@ record LookupCall(Call call, PluginCall evaluation) {
                 new DeferredLookups.Returned(new EvaluationResult.Unknown(new TreeSet<>(Set.of(name))), false);
             default -> throw new IllegalStateException("a plugin's result is known, unknown or failed");
         };
+    }
+
+    /** Whether this is {@code password} with files only, from which it reads the same passwords again. */
+    private boolean hasPasswordFiles() {
+        return call.plugin().name().endsWith("password")
+                && call.arguments().items().stream()
+                        .allMatch(term -> term instanceof Value.Text(String file) && !file.contains("/dev/null"));
+    }
+
+    private Diagnostic replaced() {
+        return Diagnostic.error(
+                        JinjaErrorCode.UNSUPPORTED,
+                        call.plugin().describe() + " returns another secret than before the run was interrupted",
+                        call.plugin().span())
+                .help(
+                        "hosts may use the first one: restore its file and resume, or start a new run to replace it everywhere");
     }
 }

@@ -120,6 +120,7 @@ public record TaskCompiler(Modules modules, boolean becomeByDefault, Constants c
                         List.copyOf(changedWhen),
                         List.copyOf(failedWhen),
                         flag(keywords, "ignore_errors"),
+                        flag(keywords, "ignore_unreachable"),
                         flag(keywords, "no_log"),
                         Conditions.flag(keywords, "diff", true).map(Expression.class::cast),
                         delegate.isPresent() && isTrue("delegate_facts", context)),
@@ -199,6 +200,7 @@ public record TaskCompiler(Modules modules, boolean becomeByDefault, Constants c
                 new AnsibleTaskScope(context.variables(), parts, span),
                 new ResultRules(
                         assignment.format(),
+                        List.of(),
                         List.of(),
                         List.of(),
                         List.of(),

@@ -7,6 +7,7 @@ import dev.rappel.engine.module.Parallel;
 import dev.rappel.engine.plan.Plan;
 import dev.rappel.engine.plan.PlanRequest;
 import dev.rappel.engine.plan.PlayPlan;
+import dev.rappel.engine.plan.check.DelegatedHosts;
 import dev.rappel.engine.plan.check.LocalInputs;
 import dev.rappel.engine.plan.observe.IdentityProbe;
 import dev.rappel.engine.plan.order.StrategyHostSorter;
@@ -66,17 +67,19 @@ public record PlaybookSession(
 
     /**
      * Whether the command can continue without the given hosts. Every play that targets one of them must ignore
-     * unreachable hosts and have at least one other host.
+     * unreachable hosts and have at least one other host. Any other host must be a delegate that its tasks can do without.
      */
     boolean canContinueWithout(Collection<String> excluded) {
         List<Play> affected = loaded.plays().stream()
                 .filter(p -> !Collections.disjoint(p.hosts(), excluded))
                 .toList();
+        Set<String> optional = DelegatedHosts.optional(loaded.playbooks(), inventory);
         return affected.stream()
                         .allMatch(p -> p.ignoreUnreachable()
                                 && !p.without(excluded).hosts().isEmpty())
                 && excluded.stream()
-                        .allMatch(h -> affected.stream().anyMatch(p -> p.hosts().contains(h)));
+                        .allMatch(h -> optional.contains(h)
+                                || affected.stream().anyMatch(p -> p.hosts().contains(h)));
     }
 
     /** A plan and the values learned on each host while planning. */

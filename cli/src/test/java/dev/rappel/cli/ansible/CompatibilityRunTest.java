@@ -160,7 +160,7 @@ final class CompatibilityRunTest {
     }
 
     @Test
-    void only_a_first_task_that_ignores_unreachable_hosts_leaves_them_out() throws Exception {
+    void a_host_that_is_down_is_left_out_only_if_its_first_task_ignores_that() throws Exception {
         int closed;
         try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             closed = socket.getLocalPort();
@@ -169,6 +169,11 @@ final class CompatibilityRunTest {
         String probe = "{ping: {}, ignore_unreachable: true, register: probe}";
 
         run(tasks(result("early"), probe)).expect(UNREACHABLE);
+        String delegated = "{command: 'true', delegate_to: down, ignore_unreachable: %s, register: probe}";
+        run(tasks(delegated.formatted(false)), "-l", "one").expect(UNREACHABLE);
+        run(tasks(delegated.formatted(true), result("{{ probe is unreachable }}")), "-l", "one")
+                .expect(0);
+        assertResult("True");
         run(tasks(probe, "{meta: end_host, when: probe is unreachable}", result("{{ inventory_hostname }}")))
                 .expect(0);
 

@@ -81,6 +81,8 @@ final class FakeCluster implements Hosts, ServiceGuard, TimeSource {
     AnsibleCoreUse.Mode ansibleCore = AnsibleCoreUse.Mode.FORBIDDEN;
 
     Optional<Confinement> confinement = Optional.empty();
+    /** The job during which its host is lost for good, as in {@link #log}. */
+    Optional<String> lossAfter = Optional.empty();
 
     /** The users that have accessed a host. */
     final Set<RunAs> users = ConcurrentHashMap.newKeySet();
@@ -183,9 +185,16 @@ final class FakeCluster implements Hosts, ServiceGuard, TimeSource {
     }
 
     @Override
-    public HostAccess to(String host, RunAs runAs) {
+    public HostAccess to(String host, RunAs runAs) throws Failure {
+        requireReachable(host);
         users.add(runAs);
         return new FakeHost(host);
+    }
+
+    private void requireReachable(String host) throws Failure {
+        if (lossAfter.filter(log::contains).filter(job -> job.startsWith(host)).isPresent()) {
+            throw Failure.of(Failure.Kind.UNREACHABLE, host + " is down");
+        }
     }
 
     @Override
@@ -278,7 +287,7 @@ final class FakeCluster implements Hosts, ServiceGuard, TimeSource {
         }
 
         @Override
-        public ScriptResult run(Script script) {
+        public ScriptResult run(Script script) throws Failure {
             List<String> words = script.parameters().stream()
                     .map(value -> value instanceof Value.Scalar scalar ? scalar.written() : "")
                     .toList();
@@ -295,6 +304,7 @@ final class FakeCluster implements Hosts, ServiceGuard, TimeSource {
             } else if (script.text().contains("/proc/uptime")) {
                 out = "1000\n";
             }
+            requireReachable(name);
             return new ScriptResult(0, out, "");
         }
 

@@ -5,11 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.rappel.e2e.Launcher;
 import dev.rappel.lab.process.LocalCommand;
 import java.io.File;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -91,7 +93,7 @@ final class AnsiblePluginsIT {
 
         assertThat(rappel(INVALID, "check"))
                 .contains("site.yml:6:", "`wrap`", "site.yml:7:", "`longer_than`")
-                .contains("a value of type datetime", "did not finish within 1s", "rappel_plugin_timeout");
+                .contains("datetime as a result", "did not finish within 1s", "rappel_plugin_timeout");
     }
 
     @Test
@@ -242,6 +244,54 @@ final class AnsiblePluginsIT {
                         .run()
                         .out())
                 .isEmpty();
+    }
+
+    @Test
+    void resume_neither_stores_nor_replaces_a_password_and_repeats_no_lookup_that_it_could_not_keep() throws Exception {
+        play("""
+            - shell: "echo {{ lookup('pipe', 'echo large >> calls; seq 100000') | length }}"
+            - set_fact: {word: "{{ lookup('password', playbook_dir ~ '/word chars=ascii_letters') }}"}
+            - shell: "echo {{ word }} {{ lookup('password', '/dev/null chars=digits') }} >> {{ playbook_dir }}/out; test -e {{ playbook_dir }}/gate"
+            """);
+        rappel(NEEDS_ATTENTION, "run", "-y");
+        String word = Files.readString(directory.resolve("word"));
+        Files.delete(directory.resolve("word"));
+
+        assertThat(execute(NEEDS_ATTENTION, "resume", "-y")).contains("returns another secret");
+        write("word", word);
+        write("gate", "");
+        execute(0, "resume", "-y");
+
+        assertThat(calls()).isEqualTo(Map.of("large", 1L));
+        List<String> lines = Files.readAllLines(directory.resolve("out"));
+        assertThat(lines).hasSize(2).containsOnly(lines.getFirst());
+        String stored =
+                Base64.getUrlEncoder().encodeToString(("[\"" + word.strip() + "\"]").getBytes(StandardCharsets.UTF_8));
+        assertThat(LocalCommand.of("grep", "-rlE", word.strip() + "|" + stored, "state")
+                        .in(directory)
+                        .run()
+                        .out())
+                .isEmpty();
+    }
+
+    @Test
+    void dates_and_durations_can_be_computed_with() throws Exception {
+        play("""
+            - set_fact: {start: "2024-02-27 10:00:00", end: "2024-03-01 11:30:00"}
+            - assert:
+                that:
+                  - ((end | to_datetime) - (start | to_datetime)).days == 3
+                  - ((end | to_datetime) - (start | to_datetime)).total_seconds() == 264600.0
+                  - (start | to_datetime).strftime('%d.%m.%Y') == '27.02.2024'
+                  - (start | to_datetime) < (end | to_datetime)
+                  - (start | to_datetime).replace(year=2025).date() | string == '2025-02-27'
+                  - (start | to_datetime).nothing is undefined
+                  - not ((end | to_datetime) - (end | to_datetime))
+                  - "'in ' ~ ((end | to_datetime) - (start | to_datetime)) * 2 == 'in 6 days, 3:00:00'"
+                  - ('2024-01-01 +0200' | to_datetime('%Y-%m-%d %z')).timestamp() == 1704060000
+            """);
+
+        rappel(0, "run", "-y");
     }
 
     @Test

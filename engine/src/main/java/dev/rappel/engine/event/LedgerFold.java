@@ -317,7 +317,8 @@ public final class LedgerFold {
         Place place = ended.place().inLedger();
         Value.MapValue result = task.result.get().result();
         boolean changed = RegisteredResultBuilder.isTrue(result, ResultJudge.CHANGED);
-        boolean tolerated = RegisteredResultBuilder.isTrue(result, ResultJudge.FAILED);
+        boolean tolerated = RegisteredResultBuilder.isTrue(result, ResultJudge.FAILED)
+                || RegisteredResultBuilder.isTrue(result, ResultJudge.UNREACHABLE);
         List<Entry> attempts = task.entry.isPresent() || (firstOwnId > 0 && task.invocation.isPresent())
                 ? attempts(place, task)
                 : List.of();

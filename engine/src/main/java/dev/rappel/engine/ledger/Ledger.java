@@ -49,8 +49,15 @@ public record Ledger(
         lookups = List.copyOf(lookups);
     }
 
-    /** @param result opaque text, which is sealed in a journal */
-    public record Lookup(Place place, String result) {}
+    /** @param result opaque text, of which a journal seals the value */
+    public record Lookup(Place place, String result) {
+        /** Starts the result of a lookup that has generated a secret. */
+        public static final String GENERATED = "generated ";
+
+        boolean isGenerated() {
+            return result.startsWith(GENERATED);
+        }
+    }
 
     /** Returns the lookups of a task on a host. */
     public List<Lookup> lookups(String host, int play, int task) {

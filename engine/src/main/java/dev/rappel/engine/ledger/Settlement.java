@@ -76,11 +76,15 @@ public final class Settlement {
     }
 
     /**
-     * Whether a resumed run reuses the result of a lookup. It does not if the iteration has failed or was reverted.
+     * Whether a resumed run reuses the result of a lookup. It does not if the iteration has failed or was reverted,
+     * unless it is a generated secret, which may be in use by now.
      *
      * @param outcomes those that still hold
      */
     public boolean stillHolds(Ledger.Lookup lookup, Collection<TaskOutcome> outcomes) {
+        if (lookup.isGenerated()) {
+            return true;
+        }
         Place place = lookup.place();
         return !isRepeated(place)
                 && (!hasFailed(place)

@@ -42,6 +42,7 @@ import dev.rappel.engine.text.DiagnosticCollector;
 import dev.rappel.engine.text.Failure;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -61,6 +62,7 @@ public final class PlanRunner {
     private final Hosts connections;
     private final HostAliases machines;
     private final RunGuards runGuards;
+    private final RunHosts runHosts;
     private final Approvals approvals;
     private final FailureHandling failureHandling;
     private final BatchRunner batchRunner;
@@ -86,7 +88,7 @@ public final class PlanRunner {
         this.control = new RunControl(settings.with(prompt), events::emit);
         this.inputs = new TaskInputs(inventory, calls, new LearnedValues());
         ClusterReservations reservations = new ClusterReservations(control, hosts);
-        RunHosts runHosts = new RunHosts(log, control, hosts, reservations::fence);
+        this.runHosts = new RunHosts(log, control, hosts, reservations::fence);
         this.runGuards = new RunGuards(log, control, inputs, runHosts, machines, reservations);
         this.approvals = new Approvals(log, control, inputs, runHosts, machines);
 
@@ -217,6 +219,12 @@ public final class PlanRunner {
                 .toList();
     }
 
+    private Set<String> optionalDelegates(Plan plan, List<Playbook> playbooks) {
+        Set<String> optional = new HashSet<>(DelegatedHosts.optional(playbooks, inputs.inventory()));
+        hosts(plan).forEach(optional::remove);
+        return optional;
+    }
+
     private Optional<Failure> runAndCleanUp(Plan plan, List<Playbook> playbooks, List<Play> plays) {
         List<Play> startedPlays = new ArrayList<>();
         Optional<Failure> failure;
@@ -305,7 +313,7 @@ public final class PlanRunner {
             WriteScope scope = WriteScope.of(plan, plays, inputs.calls().modules());
             log.restrictTo(scope);
             if (scope == WriteScope.HOSTS) {
-                lock(hosts(plan, playbooks));
+                lock(hosts(plan, playbooks), optionalDelegates(plan, playbooks));
             } else {
                 reportOtherRuns(hosts(plan));
             }
@@ -414,11 +422,28 @@ public final class PlanRunner {
         }
     }
 
-    /** Locks all hosts before any of them is changed. */
-    private void lock(List<String> hosts) throws Failure, InterruptedException {
-        each(hosts, host -> connections.lock(host, control.settings().holder()));
-        hosts.forEach(machines::add);
-        each(hosts, this::clear);
+    /**
+     * Locks all hosts before any of them is changed.
+     *
+     * @param optional the hosts that may be unreachable; those are locked if a task reaches them after all
+     */
+    private void lock(List<String> hosts, Set<String> optional) throws Failure, InterruptedException {
+        Set<String> down = ConcurrentHashMap.newKeySet();
+        each(hosts, host -> {
+            try {
+                connections.lock(host, control.settings().holder());
+            } catch (Failure failure) {
+                if (failure.kind() != Failure.Kind.UNREACHABLE || !optional.contains(host)) {
+                    throw failure;
+                }
+                down.add(host);
+            }
+        });
+        down.forEach(runHosts::lockOnFirstUse);
+        List<String> locked =
+                hosts.stream().filter(host -> !down.contains(host)).toList();
+        locked.forEach(machines::add);
+        each(locked, runHosts::clear);
     }
 
     /** Names the runs that have locked these hosts, because their work may explain what this run finds. */
@@ -429,14 +454,6 @@ public final class PlanRunner {
                 .filter(holders::containsKey)
                 .collect(Collectors.groupingBy(holders::get, LinkedHashMap::new, Collectors.toList()))
                 .forEach((holder, locked) -> log.emit(new Event.OtherRunSeen(log.now(), locked, holder)));
-    }
-
-    /** Kills processes left behind by a dead run, because they would race with this run's tasks. */
-    private void clear(String host) throws Failure, InterruptedException {
-        List<String> ended = connections.clear(host);
-        if (!ended.isEmpty()) {
-            log.emit(new Event.LeftoversStopped(log.now(), host, ended));
-        }
     }
 
     /** A step that must succeed on all hosts before any of them is changed. */

@@ -1,5 +1,6 @@
 package dev.rappel.engine.value;
 
+import dev.rappel.engine.text.Diagnostic;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -19,8 +20,15 @@ public interface DeferredLookups {
      */
     record Use(Object site, String call) {}
 
-    /** @param storable whether the value may be kept in a private file for a resumed run */
-    record Returned(EvaluationResult result, boolean storable) {}
+    /**
+     * @param storable whether the value may be kept in a private file for a resumed run
+     * @param ifReplaced present for a generated secret: the error of a resumed run that obtains another one
+     */
+    record Returned(EvaluationResult result, boolean storable, Optional<Diagnostic> ifReplaced) {
+        public Returned(EvaluationResult result, boolean storable) {
+            this(result, storable, Optional.empty());
+        }
+    }
 
     /** Returns the host whose task this is. */
     String host();

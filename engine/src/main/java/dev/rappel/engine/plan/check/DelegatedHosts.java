@@ -18,6 +18,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /**
  * The targets of {@code delegate_to} that can be determined without contacting any host.
@@ -34,6 +37,24 @@ public record DelegatedHosts(SequencedMap<String, Play> hosts, Optional<Play> op
      * @param problems receives an error for each target that is not in the inventory
      */
     public static DelegatedHosts of(List<Playbook> playbooks, Inventory inventory, DiagnosticCollector problems) {
+        return of(playbooks, inventory, problems, _ -> true);
+    }
+
+    /** Returns the hosts that are delegated to only by tasks with {@code ignore_unreachable}. */
+    public static Set<String> optional(List<Playbook> playbooks, Inventory inventory) {
+        DiagnosticCollector ignored = new DiagnosticCollector();
+        DelegatedHosts needed = of(
+                playbooks,
+                inventory,
+                ignored,
+                task -> task.results().ignoreUnreachable().isEmpty());
+        return of(playbooks, inventory, ignored).hosts().keySet().stream()
+                .filter(host -> needed.open().isEmpty() && !needed.hosts().containsKey(host))
+                .collect(Collectors.toSet());
+    }
+
+    private static DelegatedHosts of(
+            List<Playbook> playbooks, Inventory inventory, DiagnosticCollector problems, Predicate<Task> selected) {
         AssignedVariables assigned = new AssignedVariables();
         SequencedMap<String, Play> hosts = new LinkedHashMap<>();
         Optional<Play> open = Optional.empty();
@@ -41,7 +62,7 @@ public record DelegatedHosts(SequencedMap<String, Play> hosts, Optional<Play> op
             for (Play play : playbook.plays()) {
                 assigned.addPlay(play);
                 for (Task task : play.tasks()) {
-                    if (task.delegateTo().isPresent()) {
+                    if (task.delegateTo().isPresent() && selected.test(task)) {
                         boolean complete = new DelegatedTask(play, task, inventory, assigned, problems).in(hosts);
                         open = complete ? open : open.or(() -> Optional.of(play));
                     }

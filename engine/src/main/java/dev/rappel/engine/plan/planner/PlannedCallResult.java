@@ -65,6 +65,22 @@ record PlannedCallResult(
                         new PlannedOutcome.Same(Optional.of("ignored: " + judge.describe(error))), result, Map.of()));
     }
 
+    /**
+     * A call whose host is unreachable.
+     *
+     * @throws Failure unless its task ignores that
+     */
+    static PlannedCallResult unreachable(ResultJudge judge, Failure failure, boolean afterChanges) throws Failure {
+        Value.MapValue result = judge.ignoredUnreachable(failure).orElseThrow(() -> failure);
+        return afterChanges
+                ? later(EARLIER)
+                : known(new PlannedOutcome.Same(Optional.of("ignored: " + failure.what())), result, Map.of());
+    }
+
+    PlannedCallResult withUnknownResult() {
+        return new PlannedCallResult(outcome, Optional.empty(), facts, changed, printsMessage);
+    }
+
     PlannedCallResult with(PlannedOutcome other) {
         return new PlannedCallResult(other, result, facts, changed, printsMessage);
     }

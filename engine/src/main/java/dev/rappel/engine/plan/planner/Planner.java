@@ -615,13 +615,22 @@ public final class Planner {
                 ready.privileges(),
                 () -> together(ready.on(), ready.privileges(), partitions),
                 unreachable);
-        PlannedCallResult call = PlannedCallResult.plan(
-                ready,
-                new ResultJudge(evaluation),
-                on,
-                calls.guards(evaluation.play(), ready.on()),
-                before,
-                task.runOnce() || !ready.on().equals(host.name()));
+        ResultJudge judge = new ResultJudge(evaluation);
+        PlannedCallResult call;
+        try {
+            call = PlannedCallResult.plan(
+                    ready,
+                    judge,
+                    on,
+                    calls.guards(evaluation.play(), ready.on()),
+                    before,
+                    task.runOnce() || !ready.on().equals(host.name()));
+        } catch (Failure lost) {
+            return PlannedCallResult.unreachable(judge, lost, afterChanges);
+        }
+        if (afterChanges && !task.results().ignoreUnreachable().isEmpty()) {
+            call = call.withUnknownResult(); // An earlier task may take the host down.
+        }
         if (call.outcome() instanceof PlannedOutcome.Acts(var acts, var _, var _)) {
             acts.forEach(act -> here.add(new PrecedingAct(host.name(), plays.size() - 1, number, act)));
         }

@@ -312,10 +312,14 @@ public final class CallResolver {
     /**
      * One iteration of a task on a host.
      *
+     * @param item identifies the loop item in a journal
      * @param loopVariables adds the iteration's loop variables to the values set by earlier tasks
      */
     public record Iteration(
-            UnaryOperator<NameBindings> loopVariables, Function<NameBindings, CallResolution> resolver) {
+            String item, UnaryOperator<NameBindings> loopVariables, Function<NameBindings, CallResolution> resolver) {
+        public Iteration(UnaryOperator<NameBindings> loopVariables, Function<NameBindings, CallResolution> resolver) {
+            this(LoopItem.NONE.identity(), loopVariables, resolver);
+        }
 
         /**
          * Resolves the iteration. Call this when it starts, because earlier iterations may set variables.
@@ -366,6 +370,7 @@ public final class CallResolver {
                 List<LoopItem> identities = LoopItem.of(items, secrets.key());
                 yield IntStream.range(0, items.items().size())
                         .mapToObj(i -> new Iteration(
+                                identities.get(i).identity(),
                                 now -> TaskEvaluation.withItem(now, items, i),
                                 now -> resolve(play, task, host, identities.get(i), now)))
                         .toList();

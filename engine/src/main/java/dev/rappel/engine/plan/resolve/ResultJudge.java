@@ -10,9 +10,11 @@ import dev.rappel.engine.value.UntypedDecoder;
 import dev.rappel.engine.value.Value;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -25,6 +27,7 @@ public record ResultJudge(TaskEvaluation iteration) {
 
     public static final String CHANGED = "changed";
     public static final String FAILED = "failed";
+    public static final String UNREACHABLE = "unreachable";
     private static final String SKIPPED = "skipped";
 
     /** The value of {@code failed_when}. Where a result has it, it decides whether the task has failed. */
@@ -147,6 +150,20 @@ public record ResultJudge(TaskEvaluation iteration) {
         return error.code().isRescuable() && ignoresErrors()
                 ? Optional.of(RegisteredResultBuilder.failed(describe(error)))
                 : Optional.empty();
+    }
+
+    /** Returns the result of an iteration that cannot reach its host, if {@code ignore_unreachable} covers the failure. */
+    public Optional<Value.MapValue> ignoredUnreachable(Failure failure) {
+        if (failure.kind() != Failure.Kind.UNREACHABLE
+                || rules().ignoreUnreachable().isEmpty()
+                || ConditionEvaluator.firstUnmet(rules().ignoreUnreachable(), iteration.names())
+                        .isPresent()) {
+            return Optional.empty();
+        }
+        SequencedMap<String, Value> fields = new LinkedHashMap<>();
+        fields.put(UNREACHABLE, new Value.Bool(true));
+        fields.put("msg", new Value.Text(failure.what()));
+        return Optional.of(RegisteredResultBuilder.of(new Value.MapValue(fields), false));
     }
 
     /** Returns an error of the task's templates as it may be shown. */

@@ -22,12 +22,15 @@ import java.util.function.Supplier;
  * The lookups of one task on one host, including those that an earlier run has recorded. Not thread-safe.
  *
  * <p>A result is recorded as one opaque word that is registered as an inferred secret. It therefore reaches the
- * journal's private file, but never the journal itself, and the plain value is not masked in the output.
+ * journal's private file, but never the journal itself, and the plain value is not masked in the output. A keyed digest
+ * is recorded for a result that is not kept, and for a generated secret.
  */
 public final class TaskLookups implements DeferredLookups {
     private static final int MAX_STORED_LENGTH = 256 * 1024;
     private static final String PLAIN = "plain:";
     private static final String SECRET = "secret:";
+    private static final String DIGEST = "digest ";
+    private static final String NOT_KEPT = " not kept";
 
     private final String host;
     private final List<String> recorded;
@@ -54,7 +57,9 @@ public final class TaskLookups implements DeferredLookups {
             Consumer<String> recorder,
             KnownSecrets secrets) {
         this.host = host;
-        this.recorded = earlier.stream().map(Ledger.Lookup::result).toList();
+        this.recorded = earlier.stream()
+                .map(lookup -> lookup.result().replaceFirst("^" + Ledger.Lookup.GENERATED, ""))
+                .toList();
         this.mayRun = mayRun;
         this.recorder = recorder;
         this.secrets = secrets;
@@ -63,6 +68,11 @@ public final class TaskLookups implements DeferredLookups {
     /** Returns lookups that run again and are not recorded, for conditions that poll. */
     public TaskLookups forAttempt() {
         return new TaskLookups(host, List.of(), () -> permitted || mayRun.getAsBoolean(), _ -> {}, secrets);
+    }
+
+    /** Whether the run being resumed has had a result that it could not keep. */
+    public boolean hasLostResult() {
+        return recorded.stream().anyMatch(word -> word.startsWith(DIGEST) && word.endsWith(NOT_KEPT));
     }
 
     /** Whether a lookup was needed and was not permitted to run. */
@@ -99,22 +109,29 @@ public final class TaskLookups implements DeferredLookups {
             return Optional.empty();
         }
         Returned returned = lookup.get();
-        if (returned.storable() && returned.result() instanceof EvaluationResult.Known(Value value)) {
-            store(key, value);
+        if (!(returned.result() instanceof EvaluationResult.Known(Value value))) {
+            return Optional.of(returned.result());
+        }
+        String json = JsonValues.write(value);
+        String use = DIGEST + secrets.key().digest(key) + " ";
+        String digest = use + secrets.key().digest(json);
+        boolean isGenerated = returned.ifReplaced().isPresent();
+        if (isGenerated && recorded.stream().anyMatch(word -> word.startsWith(use) && !word.startsWith(digest))) {
+            return returned.ifReplaced().map(EvaluationResult.Failed::new);
+        }
+        String prefix = isGenerated ? Ledger.Lookup.GENERATED : "";
+        boolean kept = returned.storable() && json.length() <= MAX_STORED_LENGTH && !secrets.needsInput(json);
+        if (kept) {
+            String word = key
+                    + (value instanceof Value.Secret ? SECRET : PLAIN)
+                    + Base64.getUrlEncoder().encodeToString(json.getBytes(StandardCharsets.UTF_8));
+            secrets.addInferred("lookup", word);
+            recorder.accept(prefix + word);
+        }
+        if (isGenerated || !kept) {
+            recorder.accept(prefix + digest + (kept ? "" : NOT_KEPT));
         }
         return Optional.of(returned.result());
-    }
-
-    private void store(String key, Value value) {
-        String json = JsonValues.write(value);
-        if (json.length() > MAX_STORED_LENGTH || secrets.needsInput(json)) {
-            return;
-        }
-        String word = key
-                + (value instanceof Value.Secret ? SECRET : PLAIN)
-                + Base64.getUrlEncoder().encodeToString(json.getBytes(StandardCharsets.UTF_8));
-        secrets.addInferred("lookup", word);
-        recorder.accept(word);
     }
 
     private Optional<EvaluationResult> recall(String key) {

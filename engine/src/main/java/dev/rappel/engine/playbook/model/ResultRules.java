@@ -14,6 +14,7 @@ import java.util.Optional;
  * @param changedWhen overrides whether the task reports a change
  * @param failedWhen overrides whether the task has failed
  * @param ignoreErrors whether the host continues after the module has failed
+ * @param ignoreUnreachable whether the host continues if the task cannot reach it, or its delegate
  * @param noLog whether the result is secret
  * @param diff whether file content may be shown and stored
  * @param delegateFacts whether facts belong to the host that the task is delegated to
@@ -23,17 +24,19 @@ public record ResultRules(
         List<Expression> changedWhen,
         List<Expression> failedWhen,
         List<Expression> ignoreErrors,
+        List<Expression> ignoreUnreachable,
         List<Expression> noLog,
         Optional<Expression> diff,
         boolean delegateFacts) {
 
-    public static final ResultRules NATIVE =
-            new ResultRules(ResultFormat.NATIVE, List.of(), List.of(), List.of(), List.of(), Optional.empty(), false);
+    public static final ResultRules NATIVE = new ResultRules(
+            ResultFormat.NATIVE, List.of(), List.of(), List.of(), List.of(), List.of(), Optional.empty(), false);
 
     public ResultRules {
         changedWhen = List.copyOf(changedWhen);
         failedWhen = List.copyOf(failedWhen);
         ignoreErrors = List.copyOf(ignoreErrors);
+        ignoreUnreachable = List.copyOf(ignoreUnreachable);
         noLog = List.copyOf(noLog);
     }
 

@@ -3,6 +3,7 @@ package dev.rappel.engine.run.access;
 import dev.rappel.engine.event.Event;
 import dev.rappel.engine.host.Hosts;
 import dev.rappel.engine.host.RunAs;
+import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.Script;
 import dev.rappel.engine.plan.observe.HostAccessWithPeers;
 import dev.rappel.engine.plan.order.HostPartitions;
@@ -12,6 +13,7 @@ import dev.rappel.engine.text.Failure;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 
@@ -27,6 +29,7 @@ public final class RunHosts {
     private final Hosts connections;
     private final Fence fence;
     private final UnreachableHosts unreachable = new UnreachableHosts();
+    private final Set<String> unlocked = ConcurrentHashMap.newKeySet();
     private final Map<Object, Object> moduleObjects = new ConcurrentHashMap<>();
 
     public RunHosts(RunLog log, RunControl control, Hosts connections, Fence fence) {
@@ -43,8 +46,13 @@ public final class RunHosts {
     /** Connects to the host, reconnecting if the connection was lost. */
     public TaskHostAccess open(HostPartitions partitions, Event.TaskPlace place, String on, RunAs privileges)
             throws Failure, InterruptedException {
+        HostAccess host =
+                log.state().isChanged() ? reconnector(place, on).hosts(privileges) : connections.to(on, privileges);
+        if (unlocked.contains(on)) {
+            lock(on);
+        }
         return new TaskHostAccess(
-                log.state().isChanged() ? reconnector(place, on).hosts(privileges) : connections.to(on, privileges),
+                host,
                 () -> HostAccessWithPeers.partitionHosts(connections, partitions.partitionOf(on), privileges),
                 log,
                 control,
@@ -52,6 +60,27 @@ public final class RunHosts {
                 place,
                 Optional.empty(),
                 List.of());
+    }
+
+    /** Notes a host that was down when the run locked its hosts. */
+    public void lockOnFirstUse(String host) {
+        unlocked.add(host);
+    }
+
+    /** Kills processes left behind by a dead run, because they would race with this run's tasks. */
+    public void clear(String host) throws Failure, InterruptedException {
+        List<String> ended = connections.clear(host);
+        if (!ended.isEmpty()) {
+            log.emit(new Event.LeftoversStopped(log.now(), host, ended));
+        }
+    }
+
+    private synchronized void lock(String host) throws Failure, InterruptedException {
+        if (unlocked.contains(host)) {
+            connections.lock(host, control.settings().holder());
+            clear(host);
+            unlocked.remove(host);
+        }
     }
 
     /** Records a connection loss, which starts the reconnect timeout. */

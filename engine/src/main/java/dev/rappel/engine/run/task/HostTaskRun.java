@@ -4,6 +4,9 @@ import dev.rappel.engine.event.Event;
 import dev.rappel.engine.inventory.Host;
 import dev.rappel.engine.ledger.Entry;
 import dev.rappel.engine.ledger.Invocation;
+import dev.rappel.engine.ledger.Ledger;
+import dev.rappel.engine.ledger.Place;
+import dev.rappel.engine.ledger.StoredValues;
 import dev.rappel.engine.ledger.TaskOutcome;
 import dev.rappel.engine.module.FailedResult;
 import dev.rappel.engine.module.Module;
@@ -55,6 +58,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /** Runs one task on one host: each loop iteration in order, with retries. */
 public final class HostTaskRun {
@@ -237,7 +241,42 @@ public final class HostTaskRun {
         return new TaskEvaluation(play, task, host, seen());
     }
 
+    /**
+     * Returns the outcome of an iteration that the run being resumed has finished, if evaluating it again would repeat a
+     * lookup. It is not used if it lacks a secret for later tasks, or if this run has changed the host since.
+     */
+    private Optional<TaskOutcome> finishedWithLostLookup(int index, String item) {
+        if (!lookups.hasLostResult()) {
+            return Optional.empty();
+        }
+        Ledger resumed = log.state().plan().resumed();
+        Predicate<Place> isHere = place ->
+                place.host().equals(host.name()) && place.isInTask(plan.number(), number) && place.iteration() == index;
+        return resumed.outcomes().stream()
+                .filter(outcome ->
+                        isHere.test(outcome.place()) && outcome.failed().isEmpty())
+                .filter(outcome ->
+                        !StoredValues.isIncomplete(outcome.result()) && !StoredValues.isIncomplete(outcome.facts()))
+                .filter(outcome -> log.ownChangesOn(outcome.invocation().on()).isEmpty())
+                .filter(_ -> resumed.entries().stream()
+                        .noneMatch(entry ->
+                                isHere.test(entry.place()) && (entry.has(Entry.Mark.OUTDATED) || !entry.isInEffect())))
+                .filter(outcome -> outcome.invocation().item().equals(Optional.of(item)))
+                .findFirst();
+    }
+
     private HostResult runIteration(int index, CallResolver.Iteration iteration) throws InterruptedException {
+        Optional<TaskOutcome> finished = finishedWithLostLookup(index, iteration.item());
+        if (finished.isPresent()) {
+            Event.TaskPlace place = place(index, finished.get().place().title());
+            log.emit(new Event.TaskStarted(
+                    log.now(), place, Optional.of(finished.get().invocation())));
+            return replay(
+                    place,
+                    finished.get().invocation().on(),
+                    finished.get(),
+                    control.time().stopwatch());
+        }
         CallResolution resolution = iteration.prepare(seenByIteration());
         String title = resolution instanceof CallResolution.Ready<?, ?> ready
                 ? ready.title()
@@ -326,13 +365,7 @@ public final class HostTaskRun {
                     ? failedRescuably(place, invalidTask(place, error), Optional.empty(), watch)
                     : failed(place, invalidTask(place, error), watch);
         }
-        Module.Message message = new Module.Message(new Value.Text("ignored: " + judge.describe(error)), 0);
-        reportSuccess(
-                place,
-                host.name(),
-                new AttemptResult.Succeeded(
-                        ignored.get(), false, ModuleCall.nothing(), Optional.of(message), Optional.empty()),
-                watch);
+        reportIgnored(place, ignored.get(), judge.describe(error), watch);
         return new HostResult.Succeeded();
     }
 
@@ -411,6 +444,10 @@ public final class HostTaskRun {
             }
             int maxAttempts = judge.maxAttempts();
             AttemptResult done = attempt(place, ready, judge.judge());
+            if (done instanceof AttemptResult.Failed lost
+                    && ignoreLoss(place, ready, judge.judge(), lost.failure(), watch)) {
+                return new HostResult.Succeeded();
+            }
             AttemptJudge.Outcome outcome = judge.judge(done, n);
             if (done instanceof AttemptResult.Succeeded success
                     && (outcome.ignored().isPresent() || outcome.attempt() instanceof AttemptResult.Failed)) {
@@ -458,8 +495,43 @@ public final class HostTaskRun {
         }
     }
 
+    /** Ends the iteration if its host is unreachable and the task may ignore that, and returns whether it has. */
+    private boolean ignoreLoss(
+            Event.TaskPlace place,
+            CallResolution.Ready<?, ?> ready,
+            ResultJudge judge,
+            Failure failure,
+            TimeSource.Stopwatch watch) {
+        Optional<Value.MapValue> result =
+                judge.ignoredUnreachable(failure).filter(_ -> new LostHostRule(log, plan).mayContinue(place, ready));
+        result.ifPresent(ignored -> reportIgnored(place, ignored, failure.what(), watch));
+        return result.isPresent();
+    }
+
+    private void reportIgnored(Event.TaskPlace place, Value.MapValue result, String why, TimeSource.Stopwatch watch) {
+        Module.Message message = new Module.Message(new Value.Text("ignored: " + why), 0);
+        reportSuccess(
+                place,
+                host.name(),
+                new AttemptResult.Succeeded(
+                        result, false, ModuleCall.nothing(), Optional.of(message), Optional.empty()),
+                watch);
+    }
+
     private <A extends Record, S> AttemptResult attempt(
             Event.TaskPlace place, CallResolution.Ready<A, S> ready, ResultJudge judge) throws InterruptedException {
+        if (!task.results().ignoreUnreachable().isEmpty()
+                && ready.mayChangeHost()
+                && !ready.resumption().isRecallable()) {
+            try {
+                // A command has no observation, so its act would be compared with the plan before any connection.
+                var _ = guards.host(place, ready.on(), ready.privileges());
+            } catch (Failure failure) {
+                if (failure.kind() == Failure.Kind.UNREACHABLE) {
+                    return new AttemptResult.Failed(failure, false);
+                }
+            }
+        }
         PlayGuardTasks playGuard = new PlayGuardTasks(inputs, guards, place);
         TaskGuards services = new TaskGuards(log, runGuards, guards, interruptions, task, place);
         ApprovalCheck approval = new ApprovalCheck(log, approvals, plan, number, place.iteration(), host.name(), ready);

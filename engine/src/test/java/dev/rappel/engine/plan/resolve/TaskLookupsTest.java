@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rappel.engine.ledger.Ledger;
 import dev.rappel.engine.ledger.Place;
+import dev.rappel.engine.playbook.model.PlaybookErrorCode;
+import dev.rappel.engine.text.Diagnostic;
 import dev.rappel.engine.text.KnownSecrets;
 import dev.rappel.engine.value.DeferredLookups;
 import dev.rappel.engine.value.EvaluationResult;
@@ -11,6 +13,7 @@ import dev.rappel.engine.value.Value;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 
 final class TaskLookupsTest {
@@ -87,6 +90,24 @@ final class TaskLookupsTest {
         returning(new Value.Text("user:hunter2"), true);
         returning(new Value.Text("derived"), false);
 
-        assertThat(recorded).isEmpty();
+        assertThat(recorded).hasSize(2).allMatch(lookup -> lookup.result().matches("digest \\w{24} \\w{24} not kept"));
+        assertThat(lookups(false).hasLostResult()).isTrue();
+    }
+
+    @Test
+    void a_generated_secret_that_was_not_kept_must_be_the_same_in_a_resumed_run() {
+        Diagnostic replaced = Diagnostic.error(PlaybookErrorCode.NO_SUCH_FILE, "replaced");
+        Function<String, EvaluationResult> generate = text -> lookups(true)
+                .once(
+                        new DeferredLookups.Use("a", "call"),
+                        () -> new DeferredLookups.Returned(
+                                new EvaluationResult.Known(new Value.Secret(new Value.Text(text))),
+                                false,
+                                Optional.of(replaced)))
+                .orElseThrow();
+
+        assertThat(generate.apply("hunter2")).isInstanceOf(EvaluationResult.Known.class);
+        assertThat(generate.apply("hunter3")).isEqualTo(new EvaluationResult.Failed(replaced));
+        assertThat(generate.apply("hunter2")).isInstanceOf(EvaluationResult.Known.class);
     }
 }
