@@ -127,7 +127,7 @@ public final class AnsibleUnarchiveModule
         } else if (found.equals("missing")) {
             source = Optional.empty();
         } else {
-            source = Optional.of(ArchiveSource.onHost(host, args, found.equals("zip")));
+            source = Optional.of(ArchiveSource.onHost(host, args, found.startsWith("zip"), found));
         }
         return source.isPresent() ? compare(host, args, source.get()) : new Missing();
     }

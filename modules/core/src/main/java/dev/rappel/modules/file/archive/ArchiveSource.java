@@ -18,6 +18,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /**
  * An archive that has been found and listed.
@@ -31,6 +32,8 @@ record ArchiveSource(
         Optional<FileContent.Local> local,
         Optional<Download> download) {
     private static final String LIST_URL = ScriptFactory.text(ArchiveSource.class, "list-url.sh");
+    private static final Pattern SELF_CONTAINED_OPTION =
+            Pattern.compile("--no-same-(owner|permissions)|--strip(-components)?(=\\d+)?|\\d+");
     private static final byte[] ZIP_MAGIC = {'P', 'K', 3, 4};
 
     /** Lists a local archive; empty if the file does not exist. */
@@ -52,11 +55,30 @@ record ArchiveSource(
         }
     }
 
-    static ArchiveSource onHost(HostAccess host, AnsibleUnarchiveArguments args, boolean zip)
+    private record CachedListing(ArchiveListing listing) implements AutoCloseable {
+        @Override
+        public void close() {}
+    }
+
+    /**
+     * Lists an archive on the host. That decompresses it twice, so a run reuses the listing of its plan.
+     *
+     * @param version changes whenever the file is written or replaced
+     */
+    static ArchiveSource onHost(HostAccess host, AnsibleUnarchiveArguments args, boolean zip, String version)
             throws Failure, InterruptedException {
         ArchiveSelection selection = select(args, args.src(), zip);
-        ScriptResult reply = host.run(selection.listing(args.src()).withImpact(Script.Impact.NONE));
-        return new ArchiveSource(selection, ArchiveListing.of(selection, reply), Optional.empty(), Optional.empty());
+        Script script = selection.listing(args.src()).withImpact(Script.Impact.NONE);
+        // An option may name a file with patterns, which can change on its own.
+        boolean isReusable = selection.extraOpts().stream().allMatch(SELF_CONTAINED_OPTION.asMatchPredicate());
+        CachedListing cached = host.connectionCache()
+                .get(
+                        selection,
+                        version,
+                        CachedListing.class,
+                        _ -> isReusable,
+                        () -> new CachedListing(ArchiveListing.of(selection, host.run(script))));
+        return new ArchiveSource(selection, cached.listing(), Optional.empty(), Optional.empty());
     }
 
     /** Lists a URL by downloading it to a temporary file. */

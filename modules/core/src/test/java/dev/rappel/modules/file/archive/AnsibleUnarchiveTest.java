@@ -61,6 +61,21 @@ class AnsibleUnarchiveTest {
     }
 
     @Test
+    void lists_an_archive_on_the_host_again_only_after_it_has_changed() throws Exception {
+        var call = call("remote_src: true");
+        var _ = Rounds.run(host, module, call);
+        assertThat(Rounds.diff(host, module, call)).isInstanceOf(Change.None.class);
+        assertThat(host.scripts())
+                .filteredOn(script -> script.text().equals(ArchiveScripts.LIST_TAR))
+                .hasSize(1);
+
+        sh(
+                "echo y >s/app/bin/run; touch -r a.tgz time; tar czf a.tgz --mtime=2020-01-01 -C s app; touch -r time a.tgz");
+
+        assertThat(Rounds.diff(host, module, call)).isInstanceOf(Change.Some.class);
+    }
+
+    @Test
     void applies_the_mode_to_dest_when_components_are_stripped() throws Exception {
         var call = call("mode: '0750', extra_opts: [--strip-components=1]");
         var round = Rounds.run(host, module, call);
