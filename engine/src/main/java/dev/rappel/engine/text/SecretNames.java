@@ -33,6 +33,9 @@ public final class SecretNames {
     private static final Pattern SETTING =
             Pattern.compile("(?i:true|false|yes|no|on|off|none|null|~)|simple|jwt(?:,.*)?|~?(?:/[a-z0-9._-]+){2,}+/?");
 
+    /** A name and its value, as in {@code tls_privatekey=server.key}. */
+    private static final Pattern KEY_FILE = Pattern.compile("(?i:.*private_?key)=[a-z0-9._-]+\\.(?:key|pem)");
+
     /** A reference to a variable is not a secret, although its value may be. */
     private static final Pattern TEMPLATE = Pattern.compile("(?s)\\{\\{.*}}");
 
@@ -56,6 +59,7 @@ public final class SecretNames {
         return !value.isBlank()
                 && matches(name)
                 && !isSetting(value)
+                && !KEY_FILE.matcher(name + "=" + value).matches()
                 && !TEMPLATE.matcher(value).matches();
     }
 

@@ -36,6 +36,8 @@ final class KnownSecretsTest {
             client-key-data: LS0t                    | client-key-data: #
             client-certificate-data: LS0t            | client-certificate-data: LS0t
             password_file: secret.txt                | password_file: secret.txt
+            tls_privatekey: server.key               | tls_privatekey: server.key
+            password: server.key                     | password: #
             token_ttl: 1                             | token_ttl: 1
             use_password: true                       | use_password: true
             PasswordAuthentication no                | PasswordAuthentication no
