@@ -72,7 +72,7 @@ public final class ShellQuoting {
     public static String title(String script) {
         String first = script.strip().lines().findFirst().orElse("");
         String line = script.lines()
-                .filter(l -> l.startsWith("# "))
+                .filter(l -> l.startsWith("# ") && !l.startsWith("# shellcheck "))
                 .map(l -> l.substring(2))
                 .findFirst()
                 .orElse(first);
