@@ -48,6 +48,17 @@ public interface HostAccess {
         }
     }
 
+    /**
+     * Runs a command line whose standard input and output are connected to the peer, until the command exits. The
+     * caller then closes the peer.
+     *
+     * @return the exit status and the standard error
+     */
+    default ScriptResult pipe(String commandLine, ByteChannel peer, Duration deadline)
+            throws Failure, InterruptedException {
+        throw Failure.of(Failure.Kind.REFUSED, "the connection to " + name() + " cannot stream to a command");
+    }
+
     /** Installs a file unless it is already up to date. */
     void upload(Upload upload) throws Failure, InterruptedException;
 

@@ -7,6 +7,7 @@ import dev.rappel.engine.module.OutputListener;
 import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.ScriptResult;
 import dev.rappel.engine.module.Upload;
+import dev.rappel.engine.ssh.shell.RemotePipe;
 import dev.rappel.engine.ssh.shell.RemoteShell;
 import dev.rappel.engine.ssh.shell.ScriptOutput;
 import dev.rappel.engine.ssh.transport.ShellQuoting;
@@ -87,6 +88,17 @@ final class ConnectedHost implements HostAccess {
 
     private static ScriptResult reply(ScriptOutput output) {
         return new ScriptResult(output.status(), output.outText(), output.errText());
+    }
+
+    @Override
+    public ScriptResult pipe(String commandLine, ByteChannel peer, Duration deadline)
+            throws Failure, InterruptedException {
+        hostConnection.observations().invalidate();
+        try {
+            return RemotePipe.run(hostConnection.connection(), runAs, commandLine, peer, deadline);
+        } finally {
+            hostConnection.observations().invalidate();
+        }
     }
 
     @Override

@@ -14,14 +14,19 @@ import dev.rappel.engine.ssh.keys.KeyPassphraseSource;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.nio.channels.ByteChannel;
+import java.nio.channels.Channels;
+import java.nio.channels.ServerSocketChannel;
+import java.nio.channels.SocketChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Random;
 import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -46,6 +51,44 @@ final class LocalConnectionTest {
                     .run(Script.of("pwd -P; echo ${#1} >&2; exit 3", DEADLINE, new Value.Text(large)));
             assertThat(result).isEqualTo(new ScriptResult(3, directory.toRealPath() + "\n", "3000000\n"));
         }
+    }
+
+    @Test
+    void pipes_more_data_than_it_buffers_in_both_directions() throws Exception {
+        byte[] data = new byte[5_000_000];
+        new Random(1).nextBytes(data);
+        try (HostConnections hosts = open(false);
+                ServerSocketChannel listener = listen();
+                SocketChannel peer = SocketChannel.open(listener.getLocalAddress());
+                SocketChannel client = listener.accept()) {
+            FutureTask<byte[]> echo = new FutureTask<>(() -> {
+                client.write(ByteBuffer.wrap(data));
+                client.shutdownOutput();
+                return Channels.newInputStream(client).readNBytes(data.length);
+            });
+            Thread.ofPlatform().start(echo);
+
+            ScriptResult result = hosts.to("here", RunAs.LOGIN)
+                    .pipe("cat > 'a b'; cat 'a b'; printf done >&2; exit 3", peer, DEADLINE);
+
+            assertThat(result).isEqualTo(new ScriptResult(3, "", "done"));
+            assertThat(echo.get()).isEqualTo(data);
+            assertThat(directory.resolve("a b")).hasBinaryContent(data);
+        }
+    }
+
+    @Test
+    void a_pipe_has_a_deadline() throws Exception {
+        try (HostConnections hosts = open(false);
+                ServerSocketChannel listener = listen();
+                SocketChannel peer = SocketChannel.open(listener.getLocalAddress())) {
+            assertThatThrownBy(() -> hosts.to("here", RunAs.LOGIN).pipe("cat", peer, Duration.ofSeconds(1)))
+                    .hasMessage("the transfer on here did not finish within 1s");
+        }
+    }
+
+    private static ServerSocketChannel listen() throws Exception {
+        return ServerSocketChannel.open().bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
     }
 
     @Test

@@ -78,6 +78,12 @@ public class HostAccessWithPeers implements HostAccess {
     }
 
     @Override
+    public ScriptResult pipe(String commandLine, ByteChannel peer, Duration deadline)
+            throws Failure, InterruptedException {
+        return host.pipe(commandLine, peer, deadline);
+    }
+
+    @Override
     public void upload(Upload upload) throws Failure, InterruptedException {
         host.upload(upload);
     }

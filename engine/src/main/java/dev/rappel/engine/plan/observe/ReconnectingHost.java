@@ -43,6 +43,12 @@ public final class ReconnectingHost implements HostAccess {
     }
 
     @Override
+    public ScriptResult pipe(String commandLine, ByteChannel peer, Duration deadline)
+            throws Failure, InterruptedException {
+        return hosts.to(name, privileges).pipe(commandLine, peer, deadline);
+    }
+
+    @Override
     public void upload(Upload upload) throws Failure, InterruptedException {
         hosts.to(name, privileges).upload(upload);
     }

@@ -13,6 +13,7 @@ import dev.rappel.engine.plan.observe.HostAccessWithPeers;
 import dev.rappel.engine.run.control.RunControl;
 import dev.rappel.engine.run.state.RunLog;
 import dev.rappel.engine.text.Failure;
+import java.nio.channels.ByteChannel;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -76,6 +77,14 @@ public final class TaskHostAccess extends HostAccessWithPeers {
     public ScriptResult run(Script script) throws Failure, InterruptedException {
         GuardVerdictExpiry.Shell shell = checked -> super.run(binding.apply(checked));
         return runWhileAllowed(shell, script);
+    }
+
+    @Override
+    public ScriptResult pipe(String commandLine, ByteChannel peer, Duration deadline)
+            throws Failure, InterruptedException {
+        // Only a script can verify on the host that the guard's verdict is still valid.
+        ScriptResult check = run(Script.of("true", deadline));
+        return check.ok() ? super.pipe(commandLine, peer, deadline) : check;
     }
 
     /** Keeps a script from starting after the guard's verdict has expired, or running on after the reservation has. */

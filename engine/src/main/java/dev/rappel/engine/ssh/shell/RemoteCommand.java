@@ -35,6 +35,9 @@ public final class RemoteCommand {
     /** The part of the remote window that is left unused, in bytes. */
     private volatile long reservedWindow;
 
+    /** The amount of unconsumed stdout at which reading pauses, in bytes. */
+    private volatile long maxPendingOutput = Long.MAX_VALUE;
+
     private RemoteCommand(CommandChannel command) {
         this.command = command;
     }
@@ -54,12 +57,24 @@ public final class RemoteCommand {
                 int count;
                 while ((count = stream.read(chunk)) >= 0) {
                     append(into, chunk, count);
+                    while (isOutputFull() && command.isOpen()) {
+                        Thread.sleep(1);
+                    }
                 }
-            } catch (IOException e) {
+            } catch (IOException | InterruptedException e) {
                 broken = true;
             }
             append(into, chunk, -1);
         });
+    }
+
+    private boolean isOutputFull() {
+        lock.lock();
+        try {
+            return out.size() > maxPendingOutput;
+        } finally {
+            lock.unlock();
+        }
     }
 
     private void append(PendingBytes into, byte[] chunk, int count) {
@@ -105,6 +120,11 @@ public final class RemoteCommand {
         } finally {
             lock.unlock();
         }
+    }
+
+    /** Makes the command wait whenever its output arrives faster than it is consumed. */
+    void limitPendingOutput() {
+        maxPendingOutput = MAX_BUFFERED_BYTES;
     }
 
     /** Limits the data buffered on the host to the amount needed to saturate a fast network. */
@@ -185,6 +205,7 @@ public final class RemoteCommand {
      * can no longer be found.
      */
     public void abandon() {
+        maxPendingOutput = Long.MAX_VALUE;
         Threads.perConnection("close").start(() -> {
             try {
                 if (!broken) {
