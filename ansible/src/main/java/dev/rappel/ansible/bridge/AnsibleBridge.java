@@ -16,6 +16,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArraySet;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** One playbook's access to ansible-core, with the plugins of its directories and roles. It is thread-safe. */
@@ -27,6 +28,8 @@ public final class AnsibleBridge {
     private final Set<Path> playbookDirectories = new CopyOnWriteArraySet<>();
     private final Set<Path> roleDirectories = new CopyOnWriteArraySet<>();
     private final Map<ModuleName, InstalledModule> modules = new ConcurrentHashMap<>();
+
+    private final Map<String, Set<String>> actionGroups = new ConcurrentHashMap<>();
 
     private record ModuleName(String name, List<String> collections) {}
 
@@ -58,6 +61,27 @@ public final class AnsibleBridge {
     /** Returns the modules that the playbook leaves to Ansible. */
     public Collection<InstalledModule> modules() {
         return Collections.unmodifiableCollection(modules.values());
+    }
+
+    /** Returns the qualified names of the modules in an action group. */
+    public Set<String> actionGroup(String name) throws Failure {
+        Set<String> members = actionGroups.get(name);
+        if (members == null) {
+            try {
+                members = call(
+                                AnsibleWorker.request("rappel_tasks.action_group")
+                                        .put("name", name),
+                                LOAD_TIMEOUT)
+                        .valueStream()
+                        .map(JsonNode::asText)
+                        .collect(Collectors.toUnmodifiableSet());
+            } catch (InterruptedException _) {
+                Thread.currentThread().interrupt();
+                throw Failure.of(Failure.Kind.INTERRUPTED, "interrupted");
+            }
+            actionGroups.put(name, members);
+        }
+        return members;
     }
 
     /** Whether this is a rehearsal, in which every request is refused. */

@@ -34,6 +34,8 @@ record AnsibleProcess(Process process, Path socket, String version) {
             "rappel_channel.py",
             "rappel_connection.py",
             "rappel_jinja.py",
+            "rappel_rsh.py",
+            "rappel_synchronize.py",
             "rappel_tasks.py",
             "rappel_objects.py",
             "rappel_variables.py",

@@ -14,6 +14,8 @@ public record FallbackArguments(
         @Doc("The arguments that Rappel's own implementation of the module has, in its types.")
         Optional<Value> implemented,
 
+        @Doc("For `synchronize`, where its rsync runs.") Optional<Value> synchronize,
+
         @Doc("Environment variables for the module.") @DefaultValue("{}")
         Map<String, String> environment,
 

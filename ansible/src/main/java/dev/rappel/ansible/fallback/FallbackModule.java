@@ -153,6 +153,12 @@ public record FallbackModule(
         };
     }
 
+    /** Shows the module's warnings and deprecation notices. */
+    @Override
+    public Optional<Message> message(FallbackState state, ModuleCall<FallbackArguments> call) {
+        return ModuleWarnings.of(result(state, call)).map(text -> new Message(text, 0));
+    }
+
     @Override
     public List<String> removals(ModuleCall<FallbackArguments> call) {
         return preview.map(own -> own.removals(call.args())).orElse(List.of());

@@ -23,6 +23,8 @@ import dev.rappel.engine.value.NamedSecrets;
 import dev.rappel.engine.value.SecretTexts;
 import dev.rappel.engine.value.Value;
 import java.io.IOException;
+import java.net.UnixDomainSocketAddress;
+import java.nio.channels.SocketChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -61,6 +63,7 @@ record TaskExecution(InstalledModule module, HostAccess host, ModuleCall<Fallbac
                 .put("is_controller", host.name().equals("localhost") && host.isLocal())
                 .put("interpreter", interpreter().orElse(null));
         request.set("arguments", JsonValues.node(arguments));
+        call.args().synchronize().ifPresent(route -> request.set("synchronize", JsonValues.node(route)));
         JsonNode reply;
         try (AnsibleWorker worker = module.bridge().openWorker()) {
             reply = worker.call(request, call.args().deadline(), question -> answer(question, checkMode));
@@ -104,6 +107,8 @@ record TaskExecution(InstalledModule module, HostAccess host, ModuleCall<Fallbac
                 host.read(question.path("source").asText(), MAX_FETCHED_BYTES)
                         .<JsonNode>map(JSON::binaryNode)
                         .orElse(JSON.nullNode());
+            case "pipe" ->
+                pipe(question.path("command").asText(), question.path("socket").asText());
             case "variable" -> VariableAnswers.answer(question, variables::lookup);
             default -> throw new IllegalStateException("unexpected question: " + kind);
         };
@@ -122,6 +127,16 @@ record TaskExecution(InstalledModule module, HostAccess host, ModuleCall<Fallbac
                 call.args().deadline(),
                 checkMode ? Script.Impact.NONE : Script.Impact.ANY));
         return JSON.arrayNode().add(reply.status()).add(reply.out()).add(reply.err());
+    }
+
+    private JsonNode pipe(String command, String socket) throws Failure, InterruptedException {
+        try (SocketChannel peer = SocketChannel.open(UnixDomainSocketAddress.of(socket))) {
+            ScriptResult reply = host.pipe(command, peer, call.args().deadline());
+            return JSON.arrayNode().add(reply.status()).add(reply.err());
+        } catch (IOException e) {
+            throw Failure.of(Failure.Kind.FAILED, "cannot connect to rsync on the control machine")
+                    .because(e);
+        }
     }
 
     private JsonNode put(Path source, String target) throws Failure, InterruptedException {

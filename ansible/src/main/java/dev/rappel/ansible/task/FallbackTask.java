@@ -20,6 +20,7 @@ import dev.rappel.engine.registry.Modules;
 import dev.rappel.engine.text.Diagnostic;
 import dev.rappel.engine.text.DidYouMean;
 import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.value.UnimplementedValues;
 import dev.rappel.engine.value.Value;
 import dev.rappel.engine.value.ValueType;
 import dev.rappel.engine.value.YamlNode;
@@ -46,6 +47,7 @@ final class FallbackTask {
     private final Action action;
     private final Keywords keywords;
     private final PlaybookVariables playbook;
+    private final ModuleDefaults defaults;
     private final InstalledModule installed;
     private final boolean checkMode;
 
@@ -56,36 +58,61 @@ final class FallbackTask {
         this.action = action;
         this.keywords = context.keywords();
         this.playbook = context.variables().play().playbook();
+        this.defaults = ModuleDefaults.of(context);
         this.installed = playbook.bridge().module(action.name(), collections);
     }
 
     /** Compiles a task whose module Rappel lacks. */
-    ModuleArguments.Compiled ofUnknownModule() throws Refusal {
+    ModuleArguments.Compiled ofUnknownModule(boolean becomeByDefault) throws Refusal {
         Refusal refusal = Refusal.unsupported("the module `" + action.name() + "`", action.span());
         Optional<String> guess =
                 DidYouMean.question(action.name(), modules.ansibleModules().keySet());
-        if (lastPart(action.name()).equals("synchronize")) {
-            throw refusal.help("it opens its own SSH connection, without checking host keys: use `copy` or `fetch`");
-        }
         requireAnsible(
-                action.name(), refusal.help(guess.orElse("`rappel modules --ansible` lists the supported modules")));
-        return compile(List.of(action.name()), Optional.empty());
+                isNever(action.name()),
+                refusal.help(guess.orElse("`rappel modules --ansible` lists the supported modules")));
+        Optional<SynchronizeTask> synchronize = Optional.empty();
+        if (isSynchronize()) {
+            Optional<JinjaExpression> delegate = Connection.delegate(action, keywords);
+            JinjaExpression user = Connection.user(keywords, delegate, becomeByDefault, action.span());
+            synchronize = Optional.of(
+                    new SynchronizeTask(delegate.map(JinjaExpression::evaluable), user.evaluable(), action.span()));
+        }
+        return compile(List.of(action.name()), Optional.empty(), synchronize);
     }
 
-    /** Compiles a task that has an argument which Rappel's own module lacks. */
+    private boolean isSynchronize() {
+        return lastPart(action.name()).equals("synchronize");
+    }
+
+    /** Compiles a task that has an argument or a value which Rappel's own module lacks. */
     ModuleArguments.Compiled ofUnknownArgument(AnsibleModule module, ModuleArguments.Compiled own) throws Refusal {
         Refusal refusal =
                 ModuleArguments.refusal(module, action, own.unimplemented().getFirst());
         if (modules.findAnsible(action.name()).isEmpty()) {
             throw refusal; // It is one of Rappel's native modules.
         }
-        requireAnsible(module.spec().name(), refusal);
-        return compile(module.names(), Optional.of(own));
+        // Rappel's own module cannot see such a target, so it has no guard for it to lose.
+        requireAnsible(isNever(module.spec().name()) && otherTargets(own).isEmpty(), refusal);
+        return compile(module.names(), Optional.of(own), Optional.empty());
     }
 
-    private void requireAnsible(String module, Refusal refusal) throws Refusal {
+    /** Returns the arguments whose value selects something that Rappel's own module cannot change. */
+    private static List<YamlNode.Entry> otherTargets(ModuleArguments.Compiled own) {
+        return own.unimplemented().stream()
+                .filter(argument -> ValueGaps.declared(
+                                own.spec(), argument.key().text())
+                        .filter(UnimplementedValues::selectsTarget)
+                        .isPresent())
+                .toList();
+    }
+
+    private static boolean isNever(String module) {
+        return NEVER.contains(Action.shortName(module));
+    }
+
+    private void requireAnsible(boolean isNever, Refusal refusal) throws Refusal {
         AnsibleBridge bridge = playbook.bridge();
-        if (NEVER.contains(Action.shortName(module))) {
+        if (isNever) {
             throw refusal;
         } else if (!bridge.isRehearsal() && bridge.remedy().isPresent()) {
             throw refusal.help(bridge.remedy().get());
@@ -93,7 +120,8 @@ final class FallbackTask {
     }
 
     /** @param names the names that select the module in {@code module_defaults} */
-    private ModuleArguments.Compiled compile(List<String> names, Optional<ModuleArguments.Compiled> own)
+    private ModuleArguments.Compiled compile(
+            List<String> names, Optional<ModuleArguments.Compiled> own, Optional<SynchronizeTask> synchronize)
             throws Refusal {
         SequencedMap<String, YamlNode.Entry> given = given(names);
         SequencedMap<String, YamlNode.Entry> forRappel = new LinkedHashMap<>();
@@ -108,7 +136,7 @@ final class FallbackTask {
                 new Action(action.name(), action.span(), forRappel, Optional.empty(), false),
                 keywords);
 
-        Evaluable values = values(given);
+        Evaluable values = requiringOtherTargets(own, values(given));
         Evaluable checked =
                 scope -> problem(own).<Binding>map(Binding.Failed::new).orElseGet(() -> values.evaluate(scope));
         SequencedMap<String, TemplatedValue> arguments = new LinkedHashMap<>(common.arguments());
@@ -121,6 +149,14 @@ final class FallbackTask {
         }
         List<Evaluable> parts = new ArrayList<>(List.of(checked));
         parts.addAll(common.parts());
+        if (synchronize.isPresent()) {
+            Evaluable route = checked.then(synchronize.get()::route);
+            arguments.put(
+                    "synchronize",
+                    JinjaExpression.of(route, Nodes.string(action.name(), action.span()))
+                            .toValue(ValueType.Simple.ANY));
+            parts.set(0, route);
+        }
         if (preview.isPresent()) {
             arguments.put("implemented", new TemplatedValue.Fields(own.get().arguments(), action.span()));
             parts.addAll(own.get().parts());
@@ -128,24 +164,34 @@ final class FallbackTask {
         return new ModuleArguments.Compiled(spec, arguments, parts, List.of());
     }
 
-    private SequencedMap<String, YamlNode.Entry> given(List<String> names) throws Refusal {
-        for (YamlNode defaults : keywords.all("module_defaults")) {
-            for (YamlNode.Entry entry :
-                    Nodes.mapping(defaults, "`module_defaults`").entries()) {
-                if (entry.key().text().startsWith("group/")) {
-                    throw Refusal.unsupported(
-                            "an action group in `module_defaults`", entry.key().span());
-                }
-            }
+    /** A variable that changes during the run must not take a guarded target past Rappel's own module. */
+    private static Evaluable requiringOtherTargets(Optional<ModuleArguments.Compiled> own, Evaluable values) {
+        Evaluable checked = values;
+        for (YamlNode.Entry target : own.map(FallbackTask::otherTargets).orElse(List.of())) {
+            Evaluable next = checked;
+            Binding changed = new Binding.Failed(AnsibleErrorCode.unsupported(
+                    "a `" + target.key().text() + "` that changes during the run",
+                    target.key().span()));
+            checked = ValueGaps.matches(own.orElseThrow().spec(), target.key().text(), target.value())
+                    .then((matches, scope) -> matches.equals(new Value.Bool(true)) ? next.evaluate(scope) : changed);
         }
+        return checked;
+    }
+
+    private SequencedMap<String, YamlNode.Entry> given(List<String> names) throws Refusal {
         SequencedMap<String, YamlNode.Entry> given = new LinkedHashMap<>();
-        ModuleArguments.defaults(keywords, key -> names.stream().anyMatch(name -> isSameModule(name, key)))
+        defaults.find(key -> names.stream().anyMatch(name -> isSameModule(name, key)), this::isInGroup)
                 .forEach(entry -> given.put(entry.key().text(), entry));
         given.putAll(action.arguments());
         action.freeForm()
                 .ifPresent(text ->
                         given.put("_raw_params", new YamlNode.Entry(Nodes.string("_raw_params", text.span()), text)));
         return given;
+    }
+
+    private boolean isInGroup(YamlNode.Scalar group) throws Refusal {
+        return installed.resolve() instanceof InstalledModule.Found found
+                && defaults.members(group).contains(found.qualifiedName());
     }
 
     private static boolean isSameModule(String one, String other) {
@@ -174,7 +220,7 @@ final class FallbackTask {
         Module<?, ?> module = modules.module(own.spec());
         Map<String, String> sources = new HashMap<>();
         own.arguments().forEach((name, value) -> sources.put(name, value.span().text()));
-        return module.isReadOnly()
+        return module.isReadOnly() || !otherTargets(own).isEmpty()
                 ? Optional.empty()
                 : Optional.of(new NativePreview<>(module, sources, action.span()));
     }
@@ -208,8 +254,11 @@ final class FallbackTask {
     /** A redirect must not bypass the guards of Rappel's own module. */
     private Optional<Diagnostic> knownUnderAnotherName(InstalledModule.Found found, Diagnostic unsupported) {
         String name = found.qualifiedName();
-        boolean isKnown = NEVER.contains(Action.shortName(name))
-                || modules.findAnsible(name).isPresent();
+        if (isSynchronize() != name.equals(SynchronizeTask.MODULE)) {
+            return Optional.of(
+                    unsupported.help("use `" + SynchronizeTask.MODULE + "`, for which Rappel checks host keys"));
+        }
+        boolean isKnown = isNever(name) || modules.findAnsible(name).isPresent();
         return Optional.of(unsupported.help("it is another name of `" + name + "`: use that"))
                 .filter(_ -> isKnown);
     }
@@ -220,7 +269,10 @@ final class FallbackTask {
         for (YamlNode.Entry argument : own.unimplemented()) {
             String name = argument.key().text();
             Optional<String> guess = DidYouMean.question(name, found.arguments());
-            if (!found.arguments().contains(name) && !name.equals(DISRUPTS) && (!takesAny || guess.isPresent())) {
+            if (!found.arguments().contains(name)
+                    && own.spec().argument(name).isEmpty()
+                    && !name.equals(DISRUPTS)
+                    && (!takesAny || guess.isPresent())) {
                 Diagnostic error = AnsibleErrorCode.unsupported(
                                 "the argument `" + name + "` of `" + action.name() + "`",
                                 argument.key().span())

@@ -28,10 +28,10 @@ import dev.rappel.engine.value.YamlNodes;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Compiles the arguments of one task for its module. */
@@ -57,7 +57,7 @@ final class ModuleArguments {
 
     /**
      * @param parts what the task evaluates, and a check of the decoded arguments
-     * @param unimplemented the arguments that the module does not have, which are left out
+     * @param unimplemented the arguments that the module does not have, or not with their value; they are left out
      */
     record Compiled(
             ModuleSpec<?> spec,
@@ -72,12 +72,35 @@ final class ModuleArguments {
         this.keywords = keywords;
     }
 
+    /** Compiles only the action's own arguments, without {@code module_defaults}. */
     static Compiled compile(AnsibleModule module, Action action, Keywords keywords) throws Refusal {
-        return new ModuleArguments(module, action, keywords).compile();
+        ModuleArguments arguments = new ModuleArguments(module, action, keywords);
+        arguments.collect(List.of());
+        return arguments.compile();
+    }
+
+    static Compiled compile(AnsibleModule module, Action action, TaskContext context, ValueGaps gaps) throws Refusal {
+        ModuleArguments arguments = new ModuleArguments(module, action, context.keywords());
+        ModuleDefaults defaults = ModuleDefaults.of(context);
+        arguments.collect(defaults.find(
+                name -> module.names().stream()
+                        .anyMatch(own -> own.equals(name) || own.endsWith("." + Action.shortName(name))),
+                group -> defaults.isKnownMember(group, module.names())));
+        arguments.leaveOut(gaps);
+        return arguments.compile();
+    }
+
+    private void leaveOut(ValueGaps gaps) {
+        for (String name : List.copyOf(given.keySet())) {
+            YamlNode value = Objects.requireNonNull(given.get(name));
+            if (gaps.has(spec, name, value)) {
+                given.remove(name);
+                unimplemented.add(new YamlNode.Entry(Nodes.string(name, Nodes.start(value)), value));
+            }
+        }
     }
 
     private Compiled compile() throws Refusal {
-        collect();
         for (var argument : given.entrySet()) {
             add(argument.getKey(), argument.getValue());
         }
@@ -103,25 +126,8 @@ final class ModuleArguments {
         return new Compiled(spec, arguments, parts, unimplemented);
     }
 
-    /** Returns the module's innermost {@code module_defaults}, which replace those further out. */
-    static List<YamlNode.Entry> defaults(Keywords keywords, Predicate<String> isModule) throws Refusal {
-        List<YamlNode.Entry> found = List.of();
-        for (YamlNode defaults : keywords.all("module_defaults")) {
-            for (YamlNode.Entry entry :
-                    Nodes.mapping(defaults, "`module_defaults`").entries()) {
-                if (isModule.test(entry.key().text())) {
-                    found = Nodes.mapping(entry.value(), "the defaults of a module")
-                            .entries();
-                }
-            }
-        }
-        return found;
-    }
-
-    private void collect() throws Refusal {
-        Predicate<String> isModule = name ->
-                module.names().stream().anyMatch(own -> own.equals(name) || own.endsWith("." + Action.shortName(name)));
-        for (YamlNode.Entry argument : defaults(keywords, isModule)) {
+    private void collect(List<YamlNode.Entry> defaults) throws Refusal {
+        for (YamlNode.Entry argument : defaults) {
             collect(argument);
         }
         for (YamlNode.Entry argument : action.arguments().values()) {
@@ -159,6 +165,9 @@ final class ModuleArguments {
 
     static Refusal refusal(AnsibleModule module, Action action, YamlNode.Entry unimplemented) {
         YamlNode.Scalar key = unimplemented.key();
+        if (ValueGaps.declared(module.spec(), key.text()).isPresent()) {
+            return Refusal.unsupported("this value of `" + key.text() + "`", key.span());
+        }
         Refusal unknown =
                 Refusal.unsupported("the argument `" + key.text() + "` of `" + action.name() + "`", key.span());
         List<String> declared =

@@ -70,6 +70,7 @@ public record TaskCompiler(Modules modules, boolean becomeByDefault, Constants c
         ModuleArguments.Compiled arguments = factNames.complete(arguments(
                 factNames.resolve(action),
                 async.map(one -> one.limit(context)).orElse(context),
+                loop,
                 collections,
                 checkMode));
         ModuleSpec<?> module = async.isPresent() ? async.get().apply(arguments.spec(), modules) : arguments.spec();
@@ -131,16 +132,18 @@ public record TaskCompiler(Modules modules, boolean becomeByDefault, Constants c
     }
 
     private ModuleArguments.Compiled arguments(
-            Action action, TaskContext context, List<String> collections, boolean checkMode) throws Refusal {
+            Action action, TaskContext context, Optional<Loop> loop, List<String> collections, boolean checkMode)
+            throws Refusal {
         Optional<AnsibleModule> found = modules.findAnsible(action.name())
                 .or(() -> modules.find(action.name())
                         .filter(spec ->
                                 spec.name().equals(action.name()) && spec.name().contains("."))
                         .map(spec -> AnsibleModule.of(spec, () -> modules.module(spec))));
         if (found.isEmpty()) {
-            return new FallbackTask(modules, action, context, collections, checkMode).ofUnknownModule();
+            return new FallbackTask(modules, action, context, collections, checkMode).ofUnknownModule(becomeByDefault);
         }
-        ModuleArguments.Compiled own = ModuleArguments.compile(found.get(), action, context.keywords());
+        ModuleArguments.Compiled own =
+                ModuleArguments.compile(found.get(), action, context, new ValueGaps(constants, context, loop));
         return own.unimplemented().isEmpty()
                 ? own
                 : new FallbackTask(modules, action, context, collections, checkMode)

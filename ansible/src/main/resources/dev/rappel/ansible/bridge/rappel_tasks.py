@@ -8,12 +8,15 @@ from __future__ import annotations
 import os
 import pkgutil
 import sys
+from contextlib import nullcontext
 from typing import Any
 
 import ansible.modules
 import ansible.plugins.action  # noqa: F401 (loaded once, for all workers)
+import rappel_synchronize
 from ansible.errors import AnsibleError
 from ansible.parsing.dataloader import DataLoader
+from ansible.playbook.play import Play
 from ansible.playbook.play_context import PlayContext
 from ansible.playbook.task import Task
 from ansible.plugins import loader as plugins
@@ -24,6 +27,7 @@ from rappel_connection import Connection
 from rappel_variables import Variables, untemplated
 
 DISCOVERED = "discovered_interpreter_python"
+NORMAL = "ansible.legacy.normal"
 IMPLEMENTED_COLLECTIONS = ("ansible.builtin", "ansible.posix", "community.general")
 
 
@@ -45,6 +49,11 @@ def describe(name: str, collections: list[str]) -> dict[str, Any]:
     }
 
 
+def action_group(name: str) -> list[str]:
+    """Returns the qualified names of the group's modules, including those of the groups that it extends."""
+    return Play()._resolve_group(name)[1]
+
+
 def run(
     name: str,
     collections: list[str],
@@ -54,9 +63,11 @@ def run(
     has_secrets: bool,
     is_controller: bool,
     interpreter: str | None,
+    synchronize: dict[str, str] | None = None,
 ) -> dict[str, Any]:
     """Returns the task's result, and the host's Python if it had to be discovered."""
-    python = interpreter or (sys.executable if is_controller else "auto_silent")
+    is_relayed = synchronize is not None and synchronize["route"] == "RELAYED"
+    python = sys.executable if is_relayed else interpreter or (sys.executable if is_controller else "auto_silent")
     variables = Variables(ansible_python_interpreter=python)
     if "ansible_facts" not in variables:
         variables["ansible_facts"] = {}
@@ -72,13 +83,21 @@ def run(
     task.check_mode = check_mode
     task.diff = diff
 
-    action = _load_action(task, variables, has_secrets)
-    try:
-        result = action.run(task_vars=variables)
-    except AnsibleError as error:
-        result = {"failed": True, "msg": str(error), **_contribution(error)}
-    finally:
-        action.cleanup()
+    context = PlayContext()
+    context.check_mode = task.check_mode
+    context.diff = task.diff
+
+    if synchronize is not None:
+        task.args = rappel_synchronize.module_arguments(task.args, variables, **synchronize)
+    with rappel_synchronize.relay(task.args, context) if is_relayed else nullcontext() as relay:
+        connection = relay or Connection(context, has_secrets)
+        action = _load_action(NORMAL if synchronize else _action_name(task), task, variables, connection)
+        try:
+            result = action.run(task_vars=variables)
+        except AnsibleError as error:
+            result = {"failed": True, "msg": str(error), **_contribution(error)}
+        finally:
+            action.cleanup()
     return {"result": _normalized(result), "interpreter": variables["ansible_facts"].get(DISCOVERED)}
 
 
@@ -97,29 +116,24 @@ def _mentions_facts(path: str) -> bool:
         return b"ansible_facts" in source.read()
 
 
-def _load_action(task: Task, variables: Variables, has_secrets: bool) -> Any:
+def _action_name(task: Task) -> str:
     module = plugins.module_loader.find_plugin_with_context(task.action, collection_list=task.collections)
     if module.resolved and module.action_plugin:
-        name = module.action_plugin
-    elif plugins.action_loader.has_plugin(task.action, collection_list=task.collections):
-        name = task.action
-    else:
-        name = "ansible.legacy.normal"
+        return module.action_plugin
+    return task.action if plugins.action_loader.has_plugin(task.action, collection_list=task.collections) else NORMAL
 
+
+def _load_action(name: str, task: Task, variables: Variables, connection: Connection) -> Any:
     loader = DataLoader()
     loader.set_basedir(variables.get("playbook_dir", os.getcwd()))
     task.set_loader(loader)
-    context = PlayContext()
-    context.check_mode = task.check_mode
-    context.diff = task.diff
-    connection = Connection(context, has_secrets)
     # The task's user may have no home directory.
     connection._shell.set_options(direct={"remote_tmp": "/tmp"})
     return plugins.action_loader.get(
         name,
         task=task,
         connection=connection,
-        play_context=context,
+        play_context=connection._play_context,
         loader=loader,
         templar=Templar(loader=loader, variables=variables),
         shared_loader_obj=plugins,
@@ -137,6 +151,10 @@ def _normalized(raw: dict[str, Any]) -> dict[str, Any]:
     """Completes a result as the task executor does, and drops what Ansible would not register."""
     hidden = ("invocation", "exception", "warnings", "deprecations")
     result = {key: value for key, value in raw.items() if key not in hidden and not key.startswith("_ansible")}
+    if raw.get("warnings"):
+        result["warnings"] = [_message(warning) for warning in raw["warnings"]]
+    if raw.get("deprecations"):
+        result["deprecations"] = [{"msg": _message(notice)} for notice in raw["deprecations"]]
     result["changed"] = bool(result.get("changed"))
     result["failed"] = bool(result.get("failed", result.get("rc", 0) not in (0, "0")))
     if result["failed"] and result.get("module_stderr"):
@@ -144,3 +162,10 @@ def _normalized(raw: dict[str, Any]) -> dict[str, Any]:
     # A host must not be able to set a connection variable.
     facts = clean_facts({key: value for key, value in result.pop("ansible_facts", {}).items() if key != DISCOVERED})
     return {**result, "ansible_facts": facts} if facts else result
+
+
+def _message(notice: Any) -> str:
+    """Returns the text of a warning or a deprecation notice, which are objects since 2.19."""
+    if hasattr(notice, "event"):
+        return notice.event.msg
+    return str(notice.get("msg", "") if isinstance(notice, dict) else notice)

@@ -98,6 +98,37 @@ final class ThroughAnsibleTest {
         assertThat(last(plan("db_tune: {}" + use))).isInstanceOf(PlannedOutcome.Blocked.class);
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+        true  | apt_repository: {repo: 'ppa:{{ name }}'}, vars: {name: a/b}
+        true  | apt_repository: {repo: '{{ item }}'}, loop: ['ppa:a/b', 'ppa:c/d']
+        true  | systemd: {name: db, state: restarted}, module_defaults: {systemd: {scope: user}}
+        true  | synchronize: {src: a, dest: /b, rsync_opts: [--exclude=e]}, become: true
+        false | systemd: {name: db, state: restarted, scope: system}, module_defaults: {systemd: {scope: user}}
+        false | systemd: {name: db, state: restarted, scope: '{{ item }}'}, loop: [user, system]
+        false | systemd: {name: db, state: restarted, scope: '{{ of[inventory_hostname] }}'}, vars: {of: {h1: user, h2: system, h3: system}}
+        """)
+    void a_value_goes_through_ansible_only_if_every_call_needs_that(boolean expected, String task) throws Exception {
+        PlayPlan play = plan(task);
+
+        assertThat(play.tasks().getLast().isThroughAnsible()).isEqualTo(expected);
+        if (expected) {
+            assertThat(last(play)).isInstanceOf(PlannedOutcome.Acts.class);
+        }
+    }
+
+    @Test
+    void a_value_that_is_implemented_by_the_time_of_the_task_does_not_bypass_the_guard() throws Exception {
+        assertThat(cluster.run("""
+            - hosts: db
+              gather_facts: false
+              vars: {manager: user}
+              handlers: [{name: restart, systemd: {name: db, state: restarted, scope: "{{ manager }}"}}]
+              tasks: [{set_fact: {manager: system}, changed_when: true, notify: restart}]
+            """)).isEmpty();
+        assertThat(cluster.log).containsExactly("h3 restart db", "h2 restart db", "h1 transfer", "h1 restart db");
+    }
+
     @Test
     void a_rehearsal_skips_the_task() throws Exception {
         Queue<Confinement.SkippedTask> skipped = new ConcurrentLinkedQueue<>();
@@ -139,8 +170,16 @@ final class ThroughAnsibleTest {
         ALLOWED   | group: {name: a, gid_min: 1}                 | install ansible-core
         REHEARSAL | reboot: {reboot_command: halt}               | the argument `reboot_command`
         REHEARSAL | service: {name: db, state: restarted, x: 1}  | the argument `x`
-        REHEARSAL | ansible.posix.synchronize: {src: a, dest: b} | its own SSH connection
-        REHEARSAL | db_tune: {}, module_defaults: {group/db: {}} | an action group
+        ALLOWED   | apt_repository: {repo: 'ppa:a/b'}            | install ansible-core
+        REHEARSAL | user: {name: a, local: true, password: abc}  | must be a hash
+        REHEARSAL | synchronize: {src: a}                        | needs `src` and `dest`
+        REHEARSAL | synchronize: {src: a, dest: 'db:/b'}         | a host or a URL
+        REHEARSAL | synchronize: {src: a, dest: b, dest_port: 2} | `dest_port`
+        REHEARSAL | synchronize: {src: a, dest: b, _ssh_args: x} | an internal argument
+        REHEARSAL | synchronize: {src: a, dest: b}, become: true | a relative path
+        REHEARSAL | synchronize: {src: a, dest: b, rsync_opts: [-ve ssh]}           | `--rsh` or `-e`
+        REHEARSAL | synchronize: {src: a, dest: b, rsync_opts: [-v]}, no_log: true  | a secret
+        REHEARSAL | synchronize: {src: a, dest: b}, delegate_to: localhost          | the control machine
         REHEARSAL | db_tune: {}, async: 5                        | `async` for a task that runs through Ansible
         """)
     void a_task_is_refused(AnsibleCoreUse.Mode mode, String task, String message) throws Exception {

@@ -1,6 +1,7 @@
 package dev.rappel.e2e.ansible;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.rappel.e2e.Launcher;
 import dev.rappel.lab.process.LocalCommand;
@@ -19,7 +20,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Jinja plugins that a real ansible-core evaluates, on a local connection. */
+/** Plugins and modules that a real ansible-core runs, on a local connection. */
 @Tag("slow")
 @Tag("modules")
 final class AnsiblePluginsIT {
@@ -72,6 +73,7 @@ final class AnsiblePluginsIT {
                   - "['a', 'abc'] | select('longer_than', 2) == ['abc']"
                   - "'colour' | variable == 'red'"
                   - "'a b' | wordcount == 2"
+                  - "('a' | hash('sha3_224')).startswith('9e86ff69')"
                   - "{'a': 1} | community.general.dict_kv('k') == {'k': {'a': 1}}"
             - copy: {dest: "{{ playbook_dir }}/out", content: "{{ '52:54:00' | community.general.random_mac }}"}
             """);
@@ -317,6 +319,59 @@ final class AnsiblePluginsIT {
             """);
 
         assertThat(rappel(INVALID, "check")).contains("site.yml:5:", "`pipe`", "`with_liness`", "`lines`");
+    }
+
+    @Test
+    void an_action_group_provides_defaults_and_warnings_are_shown() throws Exception {
+        String collection = "collections/ansible_collections/acme/tools/";
+        write(collection + "meta/runtime.yml", "action_groups: {main: [echo, ansible.builtin.copy], other: []}\n");
+        write(collection + "plugins/modules/echo.py", """
+            from ansible.module_utils.basic import AnsibleModule
+
+            module = AnsibleModule(dict(mode={}, content={}))
+            module.warn("the disk is slow")
+            module.deprecate("use shout", version="9.0.0", collection_name="acme.tools")
+            module.exit_json(**module.params)
+            """);
+        play("""
+            - {acme.tools.echo: {}, register: echo}
+            - assert: {that: ["echo.mode == '0600'", "echo.content == 'own'", "echo.warnings == ['the disk is slow']"]}
+            - copy: {dest: "{{ playbook_dir }}/out"}
+            """, """
+            module_defaults:
+              acme.tools.echo: {content: own, disrupts: none}
+              group/acme.tools.main: {mode: "0600", content: group}
+              group/acme.tools.other: {unknown: 1}
+            """);
+
+        String python =
+                "ansible_python_interpreter=" + AnsibleCore.install().bin().resolve("python");
+        assertThat(rappel(0, "run", "-y", "-e", python)).contains("warning: the disk is slow", "deprecated: use shout");
+        assertThat(directory.resolve("out")).hasContent("group");
+
+        play("- acme.tools.echo: {}\n", "module_defaults: {group/acme.tools.mian: {}}\n");
+        assertThat(rappel(INVALID, "check")).contains("the action group `group/acme.tools.mian`");
+    }
+
+    @Test
+    void synchronize_copies_through_the_connection_and_reports_a_failure() throws Exception {
+        assumeTrue(LocalCommand.of("sh", "-c", "command -v rsync").run().ok(), "rsync is not installed");
+        write("files/tree/a b", "one");
+        write("pushed/stale", "");
+        play("""
+            - {synchronize: {src: tree/, dest: "{{ playbook_dir }}/pushed", delete: true}, register: first}
+            - {synchronize: {src: tree/, dest: "{{ playbook_dir }}/pushed", delete: true}, register: second}
+            - synchronize: {mode: pull, src: "{{ playbook_dir }}/pushed/", dest: "{{ playbook_dir }}/pulled"}
+            - synchronize: {mode: pull, src: "{{ playbook_dir }}/none/", dest: "{{ playbook_dir }}/pulled"}
+              register: missing
+              ignore_errors: true
+            - assert: {that: [first is changed, second is not changed, missing.rc == 23, "'No such file' in missing.msg"]}
+            """, "module_defaults: {synchronize: {disrupts: none}}\n");
+
+        rappel(0, "run", "-y");
+
+        assertThat(directory.resolve("pulled/a b")).hasContent("one");
+        assertThat(directory.resolve("pushed/stale")).doesNotExist();
     }
 
     /** Counts the lines that the lookups have appended to the file {@code calls}. */

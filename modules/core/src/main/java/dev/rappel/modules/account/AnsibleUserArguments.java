@@ -3,6 +3,7 @@ package dev.rappel.modules.account;
 import dev.rappel.engine.value.DefaultValue;
 import dev.rappel.engine.value.Doc;
 import dev.rappel.engine.value.FlattenedRecord;
+import dev.rappel.engine.value.UnimplementedValues;
 import dev.rappel.engine.value.Value;
 import dev.rappel.modules.CommaSeparated;
 import java.util.List;
@@ -58,7 +59,9 @@ public record AnsibleUserArguments(
         @Doc("Whether to remove a user who is logged in.") @DefaultValue("false")
         boolean force,
 
-        @Doc("Must be false.") @DefaultValue("false") boolean local,
+        @Doc("`true` needs ansible-core.") @DefaultValue("false") @UnimplementedValues("true")
+        boolean local,
+
         @FlattenedRecord PasswordAging aging,
         @FlattenedRecord SshKeyGenerationArguments sshKey) {
     public AnsibleUserArguments {

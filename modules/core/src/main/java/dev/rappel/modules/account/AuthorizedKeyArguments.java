@@ -3,6 +3,7 @@ package dev.rappel.modules.account;
 import dev.rappel.engine.value.DefaultValue;
 import dev.rappel.engine.value.Doc;
 import dev.rappel.engine.value.ExampleValue;
+import dev.rappel.engine.value.UnimplementedValues;
 import dev.rappel.modules.config.Presence;
 import dev.rappel.modules.file.path.HostPath;
 import java.util.ArrayList;
@@ -17,8 +18,9 @@ public record AuthorizedKeyArguments(
         @Doc("The user whose file is edited.") @ExampleValue("deploy")
         String user,
 
-        @Doc("The public keys, one per line. URLs are not supported.")
+        @Doc("The public keys, one per line. A URL needs an Ansible playbook and ansible-core.")
         @ExampleValue("ssh-ed25519 AAAAC3Nza ops@example.com")
+        @UnimplementedValues(value = "(https?|file)://.+", selectsTarget = true)
         String key,
 
         @Doc("Whether the keys should be authorized (`present`) or not (`absent`).") @DefaultValue("present")

@@ -4,6 +4,7 @@ import dev.rappel.engine.value.DefaultValue;
 import dev.rappel.engine.value.Doc;
 import dev.rappel.engine.value.ExampleValue;
 import dev.rappel.engine.value.FileMode;
+import dev.rappel.engine.value.UnimplementedValues;
 import dev.rappel.modules.EnvironmentNames;
 import dev.rappel.modules.config.Presence;
 import java.time.Duration;
@@ -12,8 +13,9 @@ import java.util.Optional;
 
 /** Arguments of {@code apt_repository}. */
 public record AptRepositoryArguments(
-        @Doc("The source, as a line of sources.list(5). `ppa:` is not supported.")
+        @Doc("The source, as a line of sources.list(5). `ppa:` needs an Ansible playbook and ansible-core.")
         @ExampleValue("deb https://apt.example.com/debian bookworm main")
+        @UnimplementedValues(value = "ppa:.+", selectsTarget = true)
         String repo,
 
         @Doc("Whether apt should use the source (`present`) or not (`absent`).") @DefaultValue("present")

@@ -3,6 +3,7 @@ package dev.rappel.modules.systemd;
 import dev.rappel.engine.value.DefaultValue;
 import dev.rappel.engine.value.Doc;
 import dev.rappel.engine.value.ExampleValue;
+import dev.rappel.engine.value.UnimplementedValues;
 import dev.rappel.engine.value.Value;
 import java.time.Duration;
 import java.util.Optional;
@@ -36,7 +37,9 @@ public record AnsibleSystemdArguments(
         @DefaultValue("false")
         boolean noBlock,
 
-        @Doc("Only `system` is supported.") @DefaultValue("system")
+        @Doc("The service manager to use. `user` and `global` need ansible-core.")
+        @DefaultValue("system")
+        @UnimplementedValues(value = "user|global", selectsTarget = true)
         String scope,
 
         @Doc("The service manager: `auto` or `systemd`.") @DefaultValue("auto")

@@ -4,6 +4,7 @@ import dev.rappel.engine.value.DefaultValue;
 import dev.rappel.engine.value.Doc;
 import dev.rappel.engine.value.ExampleValue;
 import dev.rappel.engine.value.FlattenedRecord;
+import dev.rappel.engine.value.UnimplementedValues;
 import dev.rappel.modules.EnvironmentNames;
 import dev.rappel.modules.file.download.Download;
 import dev.rappel.modules.file.download.RequestedPermissions;
@@ -49,7 +50,8 @@ public record AnsibleUnarchiveArguments(
         @Doc("Whether to return the archive's entries as `files`.") @DefaultValue("false")
         boolean listFiles,
 
-        @Doc("Must be `false`.") @DefaultValue("false") boolean keepNewer,
+        @Doc("`true` needs ansible-core.") @DefaultValue("false") @UnimplementedValues("true")
+        boolean keepNewer,
 
         @Doc("Whether to verify the certificate of a URL's server.") @DefaultValue("true")
         boolean validateCerts,

@@ -4,6 +4,7 @@ import dev.rappel.engine.value.DefaultValue;
 import dev.rappel.engine.value.Doc;
 import dev.rappel.engine.value.ExampleValue;
 import dev.rappel.engine.value.FlattenedRecord;
+import dev.rappel.engine.value.UnimplementedValues;
 import dev.rappel.modules.EnvironmentNames;
 import dev.rappel.modules.file.path.ExpandedPath;
 import dev.rappel.modules.net.UrlParts;
@@ -66,7 +67,9 @@ public record AnsibleGetUrlArguments(
         @Doc("Whether to decode a response that has a Content-Encoding.") @DefaultValue("true")
         boolean decompress,
 
-        @Doc("Must be `false`. The previous file is kept for rollback until the run ends.") @DefaultValue("false")
+        @Doc("`true` needs ansible-core. The previous file is kept for rollback until the run ends.")
+        @DefaultValue("false")
+        @UnimplementedValues("true")
         boolean backup,
 
         @Doc("Has no effect: the download is staged next to `dest`.") @ExampleValue("/var/tmp")
