@@ -1,11 +1,10 @@
 package dev.rappel.ansible.playbook;
 
-import dev.rappel.ansible.jinja.filter.Regex;
-import dev.rappel.ansible.jinja.runtime.JinjaException;
 import dev.rappel.ansible.task.Keywords;
 import dev.rappel.ansible.task.Nodes;
 import dev.rappel.ansible.task.Refusal;
 import dev.rappel.engine.text.SourceSpan;
+import dev.rappel.engine.text.syntax.PythonRegex;
 import dev.rappel.engine.value.Value;
 import dev.rappel.engine.value.YamlNode;
 import java.nio.file.Path;
@@ -15,6 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.regex.PatternSyntaxException;
 
 /**
  * Selects the files that {@code include_vars} loads from a directory.
@@ -84,11 +84,16 @@ record VariableDirectory(int depth, List<Pattern> matching, List<Pattern> ignore
 
         List<Pattern> patterns(String argument, List<String> sources) throws Refusal {
             List<Pattern> patterns = new ArrayList<>();
-            try {
-                sources.forEach(source ->
-                        patterns.add(Regex.compile(source, false, false).pattern()));
-            } catch (JinjaException invalid) {
-                throw new Refusal(invalid.toDiagnostic(span(argument), false));
+            for (String source : sources) {
+                Optional<String> untranslated = PythonRegex.findUntranslated(source);
+                if (untranslated.isPresent()) {
+                    throw Refusal.unsupported("`" + untranslated.get() + "` in a regular expression", span(argument));
+                }
+                try {
+                    patterns.add(PythonRegex.compile(source, Pattern.UNICODE_CHARACTER_CLASS));
+                } catch (PatternSyntaxException invalid) {
+                    throw Refusal.malformed("invalid regular expression: " + invalid.getDescription(), span(argument));
+                }
             }
             return patterns;
         }
