@@ -217,13 +217,9 @@ public record TaskCompiler(Modules modules, boolean becomeByDefault, Constants c
     }
 
     /** Returns the variable that stores the task's result. */
-    public static Optional<String> register(YamlNode.Mapping node) throws Refusal {
+    private static Optional<String> register(YamlNode.Mapping node) throws Refusal {
         Optional<YamlNode> name = Nodes.get(node, "register");
-        if (name.isPresent() && !Nodes.text(name.get(), "`register`").matches("[A-Za-z_]\\w*")) {
-            throw Refusal.malformed("`register` must be the name of a variable", Nodes.start(name.get()))
-                    .help("use letters, digits and `_`, and do not start with a digit");
-        }
-        return name.map(String::valueOf);
+        return name.isPresent() ? Optional.of(Nodes.text(name.get(), "`register`")) : Optional.empty();
     }
 
     /** Returns the task's name, or that of its module. */

@@ -82,11 +82,7 @@ public final class DictFilters {
 
     private static Object rekey(Object value, Arguments arguments) {
         Object key = arguments.get("key");
-        String duplicates = arguments.string("duplicates", "error");
-        boolean overwrite = duplicates.equals("overwrite");
-        if (!overwrite && !duplicates.equals("error")) {
-            throw JinjaException.badValue("`duplicates` must be error or overwrite");
-        }
+        boolean overwrite = arguments.string("duplicates", "error").equals("overwrite");
         Map<Object, Object> result = new LinkedHashMap<>();
         for (Object item : members(value)) {
             if (result.put(Py.key(field(item, key)), item) != null && !overwrite) {
