@@ -34,7 +34,7 @@ final class PackageBoundariesTest {
     static final ArchRule file = boundary(
             "modules.file",
             "AnsibleCopyModule AnsibleEditModule AnsibleFileModule AnsibleGetUrlModule AnsibleStatModule"
-                    + " AnsibleTempfileModule AnsibleTemplateModule AnsibleUnarchiveModule BackupScripts CopyModule"
+                    + " AnsibleTemplateModule AnsibleUnarchiveModule BackupScripts CopyModule"
                     + " DownloadTarget EditModule"
                     + " FetchModule FileEffect FileModule FileOwnership FilePlacement FileSpecs FindModule"
                     + " GetUrlModule HostPath NearestParent NewContent PathChangeSteps PathEntry"

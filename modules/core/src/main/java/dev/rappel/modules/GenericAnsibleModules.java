@@ -19,7 +19,6 @@ import dev.rappel.modules.file.ansible.AnsibleCopyModule;
 import dev.rappel.modules.file.ansible.AnsibleEditModule;
 import dev.rappel.modules.file.ansible.AnsibleFileModule;
 import dev.rappel.modules.file.ansible.AnsibleStatModule;
-import dev.rappel.modules.file.ansible.AnsibleTempfileModule;
 import dev.rappel.modules.file.ansible.AnsibleTemplateModule;
 import dev.rappel.modules.file.ansible.FetchModule;
 import dev.rappel.modules.file.ansible.TempfileModule;
@@ -103,7 +102,7 @@ public final class GenericAnsibleModules implements AnsibleModuleSource {
                         .withAliases(pathAliases("destfile=path")),
                 AnsibleModule.of(AnsibleEditModule.INI_FILE, () -> new AnsibleEditModule<>(AnsibleEditModule.INI_FILE))
                         .withAliases(Map.of("dest", "path")),
-                AnsibleModule.of(TempfileModule.SPEC, AnsibleTempfileModule::new),
+                AnsibleModule.of(TempfileModule.SPEC, TempfileModule::new),
                 AnsibleModule.of(FetchModule.SPEC, FetchModule::new),
                 AnsibleModule.of(SlurpModule.SPEC, SlurpModule::new).withAliases(Map.of("path", "src")),
                 AnsibleModule.of(FindModule.SPEC, FindModule::new)

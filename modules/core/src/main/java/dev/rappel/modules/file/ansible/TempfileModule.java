@@ -28,7 +28,7 @@ import java.util.SequencedMap;
 import java.util.Set;
 
 /** Creates a temporary file or directory. Its name is chosen before the act, so that the rollback can name it. */
-public class TempfileModule implements Module<TempfileArguments, TempfileModule.State> {
+public final class TempfileModule implements Module<TempfileArguments, TempfileModule.State> {
     public static final ModuleSpec<TempfileArguments> SPEC = ModuleSpec.of(
                     "tempfile", TempfileArguments.class, """
         Creates a private file or directory with a random name, on every run. Remove it with \
@@ -48,13 +48,8 @@ public class TempfileModule implements Module<TempfileArguments, TempfileModule.
     /**
      * @param path the entry that the task has created or will create; empty if its directory is not writable
      * @param created whether the task has created it and it still exists
-     * @param status the output of {@code stat} for the created entry
      */
-    record State(Optional<HostPath> path, boolean created, Optional<String> status) {
-        State(Optional<HostPath> path) {
-            this(path, true, Optional.empty());
-        }
-    }
+    record State(Optional<HostPath> path, boolean created) {}
 
     private record Created(HostPath path) implements Effect {}
 
@@ -84,10 +79,7 @@ public class TempfileModule implements Module<TempfileArguments, TempfileModule.
                                 .map(directory -> new HostPath("/")
                                         .leadsTo(directory)
                                         .in(name(args, RandomHex.of(RANDOM_LENGTH / 2))));
-                        return new State(
-                                earlier.or(() -> fresh),
-                                output.containsKey("status"),
-                                Optional.ofNullable(output.get("status")));
+                        return new State(earlier.or(() -> fresh), output.containsKey("exists"));
                     });
         });
     }
@@ -122,14 +114,14 @@ public class TempfileModule implements Module<TempfileArguments, TempfileModule.
                         ScriptFactory.step(CREATE, path.text(), isDirectory(call) ? "1" : "0"))
                 .withEffects(List.of(new Created(path), new FileEffect.Modified(path)))
                 .withDetails(Map.of("state", kind));
-        return new Change.Some<>(List.of(act), new State(state.path()), Set.of("path"));
+        return new Change.Some<>(List.of(act), new State(state.path(), true), Set.of("path"));
     }
 
     @Override
     public Value.MapValue act(HostAccess host, ModuleCall<TempfileArguments> call, Act act)
             throws Failure, InterruptedException {
         var _ = Module.super.act(host, call, act);
-        return result(new State(act.effects(Created.class).findFirst().map(Created::path)), call);
+        return result(new State(act.effects(Created.class).findFirst().map(Created::path), true), call);
     }
 
     @Override

@@ -44,14 +44,4 @@ class FetchAndTempfileTest extends FileModulesFixture {
         apply(new TempfileModule(), "state: directory, prefix: b., environment: {TMPDIR: @}");
         assertThat(modes(".")).matches("a\\.\\w{8}\\.txt:f600 b\\.\\w{8}:d700");
     }
-
-    @Test
-    void describes_the_temporary_entry_only_in_ansible_tasks() throws Exception {
-        Value.MapValue result =
-                run(new AnsibleTempfileModule(), "path: @, state: directory").result();
-        assertThat(text(result, "state")).isEqualTo("directory");
-        assertThat(text(result, "mode")).isEqualTo("0700");
-        assertThat(text(result, "uid") + " " + text(result, "group")).isEqualTo(sh("echo $(id -u) $(id -gn)"));
-        assertThat(run(new TempfileModule(), "path: @").result().fields()).containsOnlyKeys("path");
-    }
 }
