@@ -171,6 +171,8 @@ final class ThroughAnsibleTest {
         REHEARSAL | reboot: {reboot_command: halt}               | the argument `reboot_command`
         REHEARSAL | service: {name: db, state: restarted, x: 1}  | the argument `x`
         ALLOWED   | apt_repository: {repo: 'ppa:a/b'}            | install ansible-core
+        ALLOWED   | get_url: {url: 'file:///a', dest: /b, backup: true}               | install ansible-core
+        ALLOWED   | unarchive: {src: /a, dest: /b, remote_src: true, keep_newer: true} | install ansible-core
         REHEARSAL | user: {name: a, local: true, password: abc}  | must be a hash
         REHEARSAL | synchronize: {src: a}                        | needs `src` and `dest`
         REHEARSAL | synchronize: {src: a, dest: 'db:/b'}         | a host or a URL
