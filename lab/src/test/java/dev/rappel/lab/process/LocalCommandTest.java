@@ -71,8 +71,9 @@ final class LocalCommandTest {
         assertThat(failure.why()).contains("did not finish within");
         assertThat(seen).hasSize(2);
         for (String pid : seen) {
-            assertThat(ProcessHandle.of(Long.parseLong(pid)).filter(ProcessHandle::isAlive))
-                    .isEmpty();
+            // A killed orphan counts as alive until init has reaped it.
+            ProcessHandle.of(Long.parseLong(pid))
+                    .ifPresent(process -> assertThat(process.onExit()).succeedsWithin(Duration.ofMinutes(1)));
         }
     }
 
