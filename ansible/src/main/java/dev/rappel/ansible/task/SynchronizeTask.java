@@ -4,6 +4,7 @@ import dev.rappel.ansible.jinja.runtime.Binding;
 import dev.rappel.ansible.vars.AnsibleErrorCode;
 import dev.rappel.ansible.vars.Evaluable;
 import dev.rappel.ansible.vars.HostScope;
+import dev.rappel.engine.inventory.Inventory;
 import dev.rappel.engine.text.Diagnostic;
 import dev.rappel.engine.text.SourceSpan;
 import dev.rappel.engine.value.SecretTexts;
@@ -12,7 +13,6 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
-import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
@@ -25,7 +25,6 @@ import java.util.regex.Pattern;
 record SynchronizeTask(Optional<Evaluable> delegate, Evaluable user, SourceSpan span) {
     static final String MODULE = "ansible.posix.synchronize";
 
-    private static final Set<String> CONTROL_MACHINE = Set.of("localhost", "127.0.0.1", "::1");
     private static final Pattern REMOTE_SHELL = Pattern.compile("(^|[\\s,'\"])(--rsh|-[a-zA-Z0-9]*e)");
 
     private enum Route {
@@ -40,8 +39,8 @@ record SynchronizeTask(Optional<Evaluable> delegate, Evaluable user, SourceSpan 
     /** Returns the {@code route} and the {@code become_user} for these arguments, or why they are refused. */
     Binding route(Value arguments, HostScope scope) {
         Evaluable target = delegate.orElse(Evaluable.of(new Value.Nothing()));
-        return orNothing(target)
-                .then((to, _) -> orNothing(user)
+        return target.orIfOmitted(new Value.Nothing())
+                .then((to, _) -> user.orIfOmitted(new Value.Nothing())
                         .then((become, _) ->
                                 route(((Value.MapValue) arguments).fields(), text(to), text(become), scope))
                         .evaluate(scope))
@@ -52,7 +51,7 @@ record SynchronizeTask(Optional<Evaluable> delegate, Evaluable user, SourceSpan 
         boolean isOwnDelegate =
                 scope.host().filter(host -> host.name().equals(to)).isPresent();
         Route route = to.isEmpty() ? Route.RELAYED : isOwnDelegate ? Route.LOCAL : Route.DELEGATED;
-        Optional<Diagnostic> problem = route == Route.DELEGATED && CONTROL_MACHINE.contains(to)
+        Optional<Diagnostic> problem = route == Route.DELEGATED && Inventory.LOCALHOST_NAMES.contains(to)
                 ? refuse(
                         "`synchronize` delegated to the control machine",
                         "rsync runs there anyway: remove `delegate_to` or `connection`")
@@ -96,13 +95,6 @@ record SynchronizeTask(Optional<Evaluable> delegate, Evaluable user, SourceSpan 
 
     private Optional<Diagnostic> refuse(String what, String help) {
         return Optional.of(AnsibleErrorCode.unsupported(what, span).help(help));
-    }
-
-    private static Evaluable orNothing(Evaluable value) {
-        return scope -> {
-            Binding result = value.evaluate(scope);
-            return result instanceof Binding.Omitted ? new Binding.Known(new Value.Nothing()) : result;
-        };
     }
 
     /** Joins the items of a list with spaces. */
