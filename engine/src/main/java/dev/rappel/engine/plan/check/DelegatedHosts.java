@@ -43,12 +43,16 @@ public record DelegatedHosts(SequencedMap<String, Play> hosts, Optional<Play> op
     /** Returns the hosts that are delegated to only by tasks with {@code ignore_unreachable}. */
     public static Set<String> optional(List<Playbook> playbooks, Inventory inventory) {
         DiagnosticCollector ignored = new DiagnosticCollector();
-        DelegatedHosts needed = of(
-                playbooks,
-                inventory,
-                ignored,
-                task -> task.results().ignoreUnreachable().isEmpty());
-        return of(playbooks, inventory, ignored).hosts().keySet().stream()
+        Predicate<Task> needsDelegate =
+                task -> task.results().ignoreUnreachable().isEmpty();
+        Set<String> candidates = of(playbooks, inventory, ignored, needsDelegate.negate())
+                .hosts()
+                .keySet();
+        if (candidates.isEmpty()) {
+            return Set.of();
+        }
+        DelegatedHosts needed = of(playbooks, inventory, ignored, needsDelegate);
+        return candidates.stream()
                 .filter(host -> needed.open().isEmpty() && !needed.hosts().containsKey(host))
                 .collect(Collectors.toSet());
     }
