@@ -49,13 +49,10 @@ public record Ledger(
         lookups = List.copyOf(lookups);
     }
 
-    /** @param result opaque text, of which a journal seals the value */
+    /** @param result the stored form of a {@link RecordedLookup} */
     public record Lookup(Place place, String result) {
-        /** Starts the result of a lookup that has generated a secret. */
-        public static final String GENERATED = "generated ";
-
-        boolean isGenerated() {
-            return result.startsWith(GENERATED);
+        public RecordedLookup recorded() {
+            return RecordedLookup.parse(result);
         }
     }
 

@@ -82,7 +82,7 @@ public final class Settlement {
      * @param outcomes those that still hold
      */
     public boolean stillHolds(Ledger.Lookup lookup, Collection<TaskOutcome> outcomes) {
-        if (lookup.isGenerated()) {
+        if (lookup.recorded().generated()) {
             return true;
         }
         Place place = lookup.place();

@@ -1,6 +1,7 @@
 package dev.rappel.engine.plan.resolve;
 
 import dev.rappel.engine.ledger.Ledger;
+import dev.rappel.engine.ledger.RecordedLookup;
 import dev.rappel.engine.module.Sha256;
 import dev.rappel.engine.text.KnownSecrets;
 import dev.rappel.engine.value.DeferredLookups;
@@ -9,7 +10,6 @@ import dev.rappel.engine.value.JsonValues;
 import dev.rappel.engine.value.SecretTexts;
 import dev.rappel.engine.value.Value;
 import java.nio.charset.StandardCharsets;
-import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * The lookups of one task on one host, including those that an earlier run has recorded. Not thread-safe.
@@ -27,13 +28,9 @@ import java.util.function.Supplier;
  */
 public final class TaskLookups implements DeferredLookups {
     private static final int MAX_STORED_LENGTH = 256 * 1024;
-    private static final String PLAIN = "plain:";
-    private static final String SECRET = "secret:";
-    private static final String DIGEST = "digest ";
-    private static final String NOT_KEPT = " not kept";
 
     private final String host;
-    private final List<String> recorded;
+    private final List<RecordedLookup.Content> recorded;
     private final BooleanSupplier mayRun;
     private final Consumer<String> recorder;
     private final KnownSecrets secrets;
@@ -48,7 +45,7 @@ public final class TaskLookups implements DeferredLookups {
     /**
      * @param earlier the task's lookups in the run being resumed
      * @param mayRun is asked until it has returned true once
-     * @param recorder receives the word for each new result
+     * @param recorder receives the stored form of each new record
      */
     public TaskLookups(
             String host,
@@ -57,9 +54,8 @@ public final class TaskLookups implements DeferredLookups {
             Consumer<String> recorder,
             KnownSecrets secrets) {
         this.host = host;
-        this.recorded = earlier.stream()
-                .map(lookup -> lookup.result().replaceFirst("^" + Ledger.Lookup.GENERATED, ""))
-                .toList();
+        this.recorded =
+                earlier.stream().map(lookup -> lookup.recorded().content()).toList();
         this.mayRun = mayRun;
         this.recorder = recorder;
         this.secrets = secrets;
@@ -72,7 +68,7 @@ public final class TaskLookups implements DeferredLookups {
 
     /** Whether the run being resumed has had a result that it could not keep. */
     public boolean hasLostResult() {
-        return recorded.stream().anyMatch(word -> word.startsWith(DIGEST) && word.endsWith(NOT_KEPT));
+        return recorded(RecordedLookup.Digest.class).anyMatch(digest -> !digest.kept());
     }
 
     /** Whether a lookup was needed and was not permitted to run. */
@@ -91,7 +87,7 @@ public final class TaskLookups implements DeferredLookups {
             return Optional.of(results.get(use));
         }
         int ordinal = useCounts.merge(use.call(), 1, Integer::sum);
-        String key = Sha256.of((ordinal + " " + use.call()).getBytes(StandardCharsets.UTF_8)) + ":";
+        String key = Sha256.of((ordinal + " " + use.call()).getBytes(StandardCharsets.UTF_8));
         Optional<EvaluationResult> result = recall(key).or(() -> run(key, lookup));
         result.ifPresent(found -> {
             results.put(use, found);
@@ -113,35 +109,38 @@ public final class TaskLookups implements DeferredLookups {
             return Optional.of(returned.result());
         }
         String json = JsonValues.write(value);
-        String use = DIGEST + secrets.key().digest(key) + " ";
-        String digest = use + secrets.key().digest(json);
+        String use = secrets.key().digest(key);
+        String digest = secrets.key().digest(json);
         boolean isGenerated = returned.ifReplaced().isPresent();
-        if (isGenerated && recorded.stream().anyMatch(word -> word.startsWith(use) && !word.startsWith(digest))) {
+        if (isGenerated
+                && recorded(RecordedLookup.Digest.class)
+                        .anyMatch(earlier ->
+                                earlier.use().equals(use) && !earlier.result().equals(digest))) {
             return returned.ifReplaced().map(EvaluationResult.Failed::new);
         }
-        String prefix = isGenerated ? Ledger.Lookup.GENERATED : "";
         boolean kept = returned.storable() && json.length() <= MAX_STORED_LENGTH && !secrets.needsInput(json);
         if (kept) {
-            String word = key
-                    + (value instanceof Value.Secret ? SECRET : PLAIN)
-                    + Base64.getUrlEncoder().encodeToString(json.getBytes(StandardCharsets.UTF_8));
-            secrets.addInferred("lookup", word);
-            recorder.accept(prefix + word);
+            RecordedLookup.Kept result = new RecordedLookup.Kept(key, value instanceof Value.Secret, json);
+            secrets.addInferred("lookup", result.stored());
+            recorder.accept(new RecordedLookup(isGenerated, result).stored());
         }
         if (isGenerated || !kept) {
-            recorder.accept(prefix + digest + (kept ? "" : NOT_KEPT));
+            recorder.accept(new RecordedLookup(isGenerated, new RecordedLookup.Digest(use, digest, kept)).stored());
         }
         return Optional.of(returned.result());
     }
 
     private Optional<EvaluationResult> recall(String key) {
-        return recorded.stream()
-                .filter(word -> word.startsWith(key))
+        return recorded(RecordedLookup.Kept.class)
+                .filter(kept -> kept.use().equals(key))
                 .findFirst()
-                .map(word -> {
-                    byte[] json = Base64.getUrlDecoder().decode(word.substring(word.lastIndexOf(':') + 1));
-                    Value value = JsonValues.read(new String(json, StandardCharsets.UTF_8));
-                    return new EvaluationResult.Known(word.startsWith(key + SECRET) ? new Value.Secret(value) : value);
+                .map(kept -> {
+                    Value value = JsonValues.read(kept.json());
+                    return new EvaluationResult.Known(kept.secret() ? new Value.Secret(value) : value);
                 });
+    }
+
+    private <C extends RecordedLookup.Content> Stream<C> recorded(Class<C> kind) {
+        return recorded.stream().filter(kind::isInstance).map(kind::cast);
     }
 }
