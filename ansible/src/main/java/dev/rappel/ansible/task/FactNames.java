@@ -9,6 +9,7 @@ import dev.rappel.ansible.vars.JinjaExpression;
 import dev.rappel.ansible.vars.PendingVariables;
 import dev.rappel.ansible.vars.PlaybookVariables;
 import dev.rappel.ansible.vars.Templates;
+import dev.rappel.engine.module.AnsibleModule;
 import dev.rappel.engine.playbook.model.TemplatedValue;
 import dev.rappel.engine.text.Diagnostic;
 import dev.rappel.engine.value.Value;
@@ -78,7 +79,7 @@ final class FactNames {
             Evaluable value = ((JinjaExpression) argument.expression()).evaluable();
             Evaluable variable = text(name).then((text, scope) -> variable((Value.Text) text, name, value, scope));
             // The engine takes this argument for a variable, which is unknown until the task's arguments are known.
-            String key = "the variable named at " + name.span().at();
+            String key = AnsibleModule.TEMPLATED_NAME_PREFIX + name.span().at();
             arguments.put(key, JinjaExpression.of(variable, name).toValue(ValueType.Simple.ANY));
             parts.add(variable);
             playbook.addPendingFacts(new PendingVariables(

@@ -24,6 +24,12 @@ public record AnsibleModule(
     public static final Value OMITTED =
             new Value.MapValue(new LinkedHashMap<>(Map.of("an omitted value", new Value.Bool(true))));
 
+    /**
+     * Starts the name of an argument that stands for a variable whose name is a template. Its value is a mapping from
+     * the evaluated name. No variable can have such a name.
+     */
+    public static final String TEMPLATED_NAME_PREFIX = "the variable named at ";
+
     /** The meaning of a module's {@code src} argument. */
     public enum Source {
         /** It is passed as written. */

@@ -28,8 +28,7 @@ public final class AnsibleSetFactModule implements ReadOnlyModule<SetFactArgumen
     public ObservationMethod<Value.MapValue> observe(ModuleCall<SetFactArguments> call) {
         ResultBuilder variables = new ResultBuilder();
         call.args().facts().forEach((name, value) -> {
-            if (name.contains(" ") && value instanceof Value.MapValue(var named)) {
-                // No variable has such a name: the argument holds one whose name is a template.
+            if (name.startsWith(AnsibleModule.TEMPLATED_NAME_PREFIX) && value instanceof Value.MapValue(var named)) {
                 named.forEach((own, content) -> put(variables, own, content, call.value(name, content)));
             } else if (!name.equals(CACHEABLE)) {
                 put(variables, name, value, call.value(name, value));
