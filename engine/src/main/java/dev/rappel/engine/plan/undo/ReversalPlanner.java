@@ -8,6 +8,7 @@ import dev.rappel.engine.ledger.Ledger;
 import dev.rappel.engine.ledger.Place;
 import dev.rappel.engine.ledger.RollbackScope;
 import dev.rappel.engine.module.Act;
+import dev.rappel.engine.module.Disruption;
 import dev.rappel.engine.module.Parallel;
 import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.plan.GuardedCluster;
@@ -130,7 +131,7 @@ public final class ReversalPlanner {
                 : new PlannedOutcome.Same();
     }
 
-    private static Act reversed(Act act) {
+    static Act reversed(Act act) {
         Act.Kind kind = switch (act.kind()) {
             case CREATE -> Act.Kind.REMOVE;
             case REMOVE -> Act.Kind.CREATE;
@@ -140,7 +141,8 @@ public final class ReversalPlanner {
         String description = switch (kind) {
             case CREATE -> "restore";
             case REMOVE -> "remove, unless it holds data that exists nowhere else";
-            case INTERRUPT -> act.startsService() ? "return to its previous state" : "restart";
+            case INTERRUPT ->
+                act.startsService() ? "return to its previous state" : isReload(act) ? "reload" : "restart";
             default -> Entry.stopsService(act) ? "start" : "revert the change (" + act.description() + ")";
         };
         return new Act(
@@ -150,6 +152,10 @@ public final class ReversalPlanner {
                 act.difference().map(diff -> new Act.Difference(diff.after(), diff.before())),
                 kind == Act.Kind.INTERRUPT,
                 List.of());
+    }
+
+    private static boolean isReload(Act act) {
+        return act.effects().contains(new Disruption.Reload());
     }
 
     private List<PlayPlan> plays(List<String> hosts, String policy, List<GuardedCluster> clusters) {
