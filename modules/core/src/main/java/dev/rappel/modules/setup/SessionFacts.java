@@ -53,7 +53,7 @@ final class SessionFacts {
     }
 
     private static void python(ResultBuilder facts, List<String> words) {
-        if (words.size() != 7) {
+        if (words.size() != 8) {
             return;
         }
         Value.MapValue version = new ResultBuilder()
@@ -68,9 +68,9 @@ final class SessionFacts {
                 .put(
                         "version_info",
                         new Value.ListValue(List.copyOf(version.fields().values())))
-                .put("has_sslcontext", true)
+                .put("has_sslcontext", words.get(6).equals("True"))
                 .put("type", words.get(5))
-                .put("executable", words.get(6));
+                .put("executable", words.get(7));
         facts.put("python", python.fields()).put("python_version", String.join(".", words.subList(0, 3)));
     }
 

@@ -62,7 +62,13 @@ sed -nE 's,^([/\\][^ ]*|[^ ]*:/[^ ]*) ([^ ]+) .*,\2,p' /proc/mounts | sed 's/\\0
 
 for python in python3.13 python3.12 python3.11 python3.10 python3.9 python3.8 /usr/bin/python3 python3; do
   has "$python" || continue
-  run python "$python" -ISc 'import sys; print(*sys.version_info, sys.implementation.name, sys.executable)'
+  run python "$python" -ISc '
+import sys
+try:
+    import _ssl
+except ImportError:
+    pass
+print(*sys.version_info, sys.implementation.name, "_ssl" in sys.modules, sys.executable)'
   break
 done
 

@@ -51,6 +51,14 @@ class SetupModuleTest {
     }
 
     @Test
+    void reports_whether_python_has_tls() {
+        String report = "\u001epython\n3 11 2 final 0 cpython %s /usr/bin/python3\n";
+
+        assertThat(facts(report.formatted("True"), "python")).contains("has_sslcontext:true");
+        assertThat(facts(report.formatted("False"), "python")).contains("has_sslcontext:false");
+    }
+
+    @Test
     void names_distributions_as_ansible_does() {
         String debian = "/etc/debian_version";
         String redhat = "/etc/redhat-release";
