@@ -12,11 +12,13 @@ import dev.rappel.cli.session.PlaybookOptions;
 import dev.rappel.cli.terminal.CommandOutput;
 import dev.rappel.cli.terminal.ExitCode;
 import dev.rappel.engine.inventory.Inventory;
+import dev.rappel.engine.module.Parallel;
 import dev.rappel.engine.plan.check.DelegatedHosts;
 import dev.rappel.engine.plan.check.MissingLocalFileCheck;
 import dev.rappel.engine.plan.check.OfflineTaskCheck;
 import dev.rappel.engine.plan.check.UnsupportedFeatureCheck;
 import dev.rappel.engine.plan.resolve.CallResolver;
+import dev.rappel.engine.platform.Threads;
 import dev.rappel.engine.playbook.model.Play;
 import dev.rappel.engine.playbook.model.Playbook;
 import dev.rappel.engine.playbook.read.DocumentKind;
@@ -30,6 +32,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.concurrent.Callable;
+import java.util.concurrent.FutureTask;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -74,21 +77,28 @@ public final class CheckCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws Failure, InterruptedException {
+        // Checking never blocks, so it would not notice a stop request. It can be abandoned at any point.
+        FutureTask<LoadedPlaybooks> checking = new FutureTask<>(this::check);
+        Threads.start("check", checking);
+        LoadedPlaybooks loaded = Parallel.result(checking);
+        return show(
+                loaded.problems(),
+                loaded.kinds(),
+                loaded.playbooks(),
+                loaded.request().inventory());
+    }
+
+    private LoadedPlaybooks check() throws Failure, InterruptedException {
         LoadedPlaybooks loaded = LoadedPlaybooks.of(files, options);
         GuardSecrets.register(loaded, secrets);
         if (!loaded.problems().hasErrors()) {
-
             CallResolver calls = new CallResolver(loaded.request().modules(), Map.of(), false, secrets);
             UnsupportedFeatureCheck.find(loaded.playbooks(), calls).forEach(loaded.problems()::add);
             if (!loaded.problems().hasErrors()) {
                 loaded.request().inventory().ifPresent(inventory -> checkOffline(loaded, inventory, calls));
             }
         }
-        return show(
-                loaded.problems(),
-                loaded.kinds(),
-                loaded.playbooks(),
-                loaded.request().inventory());
+        return loaded;
     }
 
     /** Runs the checks that planning performs before it connects. */

@@ -60,6 +60,15 @@ final class CheckCommandTest {
         return rappel(words.toArray(String[]::new));
     }
 
+    @Test
+    void a_stop_request_ends_the_check() {
+        Thread.currentThread().interrupt();
+
+        Answer stopped = rappel("check", "etcd-health");
+
+        assertThat(stopped).isEqualTo(new Answer(130, "", "rappel: stopped on request\n"));
+    }
+
     @TestFactory
     Stream<DynamicTest> every_kind_of_mistake_is_said_as_it_was_agreed() throws IOException {
         List<Path> cases;
