@@ -82,6 +82,9 @@ public record ServiceHealth(
                         known.stream().filter(unit -> unit.host().equals(name)).map(RunningService::unit))
                 .distinct()
                 .toList();
+        if (units.isEmpty()) {
+            return new ServiceHealth(List.of(), Map.of(), unhealthy);
+        }
         List<String> states = probe.session()
                 .hosts()
                 .to(name, RunAs.LOGIN)

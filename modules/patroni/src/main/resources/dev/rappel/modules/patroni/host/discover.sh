@@ -57,8 +57,9 @@ print_server() {
   echo "server ${cgroup_service:--} $scope"
 }
 
+# The brackets keep grep from finding itself.
 # shellcheck disable=SC2013 # the names contain no spaces
-for cmdline in $(grep -l -e patroni -e bin/postgres -e --cluster_name= /proc/[0-9]*/cmdline 2>/dev/null); do
+for cmdline in $(grep -l -e 'patron[i]' -e 'bin/postgre[s]' -e '--cluster_name[=]' /proc/[0-9]*/cmdline 2>/dev/null); do
   pid=${cmdline#/proc/} pid=${pid%/*}
   print_server "$pid"
   is_patroni "$pid" || continue
