@@ -1,6 +1,7 @@
 package dev.rappel.e2e.ansible;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.rappel.e2e.Launcher;
 import dev.rappel.e2e.commands.Site;
@@ -35,6 +36,7 @@ final class ThroughAnsibleIT {
     private static final String SECRET = "s3cret-" + "of-this-test";
     private static final String LOG = "killed.log";
     private static final int REFUSED = 4;
+    private static final int LOCKED = 6;
     private static final int INVALID = 65;
 
     private static final String PREPARE = """
@@ -57,7 +59,7 @@ final class ThroughAnsibleIT {
         LocalCommand.of("cp", "-r", "src/test/resources/through-ansible/.", directory.toString())
                 .expect();
         DebianPackages packages = new DebianPackages(
-                "setfacl", List.of("acl", "git", "cron", "tzdata", "python3", "python3-cryptography"));
+                "setfacl", List.of("acl", "git", "cron", "rsync", "tzdata", "python3", "python3-cryptography"));
         try (var step = ProgressListener.NO_OP.start("installing Python")) {
             for (String host : List.of(ANSIBLE, RAPPEL)) {
                 packages.install(site.host(host), step);
@@ -221,6 +223,41 @@ final class ThroughAnsibleIT {
         assertThat(contents(RAPPEL, "/srv/between"))
                 .contains("|*one*| True root", "notified")
                 .isEqualTo(contents(ANSIBLE, "/srv/between"));
+    }
+
+    @Test
+    void synchronize_holds_the_lock_dies_with_its_run_and_resumes_on_the_selected_host_only() throws Exception {
+        assumeTrue(LocalCommand.of("sh", "-c", "command -v rsync").run().ok(), "rsync is not installed");
+        String content = "x".repeat(1 << 20);
+        site.write("tree/large", content);
+        site.write("sync.yml", """
+            - hosts: all
+              become: true
+              gather_facts: false
+              tasks:
+                - {copy: {dest: /srv/only-checked, content: x}, check_mode: true, register: checked}
+                - synchronize: {src: tree/, dest: /srv/synced, compress: false, rsync_opts: [--bwlimit=30]}
+                  when: checked is changed
+            """);
+        play("other.yml", "copy: {dest: /srv/other, content: x}");
+        Process run =
+                start("sync.yml", () -> !site.on(RAPPEL, "ls -A /srv/synced").isEmpty());
+        List<ProcessHandle> children = run.descendants().toList();
+        String killed = String.valueOf(site.lastRun().getFileName());
+
+        rappel(LOCKED, "run", "other.yml", "-y");
+        run.destroyForcibly().waitFor();
+
+        for (ProcessHandle child : children) {
+            child.onExit().get(1, TimeUnit.MINUTES);
+        }
+        assertThat(site.on(RAPPEL, "ls -d /srv/other /srv/only-checked /srv/synced/large"))
+                .isEmpty();
+
+        withAnsible(site.rappel("resume", killed, "-y")).expect();
+
+        assertThat(site.on(RAPPEL, "cat /srv/synced/large /srv/only-checked")).isEqualTo(content);
+        assertThat(site.on(ANSIBLE, "ls -d /srv/synced")).isEmpty();
     }
 
     @Test
