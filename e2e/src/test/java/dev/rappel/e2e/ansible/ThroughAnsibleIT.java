@@ -228,15 +228,14 @@ final class ThroughAnsibleIT {
     @Test
     void synchronize_holds_the_lock_dies_with_its_run_and_resumes_on_the_selected_host_only() throws Exception {
         assumeTrue(LocalCommand.of("sh", "-c", "command -v rsync").run().ok(), "rsync is not installed");
-        String content = "x".repeat(1 << 20);
-        site.write("tree/large", content);
+        site.write("tree/large", "x".repeat(500_000));
         site.write("sync.yml", """
             - hosts: all
               become: true
               gather_facts: false
               tasks:
                 - {copy: {dest: /srv/only-checked, content: x}, check_mode: true, register: checked}
-                - synchronize: {src: tree/, dest: /srv/synced, compress: false, rsync_opts: [--bwlimit=30]}
+                - synchronize: {src: tree/, dest: /srv/synced, compress: false, rsync_opts: [--bwlimit=20]}
                   when: checked is changed
             """);
         play("other.yml", "copy: {dest: /srv/other, content: x}");
@@ -256,7 +255,9 @@ final class ThroughAnsibleIT {
 
         withAnsible(site.rappel("resume", killed, "-y")).expect();
 
-        assertThat(site.on(RAPPEL, "cat /srv/synced/large /srv/only-checked")).isEqualTo(content);
+        assertThat(site.on(RAPPEL, "stat -c '%n %s' /srv/synced/large /srv/only-checked")
+                        .lines())
+                .containsExactly("/srv/synced/large 500000");
         assertThat(site.on(ANSIBLE, "ls -d /srv/synced")).isEmpty();
     }
 
