@@ -24,6 +24,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Clusters of several members, and what can be done with one. */
 @LabTest
 @Tag("lab")
+@Tag("slow")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class LabClusterIT {
     private static final Duration PATIENCE = Duration.ofSeconds(60);

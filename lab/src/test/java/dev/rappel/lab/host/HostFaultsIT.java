@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Test;
 /** Each fault is felt, is found, and is gone when it is undone. */
 @LabTest
 @Tag("lab")
+@Tag("slow")
 final class HostFaultsIT {
     private static final String LAB = "faults-it";
     private static final CacheDirectory CACHE = CacheDirectory.ofThisUser();

@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Test;
 /** Every oddity that a host can be asked to have is felt over a real SSH login. */
 @LabTest
 @Tag("lab")
+@Tag("slow")
 final class HostOptionsIT {
     private static final String LAB = "options-it";
     private static final CacheDirectory CACHE = CacheDirectory.ofThisUser();

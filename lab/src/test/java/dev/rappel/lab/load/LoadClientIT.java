@@ -25,6 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The load client against real members of etcd. */
 @Tag("lab")
+@Tag("slow")
 @Timeout(value = 3, unit = TimeUnit.MINUTES)
 final class LoadClientIT {
     @TempDir
