@@ -1,7 +1,6 @@
 package dev.rappel.e2e.etcd.sweep;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.rappel.e2e.etcd.SharedLab;
@@ -77,17 +76,23 @@ final class InterruptionSweepIT {
     private static Stream<DynamicTest> sweep(String playbooks, Sweep.Selection selection) throws Exception {
         List<SweepScenario> scenarios = scenarios(playbooks);
         Sweep sweep = new Sweep(selection);
-        TestSite site = TestSite.up(
-                "it-sweep-" + ProcessHandle.current().pid(), sweep.hosts(scenarios), HostOptions.standard());
         return scenarios.stream()
                 .map(scenario -> DynamicTest.dynamicTest(scenario.name() + ", seed " + selection.seed(), () -> {
                     assumeTrue(isAvailable(scenario), "skipped: etcd 3.4.45 is not available; see docs/lab.md");
-                    assertThat(sweep.run(site, scenario)).as("findings").isEmpty();
+                    runOnNewHosts(sweep, scenario);
                 }))
-                .onClose(() -> {
-                    System.out.print(sweep.table());
-                    assertThatCode(site::down).doesNotThrowAnyException();
-                });
+                .onClose(() -> System.out.print(sweep.table()));
+    }
+
+    /** A scenario may leave a service running, or replace the hosts' package sources. */
+    private static void runOnNewHosts(Sweep sweep, SweepScenario scenario) throws Exception {
+        TestSite site =
+                TestSite.up("it-sweep-" + ProcessHandle.current().pid(), sweep.hosts(scenario), HostOptions.standard());
+        try {
+            assertThat(sweep.run(site, scenario)).as("findings").isEmpty();
+        } finally {
+            site.down();
+        }
     }
 
     private static boolean isAvailable(SweepScenario scenario) throws Exception {

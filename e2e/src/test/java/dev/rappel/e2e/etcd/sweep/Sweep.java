@@ -43,12 +43,12 @@ final class Sweep {
         this.selection = selection;
     }
 
-    /** The number of hosts that these scenarios need. */
-    int hosts(List<SweepScenario> scenarios) {
+    /** The number of hosts that a scenario needs. */
+    int hosts(SweepScenario scenario) {
         if (selection.moves().contains(SweepMove.TWO_CLUSTERS)) {
             return 5;
         }
-        return scenarios.stream().anyMatch(scenario -> scenario.has(Trait.FOURTH_HOST)) ? 4 : 3;
+        return scenario.has(Trait.FOURTH_HOST) ? 4 : 3;
     }
 
     /** Returns the findings. */
