@@ -110,14 +110,18 @@ final class MetricsProbe implements AutoCloseable {
 
     /** Together, the writers exceed the 5000 entries that etcd keeps for a slow follower. */
     private boolean fill() throws InterruptedException {
-        try {
-            for (int i = 0; i < 200; i++) {
+        int failures = 0;
+        for (int i = 0; i < 200; i++) {
+            try {
                 post("/v3/kv/put", "{\"key\":\"YQ==\"}");
+            } catch (IOException e) {
+                // Under load, the JDK's client may close a pooled connection that it is already reusing.
+                if (++failures > 10) {
+                    throw new UncheckedIOException(e);
+                }
             }
-            return true;
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
         }
+        return true;
     }
 
     private void raiseAlarm() throws IOException, InterruptedException {
