@@ -267,8 +267,7 @@ public record Entry(long id, Place place, Invocation invocation, int batch, Inte
                 .filter(act -> act.disrupts()
                         || act.effects(ServiceStart.class).findAny().isPresent())
                 .toList();
-        return !controlling.isEmpty()
-                && controlling.stream().allMatch(act -> act.effects().contains(new Disruption.Reload()));
+        return !controlling.isEmpty() && controlling.stream().allMatch(Act::reloadsService);
     }
 
     /** Summarizes the started acts in one line. */

@@ -114,6 +114,10 @@ public record Act(
         return effects(ServiceStart.class).findAny().isPresent();
     }
 
+    public boolean reloadsService() {
+        return effects.contains(new Disruption.Reload());
+    }
+
     /** Returns this act's effects of the given type, in order. */
     public <E extends Effect> Stream<E> effects(Class<E> type) {
         return effects.stream().filter(type::isInstance).map(type::cast);

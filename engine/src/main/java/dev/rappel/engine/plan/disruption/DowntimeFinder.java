@@ -50,7 +50,7 @@ record DowntimeFinder(PlayPlan plan, MemberFinder finder, DisruptionPlanner.Acce
 
     private void examine(PlannedStep step, Act act) throws Failure, InterruptedException {
         List<Disruption.Target> targets = MemberFinder.guardedTargets(act);
-        if (!targets.isEmpty() && !act.effects().contains(new Disruption.Reload())) {
+        if (!targets.isEmpty() && !act.reloadsService()) {
             finder.interrupted()
                     .orElseThrow()
                     .examine(
@@ -85,8 +85,7 @@ record DowntimeFinder(PlayPlan plan, MemberFinder finder, DisruptionPlanner.Acce
 
     private void add(PlannedStep step, Act act, boolean tentative, List<Downtime> downtimes)
             throws Failure, InterruptedException {
-        List<Disruption> disruptions =
-                act.effects().contains(new Disruption.Reload()) ? List.of() : MemberFinder.guardedDisruptions(act);
+        List<Disruption> disruptions = act.reloadsService() ? List.of() : MemberFinder.guardedDisruptions(act);
         List<Downtime> begun = new ArrayList<>();
         if (!disruptions.isEmpty()) {
             List<AffectedMember> members = tentative || mayBeGuarded(step) ? members(step, act) : List.of();

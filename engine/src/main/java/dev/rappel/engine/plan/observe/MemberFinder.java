@@ -61,8 +61,7 @@ public record MemberFinder(
 
     public List<AffectedMember> affectedBy(Act act, HostAccess host, RunAs privileges, GuardSettings settings)
             throws Failure, InterruptedException {
-        return affectedBy(
-                guardedTargets(act), act.effects().contains(new Disruption.Reload()), host, privileges, settings);
+        return affectedBy(guardedTargets(act), act.reloadsService(), host, privileges, settings);
     }
 
     /** Returns the cluster members that reverting a change takes down. */

@@ -110,7 +110,7 @@ public final class ActJson {
                                 .put("extent", disruption.extent().name())));
         act.effects(ServiceStart.class)
                 .forEach(start -> node.withArrayProperty("starts").add(target(start.target())));
-        if (act.effects().contains(new Disruption.Reload())) {
+        if (act.reloadsService()) {
             node.put("reloads", true);
         }
         act.effects(HadProcesses.class)

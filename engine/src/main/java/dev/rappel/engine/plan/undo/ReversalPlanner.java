@@ -8,7 +8,6 @@ import dev.rappel.engine.ledger.Ledger;
 import dev.rappel.engine.ledger.Place;
 import dev.rappel.engine.ledger.RollbackScope;
 import dev.rappel.engine.module.Act;
-import dev.rappel.engine.module.Disruption;
 import dev.rappel.engine.module.Parallel;
 import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.plan.GuardedCluster;
@@ -142,7 +141,7 @@ public final class ReversalPlanner {
             case CREATE -> "restore";
             case REMOVE -> "remove, unless it holds data that exists nowhere else";
             case INTERRUPT ->
-                act.startsService() ? "return to its previous state" : isReload(act) ? "reload" : "restart";
+                act.startsService() ? "return to its previous state" : act.reloadsService() ? "reload" : "restart";
             default -> Entry.stopsService(act) ? "start" : "revert the change (" + act.description() + ")";
         };
         return new Act(
@@ -152,10 +151,6 @@ public final class ReversalPlanner {
                 act.difference().map(diff -> new Act.Difference(diff.after(), diff.before())),
                 kind == Act.Kind.INTERRUPT,
                 List.of());
-    }
-
-    private static boolean isReload(Act act) {
-        return act.effects().contains(new Disruption.Reload());
     }
 
     private List<PlayPlan> plays(List<String> hosts, String policy, List<GuardedCluster> clusters) {

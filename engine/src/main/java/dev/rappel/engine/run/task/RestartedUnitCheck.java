@@ -131,7 +131,7 @@ record RestartedUnitCheck<A extends Record, S>(
     private static List<Disruption.Unit> interrupted(Act act, Predicate<Disruption.Extent> extent) {
         boolean detached = act.effects().contains(new Disruption.Detached())
                 || act.effects(InferredEffects.class).anyMatch(InferredEffects::detached);
-        return detached || act.effects().contains(new Disruption.Reload())
+        return detached || act.reloadsService()
                 ? List.of()
                 : units(CommandRules.withInferredEffects(act)
                         .effects(Disruption.class)
