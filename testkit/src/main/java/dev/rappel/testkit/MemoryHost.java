@@ -21,10 +21,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * A host that exists only in memory. It has text files but no shell: a test answers each script with a {@link Handler}.
- * Any other script exits with status 127.
+ * Any other script exits with status 127. Pauses advance its clock and take no real time.
  */
 public final class MemoryHost implements HostAccess {
     /** Stands in for a script. */
@@ -38,6 +39,7 @@ public final class MemoryHost implements HostAccess {
     private final Map<String, String> files = new ConcurrentHashMap<>();
     private final Map<String, Handler> handlers = new ConcurrentHashMap<>();
     private final ConnectionCache connectionCache = new ConnectionCache();
+    private final AtomicLong nanos = new AtomicLong();
     private volatile boolean reachable = true;
 
     public MemoryHost(String name) {
@@ -115,6 +117,16 @@ public final class MemoryHost implements HostAccess {
     @Override
     public ConnectionCache connectionCache() {
         return connectionCache;
+    }
+
+    @Override
+    public void pause(Duration time) {
+        nanos.addAndGet(time.toNanos());
+    }
+
+    @Override
+    public Duration monotonicTime() {
+        return Duration.ofNanos(nanos.get());
     }
 
     void requireReachable() throws Failure {

@@ -25,6 +25,7 @@ import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -36,6 +37,7 @@ final class MemoryHostsTest {
     private static final String MARKER = "/upgraded";
     private static final ScriptResult OK = new ScriptResult(0, "", "");
 
+    private final List<Duration> peerPauses = new ArrayList<>();
     private final MemoryHosts hosts = new MemoryHosts("a\nb\n", new Upgrade(), new Guard());
 
     @BeforeEach
@@ -56,6 +58,12 @@ final class MemoryHostsTest {
     void a_cluster_is_reserved_and_rolled() throws Exception {
         hosts.run(PLAYBOOK);
         assertThat(hosts.all()).allMatch(host -> host.files().containsKey(MARKER));
+    }
+
+    @Test
+    void all_hosts_of_a_run_share_its_virtual_clock() throws Exception {
+        hosts.run(PLAYBOOK);
+        assertThat(peerPauses).containsOnly(Duration.ofMinutes(10));
     }
 
     @Test
@@ -135,7 +143,7 @@ final class MemoryHostsTest {
         }
     }
 
-    private static final class Guard implements ServiceGuard, ServiceMember {
+    private final class Guard implements ServiceGuard, ServiceMember {
         @Override
         public String service() {
             return "db";
@@ -186,7 +194,12 @@ final class MemoryHostsTest {
         public void prepare(HostAccess host, Act remedy) {}
 
         @Override
-        public boolean awaitBack(HostAccess host) {
+        public boolean awaitBack(HostAccess host) throws InterruptedException {
+            for (HostAccess peer : host.partitionHosts()) {
+                Duration start = host.monotonicTime();
+                peer.pause(Duration.ofMinutes(10));
+                peerPauses.add(host.monotonicTime().minus(start));
+            }
             return true;
         }
     }

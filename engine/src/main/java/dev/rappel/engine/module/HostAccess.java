@@ -179,9 +179,14 @@ public interface HostAccess {
         return create.get();
     }
 
-    /** Sleeps. Tests override this to avoid waiting. */
+    /** Sleeps. Tests override this and {@link #monotonicTime} to avoid waiting. */
     default void pause(Duration time) throws InterruptedException {
         Thread.sleep(time);
+    }
+
+    /** Reads the control machine's clock that {@link #pause} sleeps on, to time a wait. Its origin is arbitrary. */
+    default Duration monotonicTime() {
+        return Duration.ofNanos(System.nanoTime());
     }
 
     /**

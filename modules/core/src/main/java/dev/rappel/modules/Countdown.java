@@ -1,19 +1,34 @@
 package dev.rappel.modules;
 
+import dev.rappel.engine.module.HostAccess;
 import java.time.Duration;
+import java.util.function.Supplier;
 
 /** Tracks the time remaining until a timeout. Formats as {@code (3/20s)} in progress messages. */
 public final class Countdown {
-    private final long start = System.nanoTime();
+    private final Supplier<Duration> clock;
+    private final Duration start;
     private final Duration limit;
 
-    public Countdown(Duration limit) {
+    /** Starts a countdown on the clock that {@link HostAccess#pause} sleeps on. */
+    public Countdown(HostAccess host, Duration limit) {
+        this(host::monotonicTime, limit);
+    }
+
+    private Countdown(Supplier<Duration> clock, Duration limit) {
+        this.clock = clock;
+        this.start = clock.get();
         this.limit = limit;
     }
 
+    /** Starts a countdown on the system clock, for I/O and threads, which take real time even in a test. */
+    public static Countdown realTime(Duration limit) {
+        return new Countdown(() -> Duration.ofNanos(System.nanoTime()), limit);
+    }
+
     /** Starts a countdown that only measures elapsed time. */
-    public static Countdown stopwatch() {
-        return new Countdown(Duration.ZERO);
+    public static Countdown stopwatch(HostAccess host) {
+        return new Countdown(host, Duration.ZERO);
     }
 
     /** The time left; negative once the limit has passed. */
@@ -22,7 +37,7 @@ public final class Countdown {
     }
 
     public Duration elapsed() {
-        return Duration.ofNanos(System.nanoTime() - start);
+        return clock.get().minus(start);
     }
 
     public boolean isOver() {

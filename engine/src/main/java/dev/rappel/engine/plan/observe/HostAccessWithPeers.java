@@ -19,6 +19,7 @@ import java.util.function.Consumer;
 public class HostAccessWithPeers implements HostAccess {
     private final HostAccess host;
     private final Peers peers;
+    private final HostAccess clock;
 
     /** Supplies the hosts of a partition; they are connected lazily. */
     @FunctionalInterface
@@ -27,8 +28,14 @@ public class HostAccessWithPeers implements HostAccess {
     }
 
     public HostAccessWithPeers(HostAccess host, Peers peers) {
+        this(host, peers, host);
+    }
+
+    /** @param clock the host whose clock this one reads and sleeps on */
+    private HostAccessWithPeers(HostAccess host, Peers peers, HostAccess clock) {
         this.host = host;
         this.peers = peers;
+        this.clock = clock;
     }
 
     /** Returns access to a host that is a partition by itself, and that can reach all others as excluded hosts. */
@@ -105,7 +112,19 @@ public class HostAccessWithPeers implements HostAccess {
 
     @Override
     public List<HostAccess> partitionHosts() {
-        return peers.hosts();
+        return peers.hosts().stream()
+                .<HostAccess>map(peer -> new HostAccessWithPeers(peer, peers, this))
+                .toList();
+    }
+
+    @Override
+    public void pause(Duration time) throws InterruptedException {
+        clock.pause(time);
+    }
+
+    @Override
+    public Duration monotonicTime() {
+        return clock.monotonicTime();
     }
 
     @Override

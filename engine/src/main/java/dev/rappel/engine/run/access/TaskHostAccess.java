@@ -183,6 +183,11 @@ public final class TaskHostAccess extends HostAccessWithPeers {
     }
 
     @Override
+    public Duration monotonicTime() {
+        return control.time().monotonic();
+    }
+
+    @Override
     public Optional<String> ask(String question, Optional<Duration> deadline) throws Failure, InterruptedException {
         String masked = log.secrets().mask(question);
         return control.prompts().answer(place, masked, deadline);

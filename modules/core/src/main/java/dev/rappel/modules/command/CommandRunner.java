@@ -20,7 +20,7 @@ final class CommandRunner {
     /** Returns the command's status and its unmodified output. */
     static Ran run(HostAccess host, Script script) throws Failure, InterruptedException {
         String start = now();
-        Countdown time = Countdown.stopwatch();
+        Countdown time = Countdown.stopwatch(host);
         ScriptResult reply = host.runShowingOutput(script);
         double seconds = Math.round(time.elapsed().toNanos() / 1e6) / 1e3;
         return new Ran(reply.status(), reply.out(), reply.err(), start, seconds);

@@ -99,7 +99,7 @@ public final class AnsiblePauseModule implements ReadOnlyModule<AnsiblePauseModu
             call.args().prompt().ifPresent(host::reportProgress);
         }
         Instant start = Instant.now();
-        Countdown time = Countdown.stopwatch();
+        Countdown time = Countdown.stopwatch(host);
         Value.MapValue answer = pause.act(host, nativeCall, act);
         Duration elapsed = time.elapsed();
         boolean inSeconds = call.args().seconds().isPresent();

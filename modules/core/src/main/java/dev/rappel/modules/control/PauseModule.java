@@ -56,7 +56,7 @@ public final class PauseModule implements ReadOnlyModule<PauseArguments, PauseMo
     public Value.MapValue act(HostAccess host, ModuleCall<PauseArguments> call, Act act)
             throws Failure, InterruptedException {
         PauseArguments args = call.args();
-        Countdown time = Countdown.stopwatch();
+        Countdown time = Countdown.stopwatch(host);
         String typed = "";
         if (args.isInteractive()) {
             typed = ask(host, args);

@@ -38,7 +38,7 @@ final class RebootWatch {
         this.host = host;
         this.before = before;
         this.timeout = timeout;
-        this.time = new Countdown(timeout);
+        this.time = new Countdown(host, timeout);
     }
 
     Duration elapsed() {

@@ -46,7 +46,7 @@ public record HostHttpClient(HostAccess host, Tls tls) {
      */
     public HttpReply send(RequestTarget target, Request request, Duration timeout)
             throws Failure, IOException, InterruptedException {
-        Countdown time = new Countdown(timeout);
+        Countdown time = Countdown.realTime(timeout);
         TlsSettings settings = target.tls() ? tls.settings() : null;
         ByteChannel raw = host.connect(target.host(), target.port(), timeout);
         return ChannelTimeout.call(raw, time.remaining(), () -> {

@@ -80,7 +80,7 @@ final class PackageTransaction {
     static void awaitLock(HostAccess host, Duration timeout) throws Failure, InterruptedException {
         Script busy = script(Stream.of("busy", "", ""), new LinkedHashMap<>(), QUERY_TIMEOUT)
                 .withImpact(Script.Impact.NONE);
-        Countdown time = new Countdown(timeout);
+        Countdown time = new Countdown(host, timeout);
         while (true) {
             String holder = host.run(busy).out().strip();
             if (holder.isEmpty()) {

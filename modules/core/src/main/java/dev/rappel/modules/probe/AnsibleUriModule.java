@@ -140,7 +140,7 @@ public final class AnsibleUriModule implements Module<AnsibleUriArguments, Ansib
             throws Failure, InterruptedException {
         AnsibleUriArguments args = call.args();
         UriExchange exchange = new UriExchange(host, args, RequestContext.of(host, call));
-        Countdown time = Countdown.stopwatch();
+        Countdown time = Countdown.stopwatch(host);
         HttpReply reply;
         String message;
         try {

@@ -44,7 +44,7 @@ public final class AnsibleWaitForModule implements WaitingModule<AnsibleWaitForA
     public Value.MapValue act(HostAccess host, ModuleCall<AnsibleWaitForArguments> call, Act act)
             throws Failure, InterruptedException {
         AnsibleWaitForArguments args = call.args();
-        Countdown time = new Countdown(Duration.ofSeconds(args.timeout()));
+        Countdown time = new Countdown(host, Duration.ofSeconds(args.timeout()));
         long pause = args.delay() + (args.onlySleeps() ? (long) args.timeout() : 0);
         if (pause > 0) {
             host.reportProgress("waiting " + pause + "s");

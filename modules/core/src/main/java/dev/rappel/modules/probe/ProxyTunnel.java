@@ -95,4 +95,14 @@ record ProxyTunnel(HostAccess host, RequestTarget proxy, Optional<String> author
     public ConnectionCache connectionCache() throws Failure, InterruptedException {
         return host.connectionCache();
     }
+
+    @Override
+    public void pause(Duration time) throws InterruptedException {
+        host.pause(time);
+    }
+
+    @Override
+    public Duration monotonicTime() {
+        return host.monotonicTime();
+    }
 }

@@ -40,7 +40,7 @@ record RedirectFollower(HostHttpClient client, Duration timeout) {
      * @throws Failure if the host cannot connect to the server
      */
     Answered send(RequestTarget first, Request request) throws Failure, IOException, InterruptedException {
-        Countdown time = new Countdown(timeout);
+        Countdown time = Countdown.realTime(timeout);
         RequestTarget target = first;
         Map<String, String> headers = new LinkedHashMap<>(request.headers());
         boolean follows = request.method().equals("GET") || request.method().equals("HEAD");

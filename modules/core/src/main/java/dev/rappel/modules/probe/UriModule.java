@@ -95,7 +95,7 @@ public final class UriModule implements ReadOnlyModule<UriArguments, UriResult> 
 
     private static UriResult send(HostAccess host, ModuleCall<UriArguments> call) throws Failure, InterruptedException {
         UriArguments args = call.args();
-        Countdown time = Countdown.stopwatch();
+        Countdown time = Countdown.stopwatch(host);
         Map<String, String> headers = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
         if (args.body().isPresent() && args.bodyFormat() == UriArguments.BodyFormat.JSON) {
             headers.put("Content-Type", "application/json");

@@ -37,9 +37,9 @@ public final class WaitForConnectionModule implements WaitingModule<WaitForConne
     public Value.MapValue act(HostAccess host, ModuleCall<WaitForConnectionArguments> call, Act act)
             throws Failure, InterruptedException {
         WaitForConnectionArguments args = call.args();
-        Countdown total = Countdown.stopwatch();
+        Countdown total = Countdown.stopwatch(host);
         host.pause(Duration.ofSeconds(args.delay()));
-        Countdown time = new Countdown(Duration.ofSeconds(args.timeout()));
+        Countdown time = new Countdown(host, Duration.ofSeconds(args.timeout()));
         Optional<String> error = attempt(host, args);
         while (error.isPresent() && !time.isOver()) {
             host.reportProgress("waiting for the connection " + time + ": " + error.get());

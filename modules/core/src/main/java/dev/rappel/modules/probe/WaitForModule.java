@@ -69,7 +69,7 @@ public final class WaitForModule implements ReadOnlyModule<WaitForArguments, Wai
     public Value.MapValue act(HostAccess host, ModuleCall<WaitForArguments> call, Act act)
             throws Failure, InterruptedException {
         WaitForArguments args = call.args();
-        Countdown time = new Countdown(Duration.ofSeconds(args.timeout()));
+        Countdown time = new Countdown(host, Duration.ofSeconds(args.timeout()));
         if (args.delay() > 0) {
             host.reportProgress("waiting " + args.delay() + "s before the first check");
             host.pause(Duration.ofSeconds(args.delay()));

@@ -82,7 +82,7 @@ public final class AnsibleSystemdModule implements UnitController<AnsibleSystemd
         UnitAction action = found.get();
         AnsibleSystemdArguments args = call.args();
         boolean noBlock = args.noBlock() && action.isAboutProcess() && !host.interruptsMembers();
-        Countdown time = Countdown.stopwatch();
+        Countdown time = Countdown.stopwatch(host);
         ScriptResult reply = noBlock
                 ? host.run(AnsibleUnitPlanner.jobScript(args, action, true))
                 : StepRunner.run(host, act.steps().getFirst());

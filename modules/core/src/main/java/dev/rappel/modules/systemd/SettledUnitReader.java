@@ -38,7 +38,7 @@ record SettledUnitReader<S>(
 
     @Override
     public S read(ScriptResult reply, HostAccess host) throws Failure, InterruptedException {
-        Countdown time = Countdown.stopwatch();
+        Countdown time = Countdown.stopwatch(host);
         S state = read(reply);
         while (mustWait(unitOf.apply(state))) {
             UnitState unit = unitOf.apply(state);

@@ -149,7 +149,7 @@ public record SystemdModule(ModuleSpec<SystemdArguments> spec) implements UnitCo
     @Override
     public Value.MapValue act(HostAccess host, ModuleCall<SystemdArguments> call, Act act)
             throws Failure, InterruptedException {
-        Countdown time = Countdown.stopwatch();
+        Countdown time = Countdown.stopwatch(host);
         StepRunner.run(
                 host,
                 call.args().name().map(UnitName::withType).orElse(act.subject()) + ": " + act.description() + " failed",

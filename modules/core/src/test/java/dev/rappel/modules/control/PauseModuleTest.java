@@ -5,23 +5,15 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.text.Failure;
-import dev.rappel.testkit.LocalHost;
 import dev.rappel.testkit.Rounds;
+import dev.rappel.testkit.VirtualTimeHost;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** Questions where nobody is at a terminal. */
 final class PauseModuleTest {
-    private final List<Duration> pauses = new ArrayList<>();
-    private final LocalHost host = new LocalHost() {
-        @Override
-        public void pause(Duration time) {
-            pauses.add(time);
-        }
-    };
+    private final VirtualTimeHost host = new VirtualTimeHost();
 
     private static ModuleCall<PauseArguments> question(Optional<Integer> seconds) {
         return ModuleCall.of(new PauseArguments(seconds, Optional.empty(), Optional.of("Well?")));
@@ -30,7 +22,7 @@ final class PauseModuleTest {
     @Test
     void one_with_a_time_lets_the_time_go_by() throws Exception {
         Rounds.run(host, new PauseModule(), question(Optional.of(2)));
-        assertThat(pauses).containsExactly(Duration.ofSeconds(1), Duration.ofSeconds(1));
+        assertThat(host.pauses()).containsExactly(Duration.ofSeconds(1), Duration.ofSeconds(1));
     }
 
     @Test

@@ -7,27 +7,19 @@ import dev.rappel.engine.module.ScriptResult;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.JsonValues;
 import dev.rappel.modules.Arguments;
-import dev.rappel.testkit.LocalHost;
 import dev.rappel.testkit.Rounds;
+import dev.rappel.testkit.VirtualTimeHost;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class AnsibleWaitForTest {
-    private final List<Duration> pauses = new ArrayList<>();
-    private final LocalHost host = new LocalHost() {
-        @Override
-        public void pause(Duration time) {
-            pauses.add(time);
-        }
-    };
+    private final VirtualTimeHost host = new VirtualTimeHost();
 
     private String await(String yaml) throws Failure, InterruptedException {
         var call = Arguments.call(AnsibleWaitForArguments.class, yaml);
@@ -39,7 +31,7 @@ class AnsibleWaitForTest {
     @Test
     void sleeps_without_a_port_or_path() throws Exception {
         assertThat(await("{timeout: 7, delay: 2}")).doesNotContain("failed");
-        assertThat(pauses).containsExactly(Duration.ofSeconds(9));
+        assertThat(host.pauses()).containsExactly(Duration.ofSeconds(9));
     }
 
     @Test
@@ -51,8 +43,9 @@ class AnsibleWaitForTest {
 
     @Test
     void a_timeout_is_a_failed_result(@TempDir Path directory) throws Exception {
-        assertThat(await("{path: '" + directory + "', state: absent, timeout: 1, msg: still there}"))
-                .contains("failed:true", "msg:still there");
+        assertThat(await("{path: '" + directory + "', state: absent, timeout: 600, sleep: 250, msg: still there}"))
+                .contains("failed:true", "msg:still there", "elapsed:600");
+        assertThat(host.pauses()).extracting(Duration::toSeconds).containsExactly(250L, 250L, 100L);
     }
 
     @Test
@@ -72,15 +65,10 @@ class AnsibleWaitForTest {
 
     @Test
     void waits_until_the_host_is_reachable_again() throws Exception {
-        LocalHost rebooting = new LocalHost() {
+        VirtualTimeHost rebooting = new VirtualTimeHost() {
             @Override
             public ScriptResult run(Script script) throws InterruptedException {
-                return pauses.size() < 3 ? new ScriptResult(255, "", "") : super.run(script);
-            }
-
-            @Override
-            public void pause(Duration time) {
-                pauses.add(time);
+                return pauses().size() < 3 ? new ScriptResult(255, "", "") : super.run(script);
             }
         };
         var call = Arguments.call(WaitForConnectionArguments.class, "{delay: 5, sleep: 2}");
@@ -88,6 +76,6 @@ class AnsibleWaitForTest {
                         .result()
                         .fields())
                 .doesNotContainKey("failed");
-        assertThat(pauses).extracting(Duration::toSeconds).containsExactly(5L, 2L, 2L);
+        assertThat(rebooting.pauses()).extracting(Duration::toSeconds).containsExactly(5L, 2L, 2L);
     }
 }

@@ -12,6 +12,7 @@ import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
 import dev.rappel.testkit.LocalHost;
 import dev.rappel.testkit.Rounds;
+import dev.rappel.testkit.VirtualTimeHost;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -32,7 +33,7 @@ class WaitForHereTest {
     private final Watched host = new Watched();
 
     /** This machine; something happens to it at the first pause of a wait. */
-    private static class Watched extends LocalHost {
+    private static class Watched extends VirtualTimeHost {
         private final List<String> said = new ArrayList<>();
         private final List<Duration> pauses = new ArrayList<>();
         private Runnable meanwhile = () -> {};
@@ -43,10 +44,11 @@ class WaitForHereTest {
         }
 
         @Override
-        public void pause(Duration time) throws InterruptedException {
+        public void pause(Duration time) {
             pauses.add(time);
             meanwhile.run();
-            super.pause(time.compareTo(Duration.ofMillis(5)) > 0 ? Duration.ofMillis(5) : time);
+            // A probe itself waits, for a time that this clock would miss.
+            super.pause(Duration.ofSeconds(1));
         }
     }
 
@@ -102,7 +104,7 @@ class WaitForHereTest {
         return change instanceof Change.Some<?> some ? some.acts().getFirst().description() : "";
     }
 
-    private Failure fails(ModuleCall<WaitForArguments> call) {
+    private Failure fails(LocalHost host, ModuleCall<WaitForArguments> call) {
         Act act = Act.quiet(Act.Kind.CHECK, "", "");
         return catchThrowableOfType(Failure.class, () -> module.act(host, call, act));
     }
@@ -170,7 +172,7 @@ class WaitForHereTest {
     @Test
     void what_does_not_come_in_time_fails_with_what_was_seen_last(@TempDir Path here) {
         Path never = here.resolve("never");
-        Failure failure = fails(file(never, WaitForArguments.State.STARTED, "", 1));
+        Failure failure = fails(host, file(never, WaitForArguments.State.STARTED, "", 1));
         assertThat(failure.kind()).isEqualTo(Failure.Kind.FAILED);
         assertThat(failure.what()).isEqualTo("timed out after 1s waiting until " + never + " exists");
         assertThat(failure.why()).isEqualTo("the path does not exist");
@@ -213,11 +215,13 @@ class WaitForHereTest {
             int port = server.getLocalPort();
             var right = port(port, WaitForArguments.State.STARTED, "^220 ", 5);
             assertThat(Rounds.diff(host, module, right)).isInstanceOf(Change.None.class);
-            Failure wrong = fails(port(port, WaitForArguments.State.STARTED, "^SSH", 1));
+            // On the system clock, because the timeout expires during a read.
+            Failure wrong = fails(new LocalHost(), port(port, WaitForArguments.State.STARTED, "^SSH", 1));
             assertThat(wrong.why()).contains("sent \"220 mail\"", "no further data");
         }
         try (ServerSocket unresponsive = listen(0)) {
-            Failure failure = fails(port(unresponsive.getLocalPort(), WaitForArguments.State.STARTED, "^SSH", 1));
+            Failure failure = fails(
+                    new LocalHost(), port(unresponsive.getLocalPort(), WaitForArguments.State.STARTED, "^SSH", 1));
             assertThat(failure.why()).contains("accepts connections", "sends no data");
         }
     }

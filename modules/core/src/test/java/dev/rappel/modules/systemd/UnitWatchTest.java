@@ -44,8 +44,8 @@ class UnitWatchTest {
                     app.service: start operation timed out. Terminating.
                     app.service: Main process exited, code=killed, status=15/TERM
                     """);
-        Failure failure =
-                catchThrowableOfType(Failure.class, () -> UnitWatch.until(host, APP, "active", Countdown.stopwatch()));
+        Failure failure = catchThrowableOfType(
+                Failure.class, () -> UnitWatch.until(host, APP, "active", Countdown.stopwatch(host)));
         assertThat(failure).isNotNull();
         assertThat(failure.why()).contains("TimeoutStartSec", "1min 30s");
         assertThat(failure.help()).contains("`drop_ins`");
@@ -59,7 +59,7 @@ class UnitWatchTest {
                     "ActiveState=failed\nSubState=failed\nResult=exit-code\nExecMainCode=1\nExecMainStatus=0\n",
                     "nginx: [emerg] unknown directive\nnginx.service: Control process exited, " + exit);
             Failure failure = catchThrowableOfType(
-                    Failure.class, () -> UnitWatch.until(host, APP, "active", Countdown.stopwatch()));
+                    Failure.class, () -> UnitWatch.until(host, APP, "active", Countdown.stopwatch(host)));
             assertThat(failure).isNotNull();
             assertThat(failure.why()).isEqualTo("its start command exited with status 1");
         }
@@ -79,7 +79,7 @@ class UnitWatchTest {
                             "ActiveState=failed\nSubState=failed\nResult=exit-code\nExecMainCode=1\nExecMainStatus=0\n",
                             "Starting The app...\nStarted The app.\n" + ended + tidied);
                     Failure failure = catchThrowableOfType(
-                            Failure.class, () -> UnitWatch.until(host, APP, "active", Countdown.stopwatch()));
+                            Failure.class, () -> UnitWatch.until(host, APP, "active", Countdown.stopwatch(host)));
                     assertThat(failure).isNotNull();
                     assertThat(failure.why()).isEqualTo(why);
                 });
@@ -90,16 +90,13 @@ class UnitWatchTest {
         List<String> looks = new ArrayList<>(List.of(
                 "ActiveState=activating\nSubState=auto-restart\nJob=7\nend=later\n",
                 "ActiveState=active\nSubState=running\n"));
-        UnitWatch.until(
-                new LocalHost() {
-                    @Override
-                    public ScriptResult run(Script script) {
-                        return new ScriptResult(0, looks.removeFirst(), "");
-                    }
-                },
-                APP,
-                "active",
-                Countdown.stopwatch());
+        LocalHost host = new LocalHost() {
+            @Override
+            public ScriptResult run(Script script) {
+                return new ScriptResult(0, looks.removeFirst(), "");
+            }
+        };
+        UnitWatch.until(host, APP, "active", Countdown.stopwatch(host));
         assertThat(looks).isEmpty();
     }
 }

@@ -343,9 +343,9 @@ class UnitsHereTest {
                 "active\nStateChangeTimestampMonotonic=2", "failed\nStateChangeTimestampMonotonic=3");
         // It did not stop cleanly, and waits for its turn to be started again.
         Files.writeString(directory.resolve("dependents"), dependents + "Job=7\n");
-        UnitWatch.until(host, start.args(), "active", Countdown.stopwatch());
+        UnitWatch.until(host, start.args(), "active", Countdown.stopwatch(host));
         Files.writeString(directory.resolve("dependents"), dependents);
-        assertThatThrownBy(() -> UnitWatch.until(host, start.args(), "active", Countdown.stopwatch()))
+        assertThatThrownBy(() -> UnitWatch.until(host, start.args(), "active", Countdown.stopwatch(host)))
                 .hasMessageStartingWith("db@2.service failed when app.service was started");
     }
 

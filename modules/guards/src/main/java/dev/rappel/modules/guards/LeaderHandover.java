@@ -22,7 +22,7 @@ record LeaderHandover(MemberQuery query) {
                 .orElseThrow(() -> failure(self, "no member can take over"));
         query.server().handOver(query.unit(), successor.listed());
 
-        Countdown time = new Countdown(query.server().variables().spareTimeout());
+        Countdown time = new Countdown(query.host(), query.server().variables().spareTimeout());
         while (true) {
             Optional<ClusterView> now = query.cluster().cluster();
             Optional<ClusterView.Member> leader = now

@@ -49,7 +49,7 @@ record MemberQuery(ServerQuery server, String unit) {
      */
     Sighting find(ServerProcesses processes, boolean waits) throws Failure, InterruptedException {
         Sighting found = member(processes);
-        Countdown time = new Countdown(server.variables().spareTimeout());
+        Countdown time = new Countdown(host(), server.variables().spareTimeout());
         int retries = 0;
         while (found instanceof Sighting.Unknown(Failure failure)
                 && !host().isPlanning()

@@ -21,7 +21,7 @@ record MemberReturn(MemberQuery query, Optional<String> clusterId, boolean mustB
     /** Returns false if the member's unit is stopped and nothing is about to start it. */
     boolean await() throws Failure, InterruptedException {
         GuardVariables variables = query.server().variables();
-        Countdown time = new Countdown(variables.startDeadline());
+        Countdown time = new Countdown(query.host(), variables.startDeadline());
         Optional<Countdown> stable = Optional.empty();
         int firstRestarts = Integer.MAX_VALUE;
         while (true) {
@@ -40,7 +40,7 @@ record MemberReturn(MemberQuery query, Optional<String> clusterId, boolean mustB
             }
             Optional<String> problem = problem(query.member(processes));
             if (problem.isEmpty()) {
-                stable = stable.or(() -> Optional.of(new Countdown(variables.stableFor())));
+                stable = stable.or(() -> Optional.of(new Countdown(query.host(), variables.stableFor())));
                 if (stable.orElseThrow().isOver()) {
                     return true;
                 }

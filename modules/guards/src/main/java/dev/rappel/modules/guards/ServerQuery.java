@@ -138,7 +138,7 @@ record ServerQuery(GuardDefinition file, GuardSettings settings, HostAccess host
     }
 
     private ScriptResult run(String key, Script script) throws Failure, InterruptedException {
-        Countdown deadline = new Countdown(script.deadline());
+        Countdown deadline = Countdown.realTime(script.deadline());
         try {
             return time.record(host.run(script));
         } catch (Failure failure) {

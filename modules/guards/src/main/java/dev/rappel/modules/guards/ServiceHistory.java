@@ -75,10 +75,10 @@ final class ServiceHistory {
     }
 
     /** Whether a cluster that is down has stayed so for this long, and is therefore not just electing a leader. */
-    synchronized boolean staysDown(ClusterView view, Duration time) {
+    synchronized boolean staysDown(HostAccess host, ClusterView view, Duration time) {
         Cluster cluster = cluster(view);
         if (cluster.outage.isEmpty()) {
-            cluster.outage = Optional.of(new Countdown(time));
+            cluster.outage = Optional.of(new Countdown(host, time));
         }
         return cluster.outage.get().isOver();
     }

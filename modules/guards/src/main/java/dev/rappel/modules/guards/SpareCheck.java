@@ -40,7 +40,7 @@ record SpareCheck(MemberQuery query, Optional<String> clusterId, ServiceMember.S
                 return verdict;
             }
             // Started only now, so that an outage which the first check saw has lasted the whole timeout at the last.
-            time = time.or(() -> Optional.of(new Countdown(timeout)));
+            time = time.or(() -> Optional.of(new Countdown(query.host(), timeout)));
             query.host()
                     .reportProgress("waiting for " + query.service() + " " + time.orElseThrow() + ": " + denied.why());
             query.host().pause(MemberQuery.POLL_INTERVAL);
@@ -92,7 +92,7 @@ record SpareCheck(MemberQuery query, Optional<String> clusterId, ServiceMember.S
             return SparePolicy.Phase.INSTALLATION;
         }
         boolean repairable = view.isDown() && (isRollback() || !history.wasUp(view));
-        return repairable && (settleTime.isZero() || history.staysDown(view, settleTime))
+        return repairable && (settleTime.isZero() || history.staysDown(query.host(), view, settleTime))
                 ? SparePolicy.Phase.REPAIR
                 : SparePolicy.Phase.SERVING;
     }

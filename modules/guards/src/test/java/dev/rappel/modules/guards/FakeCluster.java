@@ -15,6 +15,7 @@ import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.text.SourceText;
 import dev.rappel.engine.value.Value;
 import dev.rappel.testkit.LocalHost;
+import dev.rappel.testkit.VirtualTimeHost;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.HashMap;
@@ -64,6 +65,7 @@ final class FakeCluster implements GuardSettings {
     final List<Duration> extensions = new CopyOnWriteArrayList<>();
 
     private final Map<Object, Object> runScoped = new ConcurrentHashMap<>();
+    private final VirtualTimeHost clock = new VirtualTimeHost();
     private final DeclaredGuard guard;
     private final boolean answersLocally;
     String id = "c1";
@@ -227,7 +229,13 @@ final class FakeCluster implements GuardSettings {
 
         @Override
         public void pause(Duration time) {
+            clock.pause(time);
             onPause.run();
+        }
+
+        @Override
+        public Duration monotonicTime() {
+            return clock.monotonicTime();
         }
     }
 }

@@ -122,6 +122,14 @@ final class FileGuardTest {
     }
 
     @Test
+    void a_run_waits_for_the_whole_spare_timeout() throws Exception {
+        FakeCluster cluster = new FakeCluster("", "follower", "looking", "leader");
+        cluster.variables.put("ledger_spare_timeout", new Value.Text("10m"));
+        assertThat(outcome(cluster.verdict("a", ACT))).isEqualTo("PEERS_UNHEALTHY");
+        assertThat(cluster.host("a").monotonicTime()).hasMinutes(10);
+    }
+
+    @Test
     void a_verdict_is_extended_by_its_own_probes_and_concurrent_ones_count_once() throws Exception {
         FakeCluster cluster = new FakeCluster("probe_peers: true\n", "follower", "looking", "leader");
         cluster.onPause = () -> cluster.roles.put("b", "follower");

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 final class ApiServerMonitor implements BackgroundTask {
     private static final Duration INTERVAL = Duration.ofMillis(500);
 
-    private final Countdown clock = Countdown.stopwatch();
+    private final Countdown clock = Countdown.realTime(Duration.ZERO);
     private final OutageLog log;
     private final List<Thread> threads;
 

@@ -64,7 +64,7 @@ record GuardedApiServer(String hostName, ApiServerHost server, Readiness before,
         if (situation.purpose() == Purpose.ACT) {
             ApiServerMonitor.start(host, own, others);
         }
-        Countdown time = new Countdown(settings.readyTimeout());
+        Countdown time = new Countdown(host, settings.readyTimeout());
         while (true) {
             GuardVerdict verdict = ApiServerRules.evaluate(
                     new ApiServerRules.Status(hostName, before, ApiServerRules.Outlook.UNCHANGED),

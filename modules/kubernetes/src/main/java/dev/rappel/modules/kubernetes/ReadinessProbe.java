@@ -52,7 +52,7 @@ record ReadinessProbe(String name, HostAccess via, ApiServerHost local, String a
      * @throws Failure of kind FAILED on timeout
      */
     void await(Duration timeout, Predicate<Readiness> acceptable) throws Failure, InterruptedException {
-        Countdown time = new Countdown(timeout);
+        Countdown time = new Countdown(via, timeout);
         for (Readiness now = check(); !acceptable.test(now); now = check()) {
             if (time.isOver()) {
                 throw Failure.of(

@@ -54,7 +54,7 @@ public record LocalMember(
     }
 
     private static LocalMember of(PatroniQuery query) throws Failure, InterruptedException {
-        Countdown time = new Countdown(query.settings().settleTimeout());
+        Countdown time = new Countdown(query.host(), query.settings().settleTimeout());
         while (true) {
             ClusterView view = query.settled();
             Optional<Postmaster> postmaster = Postmaster.of(query.host(), query.process());

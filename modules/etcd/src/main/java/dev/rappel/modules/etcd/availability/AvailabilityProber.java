@@ -227,7 +227,7 @@ final class AvailabilityProber implements BackgroundTask {
     public Value.MapValue end() {
         stopped = true;
         threads.forEach(Thread::interrupt);
-        Countdown countdown = new Countdown(SHUTDOWN_TIMEOUT);
+        Countdown countdown = Countdown.realTime(SHUTDOWN_TIMEOUT);
         boolean interrupted = false;
         for (Thread thread : threads) {
             try {

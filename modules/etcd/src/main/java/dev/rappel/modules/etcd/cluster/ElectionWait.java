@@ -21,7 +21,7 @@ public final class ElectionWait {
     /** Returns the first state in which no election is under way, or the last one before the timeout. */
     public static ClusterState settled(HostAccess host, ClusterQuery.StateQuery query)
             throws Failure, InterruptedException {
-        Countdown countdown = new Countdown(TIMEOUT);
+        Countdown countdown = new Countdown(host, TIMEOUT);
         ClusterState cluster = query.query();
         while (ClusterHealthCheck.isElecting(cluster) && !countdown.isOver()) {
             host.reportProgress("waiting up to " + TIMEOUT.toSeconds() + "s for the members to agree on a leader");

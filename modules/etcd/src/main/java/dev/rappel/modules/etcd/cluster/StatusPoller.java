@@ -48,7 +48,7 @@ public final class StatusPoller implements AutoCloseable {
 
     /** Waits up to one second for the status of every member to satisfy the condition. */
     public void awaitMatch() throws InterruptedException {
-        Countdown countdown = new Countdown(MAX_WAIT);
+        Countdown countdown = new Countdown(host, MAX_WAIT);
         do {
             host.pause(POLL_INTERVAL);
         } while (!countdown.isOver() && !allMatch());

@@ -142,7 +142,7 @@ public record DataComparator(HostAccess host, MemberAccessByHost connections) {
             throws InterruptedException {
         host.reportProgress("comparing the data of the members");
         round.prefetch(voters);
-        Countdown countdown = new Countdown(COMPACTION_TIMEOUT);
+        Countdown countdown = new Countdown(host, COMPACTION_TIMEOUT);
         for (int attempt = 1; attempt <= MIN_ATTEMPTS || !countdown.isOver(); attempt++) {
             Optional<DataComparison> comparison = round.run(voters);
             if (comparison.isPresent()) {

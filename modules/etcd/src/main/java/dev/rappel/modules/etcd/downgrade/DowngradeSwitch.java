@@ -73,7 +73,7 @@ record DowngradeSwitch(HostAccess host, MemberAccessByHost connections, Duration
                     }
                 }
             }
-            Countdown countdown = new Countdown(timeout);
+            Countdown countdown = new Countdown(host, timeout);
             boolean nudged = false;
             while (true) {
                 List<ClusterProblem> missing =
@@ -200,7 +200,7 @@ record DowngradeSwitch(HostAccess host, MemberAccessByHost connections, Duration
             }
             // 3.5 never responds to this request; the loop below checks the result.
         }
-        Countdown countdown = new Countdown(timeout);
+        Countdown countdown = new Countdown(host, timeout);
         while (true) {
             ClusterState state = DowngradeStateQuery.at(host, connections);
             List<ClusterProblem> missing = new ArrayList<>();

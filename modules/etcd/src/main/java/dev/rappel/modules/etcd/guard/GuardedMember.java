@@ -82,7 +82,7 @@ record GuardedMember(
     static Optional<GuardedMember> find(
             HostAccess host, HostMembers.Member member, MemberAccessByHost connections, EtcdGuardSettings settings)
             throws Failure, InterruptedException {
-        Countdown time = new Countdown(settings.quorumTimeout());
+        Countdown time = new Countdown(host, settings.quorumTimeout());
         while (true) {
             ClusterState state = ClusterQuery.of(List.of(host), connections);
             if (state.listed().isEmpty()) {
@@ -239,7 +239,7 @@ record GuardedMember(
 
     @Override
     public GuardVerdict canSpare(HostAccess host, Situation situation) throws Failure, InterruptedException {
-        Countdown time = new Countdown(settings.quorumTimeout());
+        Countdown time = new Countdown(host, settings.quorumTimeout());
         while (true) {
             GuardVerdict verdict = evaluateNow(host, situation);
             if (!(verdict instanceof GuardVerdict.Denied denied)
@@ -262,7 +262,7 @@ record GuardedMember(
         if (situation.purpose() != Purpose.ACT || peers.get() != null || !state.hasQuorum()) {
             return evaluate(host, situation, state);
         }
-        Countdown fresh = new Countdown(MAX_STATE_AGE);
+        Countdown fresh = Countdown.realTime(MAX_STATE_AGE);
         PeerConnections before = PeerConnections.beforeRestart(host, connections, state);
         // Not checked in a plan, whose earlier acts may repair the peer.
         List<ClusterProblem> isolated = before.isolatedPeers(host);
@@ -393,7 +393,7 @@ record GuardedMember(
 
     @Override
     public boolean awaitBack(HostAccess host) throws Failure, InterruptedException {
-        Countdown time = new Countdown(settings.startDeadline());
+        Countdown time = new Countdown(host, settings.startDeadline());
 
         long reported = 0;
         while (true) {

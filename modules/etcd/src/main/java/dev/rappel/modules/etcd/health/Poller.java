@@ -46,7 +46,7 @@ public final class Poller {
     public static void until(
             HostAccess host, Duration timeout, Sleeper rest, String awaited, String timeoutMessage, Probe probe)
             throws Failure, InterruptedException {
-        Countdown countdown = new Countdown(timeout);
+        Countdown countdown = new Countdown(host, timeout);
         while (true) {
             List<ClusterProblem> findings = probe.findings();
             if (findings.isEmpty()) {

@@ -139,7 +139,7 @@ public record LeadershipTransfer(MemberAccessByHost connections, Optional<Versio
             failure = refused;
             timeout = GRACE_AFTER_ERROR;
         }
-        Countdown countdown = new Countdown(timeout);
+        Countdown countdown = new Countdown(host, timeout);
         while (true) {
             switch (progress(rpc.status(), term)) {
                 case GONE -> {

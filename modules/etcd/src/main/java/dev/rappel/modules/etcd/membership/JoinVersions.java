@@ -71,7 +71,7 @@ final class JoinVersions {
      */
     static void cancelDowngrade(HostAccess host, MemberAccessByHost connections, Duration timeout)
             throws Failure, InterruptedException {
-        Countdown time = new Countdown(timeout);
+        Countdown time = new Countdown(host, timeout);
         while (true) {
             ClusterState cluster = ClusterQuery.at(host, connections);
             if (cluster.hasQuorum() && !cluster.enabledDowngrade().isPresent()) {

@@ -54,7 +54,7 @@ record MembershipChange(HostAccess host, MemberAccessByHost connections) {
      *     an unanswered request may still have been applied
      */
     void until(Predicate<List<ListedMember>> done, Duration timeout, Call call) throws Failure, InterruptedException {
-        Countdown countdown = new Countdown(timeout);
+        Countdown countdown = new Countdown(host, timeout);
         while (true) {
             ClusterState cluster = ClusterQuery.at(host, connections);
             if (!cluster.listed().isEmpty() && done.test(cluster.listed())) {
@@ -82,7 +82,7 @@ record MembershipChange(HostAccess host, MemberAccessByHost connections) {
      */
     void remove(long id) throws Failure, InterruptedException {
         until(list -> list.stream().noneMatch(m -> m.id() == id), REMOVAL_TIMEOUT, member -> member.remove(id));
-        Countdown countdown = new Countdown(REMOVAL_TIMEOUT);
+        Countdown countdown = new Countdown(host, REMOVAL_TIMEOUT);
         while (!isKnown(ClusterQuery.at(host, connections), id)) {
             if (countdown.isOver()) {
                 throw Failure.of(Failure.Kind.FAILED, "the cluster membership was not changed")

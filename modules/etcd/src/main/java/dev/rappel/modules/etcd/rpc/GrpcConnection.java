@@ -283,7 +283,7 @@ final class GrpcConnection implements AutoCloseable {
     }
 
     private <A> A retryUnsent(String action, Supplier<A> work) throws Failure, InterruptedException {
-        Countdown countdown = new Countdown(EtcdClient.CALL_TIMEOUT);
+        Countdown countdown = Countdown.realTime(EtcdClient.CALL_TIMEOUT);
         while (true) {
             resetBackoff();
             // Until it reconnects, the channel keeps reporting the previous connection's error.

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.rappel.modules.etcd.rpc.Endpoint;
 import dev.rappel.modules.etcd.rpc.EtcdClient;
 import dev.rappel.testkit.LocalHost;
+import dev.rappel.testkit.VirtualTimeHost;
 import io.etcd.jetcd.api.MaintenanceGrpc;
 import io.etcd.jetcd.api.MoveLeaderRequest;
 import io.etcd.jetcd.api.MoveLeaderResponse;
@@ -29,7 +30,7 @@ final class LateHandoverTest {
     private static final long HEIR = 2;
     private static final long TERM = 4;
 
-    private final LocalHost host = new LocalHost();
+    private final LocalHost host = new VirtualTimeHost();
     private final BusyLeader member = new BusyLeader();
     private Server server;
     private EtcdClient rpc;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.modules.etcd.rpc.ListedMember;
-import dev.rappel.testkit.LocalHost;
+import dev.rappel.testkit.VirtualTimeHost;
 import java.time.Duration;
 import java.util.Iterator;
 import java.util.List;
@@ -39,10 +39,7 @@ final class PeerContactTest {
 
     private static boolean heard(String... samples) throws Exception {
         Iterator<String> next = List.of(samples).iterator();
-        HostAccess host = new LocalHost() {
-            @Override
-            public void pause(Duration time) {}
-        };
+        HostAccess host = new VirtualTimeHost();
         return PeerContact.findHeard(host, () -> Map.of("h1", next.next()), List.of(PEER), Duration.ofSeconds(3))
                 .isPresent();
     }

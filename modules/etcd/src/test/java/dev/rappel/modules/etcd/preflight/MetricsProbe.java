@@ -176,7 +176,7 @@ final class MetricsProbe implements AutoCloseable {
     }
 
     private void awaitHealthy(int member) throws Exception {
-        Countdown countdown = new Countdown(TIMEOUT);
+        Countdown countdown = Countdown.realTime(TIMEOUT);
         while (!LocalCommand.of(release.etcdctl().toString(), "--endpoints=" + clientUrl(member), "endpoint", "health")
                 .run()
                 .ok()) {

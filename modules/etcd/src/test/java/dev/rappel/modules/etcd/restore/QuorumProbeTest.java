@@ -14,7 +14,7 @@ import dev.rappel.modules.etcd.cluster.MemberReason;
 import dev.rappel.modules.etcd.host.TestMember;
 import dev.rappel.modules.etcd.rpc.RpcReason;
 import dev.rappel.modules.etcd.snapshot.SnapshotReader;
-import dev.rappel.testkit.LocalHost;
+import dev.rappel.testkit.VirtualTimeHost;
 import io.etcd.jetcd.api.KVGrpc;
 import io.etcd.jetcd.api.RangeRequest;
 import io.etcd.jetcd.api.RangeResponse;
@@ -141,10 +141,7 @@ final class QuorumProbeTest {
     /** A host whose systemd tells how the member runs. */
     private HostAccess running() {
         String url = "http://127.0.0.1:" + server.getPort();
-        return new LocalHost() {
-            @Override
-            public void pause(Duration time) {}
-
+        return new VirtualTimeHost() {
             @Override
             public ScriptResult run(Script script) {
                 return new ScriptResult(0, "7 7\n/\nenv\nargs\netcd\n--listen-client-urls\n" + url + "\n", "");
@@ -171,6 +168,6 @@ final class QuorumProbeTest {
         MemberAccess access = access("http://127.0.0.1:" + server.getPort());
         RestoreArguments args = new RestoreArguments("s.db", "", "", 0, false, false, Duration.ofSeconds(9), access);
         return new RestoreModule(TestMember.discovery(), new SnapshotReader(Path.of("unused")))
-                .guard(new LocalHost(), ModuleCall.of(args), Act.quiet(Act.Kind.INTERRUPT, "etcd", "stop"));
+                .guard(new VirtualTimeHost(), ModuleCall.of(args), Act.quiet(Act.Kind.INTERRUPT, "etcd", "stop"));
     }
 }

@@ -79,7 +79,7 @@ public record PatroniQuery(HostAccess host, PatroniProcess process, PatroniSetti
 
     /** Like {@link #now}, but first lets a switchover or a restart that is in progress finish. */
     public ClusterView settled() throws Failure, InterruptedException {
-        Countdown time = new Countdown(settings.settleTimeout());
+        Countdown time = new Countdown(host, settings.settleTimeout());
         while (true) {
             try {
                 ClusterView view = now();
@@ -102,7 +102,7 @@ public record PatroniQuery(HostAccess host, PatroniProcess process, PatroniSetti
                         || listed.source().isPresent())
                 .map(PatroniStatus::replayed)
                 .orElse(0L);
-        Countdown time = new Countdown(settings.maxLag());
+        Countdown time = new Countdown(host, settings.maxLag());
         ClusterMember replica = query(api, listed);
         while (replica.status().filter(status -> status.received() < position).isPresent() && !time.isOver()) {
             host.pause(CATCH_UP_INTERVAL);

@@ -58,7 +58,7 @@ record MemberReturn(
 
     /** Returns false if the member's unit is stopped and nothing is about to start it. */
     boolean await(HostAccess host) throws Failure, InterruptedException {
-        Countdown time = new Countdown(settings.startDeadline());
+        Countdown time = new Countdown(host, settings.startDeadline());
         while (true) {
             Optional<PatroniProcess> now = HostInstances.query(host, unit).processes().stream()
                     .filter(isMember)

@@ -103,7 +103,7 @@ record PatroniMember(
         if (situation.purpose() == Purpose.PLAN) {
             return verdict(query(host), before, situation);
         }
-        Countdown time = new Countdown(guardSettings.spareTimeout());
+        Countdown time = new Countdown(host, guardSettings.spareTimeout());
         while (true) {
             GuardVerdict verdict = verdictNow(host, situation);
             if (!(verdict instanceof GuardVerdict.Denied denied)

@@ -51,6 +51,7 @@ record Switchover(PatroniQuery query) {
         }
         // Even after a success, another member than the candidate may have won.
         Countdown time = new Countdown(
+                query.host(),
                 reply.status() == 200
                         ? query.settings().startDeadline()
                         : query.settings().settleTimeout());

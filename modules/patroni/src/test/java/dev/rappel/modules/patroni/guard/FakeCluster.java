@@ -8,7 +8,7 @@ import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.ScriptResult;
 import dev.rappel.modules.patroni.host.HostInstances;
-import dev.rappel.testkit.LocalHost;
+import dev.rappel.testkit.VirtualTimeHost;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -36,7 +36,7 @@ final class FakeCluster implements AutoCloseable {
     private final HttpServer server;
 
     /** A member and its host. */
-    final class Member extends LocalHost {
+    final class Member extends VirtualTimeHost {
         final ObjectNode listing = JSON.createObjectNode();
         final ObjectNode status = JSON.createObjectNode();
 

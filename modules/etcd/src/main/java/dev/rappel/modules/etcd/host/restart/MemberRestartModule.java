@@ -361,7 +361,7 @@ public final class MemberRestartModule implements DisruptingModule<MemberRestart
      */
     private static String awaitServing(HostAccess host, Act act, MemberRestartArguments args, Watch watch)
             throws Failure, InterruptedException {
-        Countdown countdown = new Countdown(PlannedMemberStart.of(act).time());
+        Countdown countdown = new Countdown(host, PlannedMemberStart.of(act).time());
         while (true) {
             try (EtcdClient rpc = MemberConnector.open(host, args.access())) {
                 MemberStatus status = rpc.status();

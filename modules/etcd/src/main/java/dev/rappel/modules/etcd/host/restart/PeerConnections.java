@@ -247,7 +247,7 @@ public final class PeerConnections {
 
     void verify(HostAccess host, Duration timeout, ClusterQuery.StateQuery survey)
             throws Failure, InterruptedException {
-        Countdown time = new Countdown(timeout);
+        Countdown time = new Countdown(host, timeout);
         List<Outcome> broken = broken(probe(host, links));
         while (!broken.isEmpty()) {
             host.reportProgress("waiting for peer connections " + time + ": " + describe(broken));

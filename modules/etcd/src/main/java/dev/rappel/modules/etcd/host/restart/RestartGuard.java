@@ -49,7 +49,7 @@ public record RestartGuard(
     }
 
     public GuardVerdict evaluate(HostAccess host, ClusterQuery.StateQuery probe) throws Failure, InterruptedException {
-        Countdown countdown = new Countdown(quorumTimeout);
+        Countdown countdown = new Countdown(host, quorumTimeout);
         while (true) {
             ClusterState state = probe.query();
             GuardVerdict verdict = RestartPreconditions.evaluate(state, host.name());

@@ -14,7 +14,7 @@ import dev.rappel.modules.etcd.cluster.MemberReport;
 import dev.rappel.modules.etcd.host.TestCertificate;
 import dev.rappel.modules.etcd.rpc.ListedMember;
 import dev.rappel.modules.etcd.rpc.MemberStatus;
-import dev.rappel.testkit.LocalHost;
+import dev.rappel.testkit.VirtualTimeHost;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -225,7 +225,7 @@ final class PeerConnectionsTest {
     }
 
     private HostAccess host(String name, List<HostAccess> others) {
-        return new LocalHost() {
+        return new VirtualTimeHost() {
             @Override
             public String name() {
                 return name;
@@ -244,9 +244,6 @@ final class PeerConnectionsTest {
                 }
                 return super.connect(address, port, deadline);
             }
-
-            @Override
-            public void pause(Duration time) {}
         };
     }
 

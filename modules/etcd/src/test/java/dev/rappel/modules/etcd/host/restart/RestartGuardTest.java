@@ -13,8 +13,10 @@ import dev.rappel.modules.etcd.leadership.LeadershipTransfer;
 import dev.rappel.modules.etcd.rpc.MemberAlarm;
 import dev.rappel.modules.etcd.rpc.MemberStatus;
 import dev.rappel.testkit.LocalHost;
+import dev.rappel.testkit.VirtualTimeHost;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
@@ -27,7 +29,7 @@ final class RestartGuardTest {
             Trace34.at(Moment.STARTED_WITHOUT_SWITCH).cluster();
 
     private final List<String> waits = new ArrayList<>();
-    private final LocalHost second = new LocalHost() {
+    private final LocalHost second = new VirtualTimeHost() {
         @Override
         public String name() {
             return "h2";
@@ -37,9 +39,6 @@ final class RestartGuardTest {
         public void reportProgress(String what) {
             waits.add(what);
         }
-
-        @Override
-        public void pause(Duration time) {}
     };
 
     private GuardVerdict asked(Duration quorumTimeout, ClusterState... seen) throws Exception {
@@ -63,6 +62,10 @@ final class RestartGuardTest {
     void one_that_stays_away_longer_forbids_the_restart() throws Exception {
         assertThat(asked(Duration.ZERO, ONE_AWAY)).isInstanceOf(GuardVerdict.Denied.class);
         assertThat(waits).isEmpty();
+
+        ClusterState[] polls = Collections.nCopies(601, ONE_AWAY).toArray(ClusterState[]::new);
+        assertThat(asked(Duration.ofMinutes(10), polls)).isInstanceOf(GuardVerdict.Denied.class);
+        assertThat(waits).hasSize(600).last().asString().contains("(599/600s)");
     }
 
     @Test
