@@ -50,7 +50,6 @@ final class DowngradeFaults37IT {
     }
 
     @Test
-    @Tag("smoke")
     void a_binary_that_fails_on_the_second_member_is_rolled_back_and_cancel_restores_3_7() throws Exception {
         TestRoll roll = three();
         roll.lead("etcd3");
@@ -98,7 +97,6 @@ final class DowngradeFaults37IT {
 
     /** The member stops between plan and run; the run detects it before changing anything. */
     @Test
-    @Tag("smoke")
     void a_member_that_died_since_the_plan_is_named_and_nothing_is_touched() throws Exception {
         TestRoll roll = three();
         assertThat(roll.plan("--out", "plan.json").status()).isZero();

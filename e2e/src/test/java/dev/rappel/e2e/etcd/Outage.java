@@ -1,5 +1,7 @@
 package dev.rappel.e2e.etcd;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.rappel.engine.text.Failure;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -43,6 +45,17 @@ public record Outage(String host, double from, double to) {
         }
         all.sort(Comparator.comparingDouble(Outage::from));
         return all;
+    }
+
+    /** Asserts that no two outages overlap, and returns their hosts in chronological order. */
+    static List<String> assertOneAtATime(TestRoll roll) throws Failure, InterruptedException {
+        List<Outage> outages = of(roll);
+        for (int i = 1; i < outages.size(); i++) {
+            assertThat(outages.get(i).from())
+                    .as("%s", outages)
+                    .isGreaterThan(outages.get(i - 1).to());
+        }
+        return outages.stream().map(Outage::host).toList();
     }
 
     @Override

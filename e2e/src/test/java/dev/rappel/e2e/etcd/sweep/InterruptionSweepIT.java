@@ -34,7 +34,6 @@ import org.junit.jupiter.api.extension.ExtendWith;
 final class InterruptionSweepIT {
     private static final long SEED = Long.getLong("sweep.seed", 1);
 
-    @Tag("smoke")
     @Test
     void a_downgrade_that_is_killed_halfway_is_resumed(TestSite site) throws Exception {
         SweepScenario downgrade = scenarios(TestRoll.DOWN.replace(".yml", "")).getFirst();

@@ -7,11 +7,11 @@ import dev.rappel.e2e.etcd.TestRoll;
 import java.util.Map;
 
 /** While it is active, only the cluster's original etcd version can start. */
-record StartFault(TestRoll roll) {
+public record StartFault(TestRoll roll) {
     private static final String MARKER = "/run/sweep-start-fault";
 
     /** Prepares the units. This must precede the first run, to which it would otherwise be a configuration change. */
-    void install() throws Exception {
+    public void install() throws Exception {
         onAllHosts("""
             rm -f %1$s
             mkdir -p /etc/systemd/system/etcd.service.d
@@ -23,16 +23,16 @@ record StartFault(TestRoll roll) {
             """.formatted(MARKER, original()));
     }
 
-    void activate() throws Exception {
+    public void activate() throws Exception {
         onAllHosts("touch " + MARKER);
     }
 
-    void deactivate() throws Exception {
+    public void deactivate() throws Exception {
         onAllHosts("rm " + MARKER);
     }
 
     /** The failed host runs its original version again, and every member runs the binary that its host has. */
-    void assertRolledBack(String failedHost) throws Exception {
+    public void assertRolledBack(String failedHost) throws Exception {
         String _ = roll.leader();
         Map<String, String> running = roll.versions();
         assertThat(running).containsEntry(failedHost, original());
