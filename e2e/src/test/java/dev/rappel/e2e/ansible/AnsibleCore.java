@@ -3,6 +3,7 @@ package dev.rappel.e2e.ansible;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rappel.lab.process.CacheDirectory;
+import dev.rappel.lab.process.InterprocessLock;
 import dev.rappel.lab.process.LocalCommand;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,19 +25,22 @@ final class AnsibleCore {
     static AnsibleCore install() throws Exception {
         Path environment = CacheDirectory.ofThisUser().root().resolve(CORE + "," + COLLECTIONS);
         Path complete = environment.resolve("installed");
-        if (!Files.exists(complete)) {
-            LocalCommand.of("python3", "-m", "venv", "--clear", environment.toString())
-                    .expect();
-            LocalCommand.of(
-                            environment.resolve("bin/pip").toString(),
-                            "install",
-                            "--quiet",
-                            "--no-compile",
-                            CORE,
-                            COLLECTIONS)
-                    .within(Duration.ofMinutes(10))
-                    .expect();
-            Files.createFile(complete);
+        // Test classes in other JVMs may install it at the same time.
+        try (var _ = InterprocessLock.hold(Path.of(environment + ".lock"))) {
+            if (!Files.exists(complete)) {
+                LocalCommand.of("python3", "-m", "venv", "--clear", environment.toString())
+                        .expect();
+                LocalCommand.of(
+                                environment.resolve("bin/pip").toString(),
+                                "install",
+                                "--quiet",
+                                "--no-compile",
+                                CORE,
+                                COLLECTIONS)
+                        .within(Duration.ofMinutes(10))
+                        .expect();
+                Files.createFile(complete);
+            }
         }
         return new AnsibleCore(environment);
     }

@@ -26,7 +26,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tasks that Rappel leaves to the installed ansible-core. */
 @LabTest
-@Tag("slow")
 @Tag("modules")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @SuppressWarnings("NullAway.Init")
@@ -74,6 +73,7 @@ final class ThroughAnsibleIT {
     }
 
     @Test
+    @Tag("slow")
     void both_leave_the_same_state_and_report_the_same_changes_twice() throws Exception {
         String plan = rappel(0, "plan", "site.yml");
         assertThat(plan).contains("through Ansible", "known later", "cannot be rolled back");
@@ -115,10 +115,12 @@ final class ThroughAnsibleIT {
         assertThat(site.on(RAPPEL, "crontab -l -u nobody")).isEmpty();
 
         withAnsible(site.rappel("run", "cron.json", "-y")).expect();
+        assertThat(site.on(RAPPEL, "crontab -l -u nobody")).contains("* 3 * * * /bin/false");
         assertThat(rappel(0, "plan", "cron.yml")).contains("No changes.");
     }
 
     @Test
+    @Tag("slow")
     void mistakes_and_safety_refusals_stop_the_plan() throws Exception {
         play("module.yml", "hostnam: {name: x}");
         play("argument.yml", "group: {name: x, gid_mni: 1}");
@@ -133,6 +135,7 @@ final class ThroughAnsibleIT {
     }
 
     @Test
+    @Tag("slow")
     void a_known_module_keeps_its_guard_with_an_argument_that_only_ansible_has() throws Exception {
         site.on(RAPPEL, """
             mkdir -p /etc/kubernetes/manifests
@@ -144,6 +147,7 @@ final class ThroughAnsibleIT {
     }
 
     @Test
+    @Tag("slow")
     void a_module_that_needs_its_arguments_in_a_file_gets_no_secret() throws Exception {
         play(
                 "file.yml",
@@ -159,6 +163,7 @@ final class ThroughAnsibleIT {
     }
 
     @Test
+    @Tag("slow")
     void a_killed_run_leaves_no_process_and_no_secret_and_resumes_at_its_task() throws Exception {
         site.write("kill/secrets.yml", "db_password: " + SECRET + "\n");
         site.write("kill.yml", """
@@ -208,6 +213,7 @@ final class ThroughAnsibleIT {
     }
 
     @Test
+    @Tag("slow")
     void a_run_that_is_killed_between_two_tasks_and_resumed_ends_as_under_ansible() throws Exception {
         site.on(ANSIBLE, "touch /srv/between.go");
         var _ = ansible.run(site.directory(), "between.yml", ANSIBLE);
@@ -226,6 +232,7 @@ final class ThroughAnsibleIT {
     }
 
     @Test
+    @Tag("slow")
     void synchronize_holds_the_lock_dies_with_its_run_and_resumes_on_the_selected_host_only() throws Exception {
         assumeTrue(LocalCommand.of("sh", "-c", "command -v rsync").run().ok(), "rsync is not installed");
         site.write("tree/large", "x".repeat(500_000));
@@ -262,6 +269,7 @@ final class ThroughAnsibleIT {
     }
 
     @Test
+    @Tag("slow")
     void groups_jobs_and_lookups_work_over_ssh_with_become_as_under_ansible() throws Exception {
         for (String host : List.of(ANSIBLE, RAPPEL)) {
             site.on(host, "useradd --create-home jobs");

@@ -6,9 +6,11 @@ import dev.rappel.lab.host.LabHost;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The bundled guard {@code galera} on Debian's MariaDB. It logs in as a user that has a password and no privileges. */
+@Tag("slow")
 final class GaleraIT extends GuardScenario {
     private static final String FILE = "/etc/mysql/mariadb.conf.d/70-galera.cnf";
     private static final String OVERRIDE_FILE = "/etc/mysql/mariadb.conf.d/80-override.cnf";

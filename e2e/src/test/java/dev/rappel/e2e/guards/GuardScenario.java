@@ -33,10 +33,10 @@ import org.junit.jupiter.api.TestMethodOrder;
 /**
  * What every bundled guard must pass: an ordinary Ansible play without {@code serial} changes a setting on three real
  * servers. A subclass installs the service and inspects it with the service's own tools. Each test starts from any
- * healthy cluster, so it can run alone; a subclass's own tests run after these.
+ * healthy cluster, so it can run alone; a subclass's own tests run after these. Every subclass but Redis's is tagged
+ * {@code slow}.
  */
 @LabTest
-@Tag("slow")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 abstract class GuardScenario {
@@ -175,6 +175,7 @@ abstract class GuardScenario {
     }
 
     @Test
+    @Tag("slow")
     @Order(2)
     void without_rappel_guards_the_plan_warns() throws Exception {
         variables.remove("rappel_guards");
@@ -184,6 +185,7 @@ abstract class GuardScenario {
     }
 
     @Test
+    @Tag("slow")
     @Order(3)
     void with_a_member_down_the_plan_is_blocked() throws Exception {
         LabHost stopped = follower();
@@ -197,6 +199,7 @@ abstract class GuardScenario {
     }
 
     @Test
+    @Tag("slow")
     @Order(4)
     void a_play_that_restarts_a_stopped_member_starts_with_it() throws Exception {
         LabHost stopped = follower();
@@ -213,6 +216,7 @@ abstract class GuardScenario {
     }
 
     @Test
+    @Tag("slow")
     @Order(5)
     void wrong_credentials_block_the_plan() throws Exception {
         variables.putAll(wrongCredentials());
@@ -221,6 +225,7 @@ abstract class GuardScenario {
     }
 
     @Test
+    @Tag("slow")
     @Order(6)
     void a_bad_setting_stops_at_the_first_host_which_is_rolled_back() throws Exception {
         List<Long> values = liveValues();
@@ -241,6 +246,7 @@ abstract class GuardScenario {
     }
 
     @Test
+    @Tag("slow")
     @Order(7)
     void a_killed_run_resumes() throws Exception {
         long value = nextValue();
@@ -258,6 +264,7 @@ abstract class GuardScenario {
     }
 
     @Test
+    @Tag("slow")
     @Order(8)
     void a_run_that_is_limited_to_one_host_restarts_only_that_member() throws Exception {
         LabHost host = leader().orElse(lab.hosts().getFirst());

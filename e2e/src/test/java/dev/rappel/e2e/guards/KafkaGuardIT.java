@@ -11,9 +11,11 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The bundled guard {@code kafka} on three combined nodes with SASL and ACLs. Maven resolves Kafka's jars. */
+@Tag("slow")
 final class KafkaGuardIT extends GuardScenario {
     private static final String FILE = "/etc/kafka/server.properties";
     private static final String SECRET = "open-sesame";

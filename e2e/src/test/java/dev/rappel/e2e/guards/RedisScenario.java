@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -258,6 +259,7 @@ abstract class RedisScenario extends GuardScenario {
     }
 
     @Test
+    @Tag("slow")
     void the_sentinels_restart_one_at_a_time() throws Exception {
         Optional<LabHost> master = leader();
 
@@ -271,6 +273,7 @@ abstract class RedisScenario extends GuardScenario {
     }
 
     @Test
+    @Tag("slow")
     void one_play_changes_servers_and_sentinels_and_undo_refuses_to_restore_their_old_roles() throws Exception {
         long value = nextValue();
 
@@ -292,6 +295,7 @@ abstract class RedisScenario extends GuardScenario {
     }
 
     @Test
+    @Tag("slow")
     void a_file_with_stale_roles_loses_nothing() throws Exception {
         // The file makes the first host the master, so another one must be.
         if (leader().orElseThrow().equals(lab.hosts().getFirst())) {
@@ -307,6 +311,7 @@ abstract class RedisScenario extends GuardScenario {
     }
 
     @Test
+    @Tag("slow")
     void a_run_that_is_killed_in_the_handover_resumes() throws Exception {
         LabHost master = leader().orElseThrow();
         long value = nextValue();
@@ -325,17 +330,20 @@ abstract class RedisScenario extends GuardScenario {
 
     /** The script is killed with writes paused, after the demotion, and after the request for a failover. */
     @ParameterizedTest
+    @Tag("slow")
     @ValueSource(strings = {"REPLICAOF", "FAILOVER", "GET-MASTER-ADDR-BY-NAME"})
     void a_killed_handover_loses_nothing(String step) throws Exception {
         assertThat(restartMasterWithFault("kill", step)).contains("the handover exited with status 137");
     }
 
     @Test
+    @Tag("slow")
     void a_refused_failover_reverts_the_demotion() throws Exception {
         assertThat(restartMasterWithFault("fail", "FAILOVER")).contains("this server is still the master");
     }
 
     @Test
+    @Tag("slow")
     void a_server_without_a_local_sentinel_uses_the_others_while_they_have_a_quorum() throws Exception {
         LabHost master = leader().orElseThrow();
         LabHost replica = follower();
@@ -357,6 +365,7 @@ abstract class RedisScenario extends GuardScenario {
     }
 
     @Test
+    @Tag("slow")
     void the_replicas_of_a_master_that_is_down_are_not_restarted() throws Exception {
         LabHost master = leader().orElseThrow();
         List<String> play = play(nextValue());
@@ -372,6 +381,7 @@ abstract class RedisScenario extends GuardScenario {
     }
 
     @Test
+    @Tag("slow")
     void min_replicas_to_write_counts_if_only_the_master_has_it() throws Exception {
         LabHost master = leader().orElseThrow();
         String replica = follower().name();
@@ -393,6 +403,7 @@ abstract class RedisScenario extends GuardScenario {
     }
 
     @Test
+    @Tag("slow")
     void several_masters_need_the_same_sentinels() throws Exception {
         String monitor = "admin -e -p 27379 sentinel monitor second $HOST1 7400 2";
         LabHost first = lab.hosts().getFirst();
@@ -419,6 +430,7 @@ abstract class RedisScenario extends GuardScenario {
     }
 
     @Test
+    @Tag("slow")
     void without_sentinel_only_a_standalone_server_may_restart() throws Exception {
         variables.keySet().retainAll(List.of("rappel_guards"));
         List<String> restart = playbook(RESTART_OTHER);

@@ -5,8 +5,10 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import dev.rappel.lab.host.LabHost;
 import dev.rappel.lab.process.LocalCommand;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 
 /** The Redis scenarios on conda-forge's Valkey. No process, unit or client on the hosts is named after Redis. */
+@Tag("slow")
 final class ValkeyGuardIT extends RedisScenario {
     private static final String DOWNLOAD = """
         micromamba create -y -q -p "$PWD/valkey" -c conda-forge valkey-server=9.1

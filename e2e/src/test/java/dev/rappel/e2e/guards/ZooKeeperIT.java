@@ -6,12 +6,14 @@ import dev.rappel.lab.host.LabHost;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * The bundled guard {@code zookeeper} on Debian's ZooKeeper. It has only a TLS port, which requires a client
  * certificate, and each server writes its own address as {@code 0.0.0.0}.
  */
+@Tag("slow")
 final class ZooKeeperIT extends GuardScenario {
     private static final String FILE = "/etc/zookeeper/conf/zoo.cfg";
     private static final String KEY_PASSWORD = "open-sesame";

@@ -6,9 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rappel.lab.LabSpec;
 import dev.rappel.lab.cluster.ClusterSpec;
-import dev.rappel.lab.cluster.ConfigStyle;
-import dev.rappel.lab.cluster.KeyFormat;
-import dev.rappel.lab.cluster.TlsMode;
 import dev.rappel.lab.host.HostOptions;
 import dev.rappel.lab.host.LabHost;
 import dev.rappel.lab.load.LoadClient;
@@ -23,58 +20,50 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
-import org.junit.jupiter.params.AfterParameterizedClassInvocation;
-import org.junit.jupiter.params.BeforeParameterizedClassInvocation;
-import org.junit.jupiter.params.ParameterizedClass;
-import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * Runs the bundled playbooks against members under Docker and under Podman, the latter with TLS. Every test has a
- * load, which must lose no write, and leaves the cluster on 3.7.
+ * Runs the bundled playbooks against members in containers. Every test has a load, which must lose no write, and leaves
+ * the cluster on 3.7.
  */
 @LabTest
 @Tag("versions")
-@Tag("slow")
-@ParameterizedClass
-@EnumSource(names = {"DOCKER", "PODMAN"})
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
-final class ContainerEnginesIT {
+abstract class ContainerScenario {
     private static final int RATE = 50;
     private static final int ROLLED_BACK = 8;
 
-    private static TestRoll roll;
-
-    private final ConfigStyle style;
+    private final ClusterSpec cluster;
 
     /** The file that names the image. */
     private final String imageFile;
 
+    private TestRoll roll;
     private LoadClient clients;
 
-    ContainerEnginesIT(ConfigStyle style) {
-        this.style = style;
-        this.imageFile = style == ConfigStyle.DOCKER ? "/usr/local/bin/etcd" : "/etc/systemd/system/etcd.service";
+    ContainerScenario(ClusterSpec cluster, String imageFile) {
+        this.cluster = cluster;
+        this.imageFile = imageFile;
     }
 
-    @BeforeParameterizedClassInvocation
-    static void up(ConfigStyle style) throws Exception {
-        ClusterSpec cluster = ClusterSpec.of(3, OLD).style(style);
-        cluster = style == ConfigStyle.PODMAN
-                ? cluster.tls(TlsMode.mutual(KeyFormat.PKCS8)).withSeparateWal()
-                : cluster;
-        roll = TestSite.up(
-                LabSpec.of("it-engines", HostOptions.standard(), cluster).next(NEW));
+    @BeforeAll
+    void up() throws Exception {
+        roll = TestSite.up(LabSpec.of("it-" + cluster.style().word(), HostOptions.standard(), cluster)
+                .next(NEW));
     }
 
-    @AfterParameterizedClassInvocation
-    static void down() throws Exception {
+    @AfterAll
+    void down() throws Exception {
         if (roll != null) {
             roll.site().down();
         }
@@ -97,6 +86,7 @@ final class ContainerEnginesIT {
     }
 
     @Test
+    @Tag("slow")
     @Order(1)
     void health_backup_and_defragmentation_need_no_variables_and_restart_nothing() throws Exception {
         TestRoll bare = withoutVariables();
@@ -114,6 +104,7 @@ final class ContainerEnginesIT {
     }
 
     @Test
+    @Tag("slow")
     @Order(2)
     void a_rolling_restart_needs_no_variables_and_takes_the_leader_last() throws Exception {
         TestRoll bare = withoutVariables();
@@ -124,11 +115,7 @@ final class ContainerEnginesIT {
         onEachHost("sed -i 's/ run / run --env GOGC=90 /' " + imageFile + "; systemctl daemon-reload");
         run(bare, 0, "etcd-rolling-restart.yml");
 
-        List<Outage> outages = Outage.of(roll);
-        assertThat(outages).extracting(Outage::host).containsExactly("etcd1", "etcd2", "etcd3");
-        for (int i = 1; i < outages.size(); i++) {
-            assertThat(outages.get(i).from()).isGreaterThan(outages.get(i - 1).to());
-        }
+        assertThat(Outage.assertOneAtATime(roll)).containsExactly("etcd1", "etcd2", "etcd3");
     }
 
     @Test
@@ -158,6 +145,7 @@ final class ContainerEnginesIT {
     }
 
     @Test
+    @Tag("slow")
     @Order(4)
     void a_member_whose_new_image_cannot_serve_is_rolled_back() throws Exception {
         Map<String, String> before = onEachHost("cat " + imageFile);
@@ -176,21 +164,21 @@ final class ContainerEnginesIT {
 
     /** Gives the host a 3.6 image that reports its version, but exits as a member because sshd has one of its ports. */
     private void loadImageThatCannotServe(LabHost host) throws Exception {
-        ReleaseImage image = style.image(roll.site().release(NEW)).orElseThrow();
+        ReleaseImage image = cluster.style().image(roll.site().release(NEW)).orElseThrow();
         LocalCommand.Result result = host.script("""
                     set -e
                     $1 load
                     $1 create --name draft "$2"
                     $1 commit --change 'ENV ETCD_LISTEN_METRICS_URLS=http://127.0.0.1:22' draft "$2"
                     $1 rm draft
-                    """, style.word(), image.name())
+                    """, cluster.style().word(), image.name())
                 .input(image.archive())
                 .run();
         assertThat(result.ok()).as(result.err()).isTrue();
     }
 
     /** Returns the cluster with an inventory that has connection settings only. */
-    private static TestRoll withoutVariables() throws Exception {
+    private TestRoll withoutVariables() throws Exception {
         return roll.withInventoryOf(roll.hosts().toArray(String[]::new));
     }
 
@@ -210,7 +198,7 @@ final class ContainerEnginesIT {
     }
 
     /** Runs a script on every host, and returns the output by host. */
-    private static Map<String, String> onEachHost(String script) throws Exception {
+    private Map<String, String> onEachHost(String script) throws Exception {
         Map<String, String> outputs = new TreeMap<>();
         for (String host : roll.hosts()) {
             outputs.put(host, Operator.exec(roll, host, script));
