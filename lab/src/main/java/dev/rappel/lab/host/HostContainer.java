@@ -3,7 +3,9 @@ package dev.rappel.lab.host;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.lab.process.LocalCommand;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 
 /** Creates and starts the Docker container of a host. */
 final class HostContainer {
@@ -13,6 +15,11 @@ final class HostContainer {
             "-ec",
             "[ -e /usr/sbin/rappel-boot ] || cp /etc/rappel-lab/boot /usr/sbin/rappel-boot;"
                     + " sh /usr/sbin/rappel-boot; exec /usr/sbin/rappel-init");
+
+    /** SYS_PTRACE lets root read /proc/PID/exe of other users' processes, and SYS_NICE raise priorities. */
+    static final List<String> CAPABILITIES = List.of("SYS_ADMIN", "NET_ADMIN", "SYS_PTRACE", "SYS_NICE");
+
+    static final List<String> SECURITY_OPTIONS = List.of("seccomp=unconfined", "apparmor=unconfined");
 
     private HostContainer() {}
 
@@ -31,22 +38,10 @@ final class HostContainer {
         args.addAll(List.of("--label", DockerLabels.USER + "=" + host.user()));
         args.addAll(List.of("--label", DockerLabels.PORT + "=" + host.port()));
         args.addAll(List.of("--label", DockerLabels.JUMP + "=" + host.behindJump()));
-        args.addAll(List.of("--cap-add", "SYS_ADMIN", "--cap-add", "NET_ADMIN"));
-        // Lets root read /proc/PID/exe of other users' processes, as on a real host.
-        args.addAll(List.of("--cap-add", "SYS_PTRACE"));
-        // Lets root raise process priorities.
-        args.addAll(List.of("--cap-add", "SYS_NICE"));
-        args.addAll(List.of("--security-opt", "seccomp=unconfined"));
-        args.addAll(List.of("--security-opt", "apparmor=unconfined"));
+        CAPABILITIES.forEach(capability -> args.addAll(List.of("--cap-add", capability)));
+        SECURITY_OPTIONS.forEach(option -> args.addAll(List.of("--security-opt", option)));
         args.addAll(List.of("--cgroupns", "private", "--env", "container=docker"));
-        args.addAll(List.of("--tmpfs", "/run", "--tmpfs", "/run/lock"));
-        // Docker defaults to noexec, unlike /tmp on a typical host.
-        String exec = options.has(HostOptions.Quirk.NOEXEC_TMP) ? "noexec" : "exec";
-        String size = options.has(HostOptions.Quirk.HARDENED) ? ",size=1m" : "";
-        args.addAll(List.of("--tmpfs", "/tmp:mode=1777," + exec + size));
-        for (HostOptions.SmallDisk disk : options.smallDisks()) {
-            args.addAll(List.of("--tmpfs", disk.path() + ":exec,mode=0755,size=" + disk.bytes()));
-        }
+        tmpfs(options).forEach((path, flags) -> args.addAll(List.of("--tmpfs", path + ":" + flags)));
         // A reboot from inside stops the container, so restart it like a real host.
         args.addAll(List.of("--restart", "unless-stopped"));
         for (LabHost neighbour : neighbours) {
@@ -56,6 +51,19 @@ final class HostContainer {
         }
         args.add(image);
         return List.copyOf(args);
+    }
+
+    /** Returns the mount options of each tmpfs, by path. */
+    static Map<String, String> tmpfs(HostOptions options) {
+        Map<String, String> mounts = new LinkedHashMap<>();
+        mounts.put("/run", "rw");
+        mounts.put("/run/lock", "rw");
+        // Docker defaults to noexec, unlike /tmp on a typical host.
+        String exec = options.has(HostOptions.Quirk.NOEXEC_TMP) ? "noexec" : "exec";
+        String size = options.has(HostOptions.Quirk.HARDENED) ? ",size=1m" : "";
+        mounts.put("/tmp", "mode=1777," + exec + size);
+        options.smallDisks().forEach(disk -> mounts.put(disk.path(), "exec,mode=0755,size=" + disk.bytes()));
+        return mounts;
     }
 
     /** Creates the container and copies in its first-boot files, without starting it. */

@@ -118,19 +118,11 @@ final class HostStartup {
             hosts.add(host);
             planned.add(new Planned(host, spec.options()));
         }
-        directory.write(directory.sshConfig(), SshClientFiles.config(directory, hosts));
         Parallel.untilFailure(planned, p -> {
             seed(p, network, hosts);
             return p;
         });
-        StringBuilder known = new StringBuilder();
-        for (LabHost host : hosts) {
-            for (String type : FirstBootFiles.KEY_TYPES) {
-                String key = directory.read(FirstBootFiles.publicKey(directory, host.name(), type));
-                known.append(SshClientFiles.knownHost(host.name(), host.address(), host.port(), key));
-            }
-        }
-        directory.write(directory.knownHosts(), known.toString());
+        SshClientFiles.write(directory, hosts);
         Parallel.untilFailure(planned, p -> {
             HostContainer.create(p.host(), container(image, network, p, hosts));
             HostContainer.start(p.host());

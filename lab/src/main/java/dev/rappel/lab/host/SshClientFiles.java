@@ -1,11 +1,25 @@
 package dev.rappel.lab.host;
 
+import dev.rappel.engine.text.Failure;
 import java.nio.file.Path;
 import java.util.List;
 
 /** Generates {@code known_hosts} and {@code ssh_config} for a lab's hosts. */
 final class SshClientFiles {
     private SshClientFiles() {}
+
+    /** Writes both files. The hosts' {@link FirstBootFiles} must exist. */
+    static void write(LabDirectory directory, List<LabHost> hosts) throws Failure {
+        StringBuilder known = new StringBuilder();
+        for (LabHost host : hosts) {
+            for (String type : FirstBootFiles.KEY_TYPES) {
+                String key = directory.read(FirstBootFiles.publicKey(directory, host.name(), type));
+                known.append(knownHost(host.name(), host.address(), host.port(), key));
+            }
+        }
+        directory.write(directory.knownHosts(), known.toString());
+        directory.write(directory.sshConfig(), config(directory, hosts));
+    }
 
     /**
      * Returns a known_hosts line that matches the host by name and by address.

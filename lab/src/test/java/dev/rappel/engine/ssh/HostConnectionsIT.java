@@ -21,15 +21,12 @@ import dev.rappel.engine.ssh.transport.SshConnection;
 import dev.rappel.engine.ssh.transport.SshConnector;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
-import dev.rappel.lab.host.DockerCli;
 import dev.rappel.lab.host.HostFault;
 import dev.rappel.lab.host.HostFaults;
 import dev.rappel.lab.host.HostOptions;
 import dev.rappel.lab.host.HostSpec;
 import dev.rappel.lab.host.LabHost;
-import dev.rappel.lab.host.LabHosts;
-import dev.rappel.lab.process.CacheDirectory;
-import dev.rappel.lab.process.ProgressListener;
+import dev.rappel.lab.host.SshdContainers;
 import dev.rappel.testkit.LabTest;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -47,61 +44,45 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.testcontainers.junit.jupiter.Container;
+import org.testcontainers.junit.jupiter.Testcontainers;
 
 /** Work on hosts that are as odd as hosts in the field, and on connections that break. */
 @LabTest
+@Testcontainers
 @Tag("ssh")
 final class HostConnectionsIT {
-    private static final String LAB = "links-it";
     private static final String PASSWORD = "it's a $ecret\\";
-    private static final CacheDirectory CACHE = CacheDirectory.ofThisUser();
-    private static final ProgressListener QUIET = what -> new ProgressListener.Step() {};
     private static final RunAs ROOT = RunAs.of("root");
 
-    private static DockerCli docker;
-    private static LabHosts hosts;
+    @Container
+    private static final SshdContainers HOSTS = new SshdContainers(
+            "it-connections",
+            new HostSpec("plain", HostOptions.standard().withRootLogin().withSmallDisk("/small", 4 << 20)),
+            new HostSpec(
+                    "asks",
+                    HostOptions.standard()
+                            .withUser("eva")
+                            .withSudoPassword(PASSWORD)
+                            .withSudoLecture()
+                            .withGermanLocale()),
+            new HostSpec(
+                    "fish",
+                    HostOptions.standard()
+                            .withShell("/usr/bin/fish")
+                            .withChattyBashrc()
+                            .withNoexecTmp()
+                            .withGermanLocale()),
+            new HostSpec("chatty", HostOptions.standard().withChattyBashrc().withHardened()));
 
     private HostConnections links;
-
-    @BeforeAll
-    static void up() throws Exception {
-        docker = DockerCli.ready(CACHE, QUIET);
-        HostOptions plain = HostOptions.standard();
-        hosts = LabHosts.up(
-                docker,
-                CACHE,
-                LAB,
-                List.of(
-                        new HostSpec("plain", plain.withRootLogin().withSmallDisk("/small", 4 << 20)),
-                        new HostSpec(
-                                "asks",
-                                plain.withUser("eva")
-                                        .withSudoPassword(PASSWORD)
-                                        .withSudoLecture()
-                                        .withGermanLocale()),
-                        new HostSpec(
-                                "fish",
-                                plain.withShell("/usr/bin/fish")
-                                        .withChattyBashrc()
-                                        .withNoexecTmp()
-                                        .withGermanLocale()),
-                        new HostSpec("chatty", plain.withChattyBashrc().withHardened())),
-                QUIET);
-    }
-
-    @AfterAll
-    static void down() throws Exception {
-        LabHosts.down(docker, CACHE, LAB, QUIET);
-    }
 
     @BeforeEach
     void open() {
@@ -115,7 +96,7 @@ final class HostConnectionsIT {
 
     private static HostConnections open(Optional<String> sudoPassword) {
         List<SshTarget> targets = new ArrayList<>();
-        for (LabHost host : hosts.all()) {
+        for (LabHost host : HOSTS.all()) {
             targets.add(target(host, host.user(), sudoPassword));
         }
         return HostConnections.open(targets, KeyPassphraseSource.NONE);
@@ -166,7 +147,7 @@ final class HostConnectionsIT {
                     script("id -un; printf '%s|%s' \"$1\" $#; ls /nix >&2; echo $LC_ALL $PWD; exit 7", odd, ""));
             assertThat(reply.status()).isEqualTo(7);
             assertThat(reply.out())
-                    .isEqualTo(privileges.user().orElse(hosts.host(name).user()) + "\n" + odd + "|2C /\n");
+                    .isEqualTo(privileges.user().orElse(HOSTS.host(name).user()) + "\n" + odd + "|2C /\n");
             assertThat(reply.err()).isEqualTo("ls: cannot access '/nix': No such file or directory\n");
         }
     }
@@ -279,7 +260,7 @@ final class HostConnectionsIT {
                 + " kill -KILL $(pgrep -f '^sshd: ops'); sleep 7;"
                 + " echo late >/run/late")));
         assertThat(lost.kind()).isEqualTo(Failure.Kind.UNREACHABLE);
-        assertThat(hosts.host("plain").exec("pgrep -cx sleep").out().strip()).isEqualTo("2");
+        assertThat(HOSTS.host("plain").exec("pgrep -cx sleep").out().strip()).isEqualTo("2");
 
         ScriptResult now = links.to("plain", ROOT).run(script("pgrep -x sleep; ls /run/late 2>&1"));
         assertThat(now.out()).startsWith("ls: cannot access");
@@ -288,7 +269,7 @@ final class HostConnectionsIT {
     @Test
     void a_process_that_only_got_the_same_number_is_left_alone() throws Exception {
         try (SshConnection connection = new SshConnector(KeyPassphraseSource.NONE)
-                .connect(target(hosts.host("plain"), "ops", Optional.empty()), Duration.ofSeconds(30))) {
+                .connect(target(HOSTS.host("plain"), "ops", Optional.empty()), Duration.ofSeconds(30))) {
             RemoteShell shell = RemoteShell.open(connection, RunAs.LOGIN);
             ScriptOutput said = shell.run(
                     script("exec 2>/dev/null; setsid sleep 77 >/dev/null & echo $!; cat"
@@ -299,7 +280,7 @@ final class HostConnectionsIT {
 
             assertThat(ProcessTree.kill(connection, RunAs.LOGIN, new ShellProcessId(words[0], "1", words[1])))
                     .isTrue();
-            assertThat(hosts.host("plain").exec(living).out()).isEqualTo("yes\n");
+            assertThat(HOSTS.host("plain").exec(living).out()).isEqualTo("yes\n");
 
             String start = "set -- $(sed 's/.*) //' /proc/" + words[0] + "/stat); echo ${20}";
             assertThat(ProcessTree.kill(
@@ -307,10 +288,10 @@ final class HostConnectionsIT {
                             RunAs.LOGIN,
                             new ShellProcessId(
                                     words[0],
-                                    hosts.host("plain").exec(start).out().strip(),
+                                    HOSTS.host("plain").exec(start).out().strip(),
                                     words[1])))
                     .isTrue();
-            assertThat(hosts.host("plain").exec(living).out()).isEmpty();
+            assertThat(HOSTS.host("plain").exec(living).out()).isEmpty();
         }
     }
 
@@ -318,7 +299,7 @@ final class HostConnectionsIT {
     void a_connection_that_broke_between_two_scripts_is_made_again() throws Exception {
         HostAccess host = links.to("plain", ROOT);
         assertThat(host.run(script("echo one")).out()).isEqualTo("one\n");
-        hosts.host("plain").exec("pkill -KILL -f '^sshd: ops'");
+        HOSTS.host("plain").exec("pkill -KILL -f '^sshd: ops'");
         Thread.sleep(200);
         assertThat(host.run(script("echo two")).out()).isEqualTo("two\n");
     }
@@ -447,7 +428,7 @@ final class HostConnectionsIT {
     @Test
     void a_lock_keeps_others_out_whoever_they_log_in_as_until_the_run_is_gone() throws Exception {
         links.lock("plain", "ann on her laptop");
-        SshTarget asRoot = target(hosts.host("plain"), "root", Optional.empty());
+        SshTarget asRoot = target(HOSTS.host("plain"), "root", Optional.empty());
         try (HostConnections bob = open(Optional.empty());
                 HostConnections root = HostConnections.open(List.of(asRoot), KeyPassphraseSource.NONE)) {
             for (HostConnections other : List.of(bob, root)) {
@@ -478,7 +459,7 @@ final class HostConnectionsIT {
         try (HostConnections bob = open(Optional.empty())) {
             String help = failure(() -> bob.lock("plain", "bob")).help();
             String command = help.substring(help.lastIndexOf("kill "));
-            assertThat(hosts.host("plain").exec(command).ok()).as(command).isTrue();
+            assertThat(HOSTS.host("plain").exec(command).ok()).as(command).isTrue();
             take(bob, "plain");
         }
     }
@@ -488,20 +469,20 @@ final class HostConnectionsIT {
         // A container's holder has the same name, in its own PID namespace.
         String decoy =
                 "n=rappel-lock-0 setsid -f unshare --pid --fork sh -c 'exec sh -c \"sleep 20; :\" $n 0 0 container today' 9</tmp >/dev/null 2>&1";
-        hosts.host("plain").exec(decoy);
+        HOSTS.host("plain").exec(decoy);
         links.lock("plain", "ann");
-        hosts.host("plain").exec(decoy);
+        HOSTS.host("plain").exec(decoy);
         try (HostConnections bob = open(Optional.empty())) {
             assertThat(failure(() -> bob.lock("plain", "bob")).why()).startsWith("held by ann since");
         } finally {
-            hosts.host("plain").exec("pkill -KILL -f 'rappel-loc[k]-0 '");
+            HOSTS.host("plain").exec("pkill -KILL -f 'rappel-loc[k]-0 '");
         }
     }
 
     @Test
     void a_lock_is_taken_again_with_the_connection() throws Exception {
         links.lock("plain", "ann");
-        hosts.host("plain").exec("pkill -KILL -f '^sshd: ops'");
+        HOSTS.host("plain").exec("pkill -KILL -f '^sshd: ops'");
         Thread.sleep(200);
         assertThat(links.to("plain", RunAs.LOGIN).run(script("true")).ok()).isTrue();
         try (HostConnections bob = open(Optional.empty())) {
@@ -525,11 +506,11 @@ final class HostConnectionsIT {
     }
 
     private static boolean isAtWork(String host, String seconds) throws Exception {
-        return hosts.host(host).exec("pgrep -fx 'sleep " + seconds + "'").status() == 0;
+        return HOSTS.host(host).exec("pgrep -fx 'sleep " + seconds + "'").status() == 0;
     }
 
     private static int connections(String host) throws Exception {
-        String count = hosts.host(host).exec("pgrep -c -f '^sshd: ops@notty'").out();
+        String count = HOSTS.host(host).exec("pgrep -c -f '^sshd: ops@notty'").out();
         return Integer.parseInt(count.strip());
     }
 
@@ -574,15 +555,15 @@ final class HostConnectionsIT {
                     .hasSize(3)
                     .allSatisfy(one -> assertThat(one).matches("(sh, )?sleep \\(process \\d+\\)"));
             assertThat(next.clear("plain")).isEmpty();
-            assertThat(hosts.host("plain")
+            assertThat(HOSTS.host("plain")
                             .exec("pgrep -ax sleep | cut -d' ' -f2- | sort")
                             .out())
                     .isEqualTo("sleep 4803\nsleep 4804\nsleep 4806\nsleep 4813\n");
-            assertThat(hosts.host("plain").exec("ls /tmp/twice").out()).isEmpty();
-            assertThat(hosts.host("plain").exec("ps -eo stat,args | grep ^T").out())
+            assertThat(HOSTS.host("plain").exec("ls /tmp/twice").out()).isEmpty();
+            assertThat(HOSTS.host("plain").exec("ps -eo stat,args | grep ^T").out())
                     .isEmpty();
         } finally {
-            hosts.host("plain").exec("pkill -x sleep");
+            HOSTS.host("plain").exec("pkill -x sleep");
         }
     }
 
@@ -597,14 +578,14 @@ final class HostConnectionsIT {
             assertThat(failure.why()).contains("sleep (process ", "runs as root, and eva is not permitted");
             assertThat(isAtWork("asks", "4820")).isTrue();
             String command = failure.help().substring(failure.help().indexOf("kill -KILL"));
-            hosts.host("asks").exec(command);
+            HOSTS.host("asks").exec(command);
             assertThat(isAtWork("asks", "4820")).isFalse();
         }
     }
 
     @Test
     void denied_logins_are_detected_while_an_open_connection_still_works() throws Exception {
-        LabHost host = hosts.host("chatty");
+        LabHost host = HOSTS.host("chatty");
         HostAccess open = links.to("chatty", RunAs.LOGIN);
         links.logIn("chatty");
         assertThat(connections("chatty")).isEqualTo(1);
@@ -619,7 +600,7 @@ final class HostConnectionsIT {
 
     @Test
     void connecting_to_a_hung_host_respects_the_timeout() throws Exception {
-        LabHost host = hosts.host("chatty");
+        LabHost host = HOSTS.host("chatty");
         HostFaults.inject(host, new HostFault.Pause());
         try {
             // ssh's own time for it, which would count else, is 10 s.
@@ -645,7 +626,7 @@ final class HostConnectionsIT {
 
     @Test
     void a_user_without_a_shell_gets_an_ssh_command_to_try() throws Exception {
-        LabHost host = hosts.host("chatty");
+        LabHost host = HOSTS.host("chatty");
         host.exec("usermod -s /usr/sbin/nologin ops");
         try (HostConnections fresh = open(Optional.empty())) {
             Failure none = failure(() -> fresh.to("chatty", RunAs.LOGIN));
@@ -675,7 +656,7 @@ final class HostConnectionsIT {
     /** With {@code /bin/sh} an old bash, {@code /tmp} full, and {@code TMOUT} set. */
     @Test
     void what_a_login_brings_with_it_does_not_change_how_our_shells_work() throws Exception {
-        LabHost host = hosts.host("chatty");
+        LabHost host = HOSTS.host("chatty");
         host.exec("""
             cp -p ~ops/.bashrc /root/before
             sed -i '1i export CDPATH=/usr POSIXLY_CORRECT=1 GLOBIGNORE="*"; set -f; export SHELLOPTS' ~ops/.bashrc
@@ -719,7 +700,7 @@ final class HostConnectionsIT {
 
     @Test
     void two_names_share_the_lock_even_if_one_user_cannot_see_the_other() throws Exception {
-        LabHost plain = hosts.host("plain");
+        LabHost plain = HOSTS.host("plain");
         List<SshTarget> both = List.of(target(plain, "ops", Optional.empty()), againAsRoot(plain));
         plain.exec("mount -o remount,hidepid=2 /proc");
         try (HostConnections names = HostConnections.open(both, KeyPassphraseSource.NONE)) {
@@ -734,7 +715,7 @@ final class HostConnectionsIT {
 
     @Test
     void two_names_of_one_machine_resolve_to_the_first(@TempDir Path early) throws Exception {
-        LabHost plain = hosts.host("plain");
+        LabHost plain = HOSTS.host("plain");
         List<SshTarget> both = List.of(target(plain, "ops", Optional.empty()), againAsRoot(plain));
         try (HostConnections names = HostConnections.open(both, KeyPassphraseSource.NONE)) {
             names.lock("plain", "a test");
@@ -776,7 +757,7 @@ final class HostConnectionsIT {
     /** Hardening guides set {@code MaxSessions 2}; with 1 the lock alone takes all of it. */
     @Test
     void a_host_that_allows_one_session_on_a_connection_is_worked_on_all_the_same() throws Exception {
-        LabHost host = hosts.host("chatty");
+        LabHost host = HOSTS.host("chatty");
         String few = "/etc/ssh/sshd_config.d/00-few.conf";
         host.exec("echo 'MaxSessions 1' > " + few + "; systemctl restart ssh");
         try {

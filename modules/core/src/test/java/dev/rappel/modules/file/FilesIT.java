@@ -4,25 +4,24 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.rappel.engine.host.BackupIndex;
+import dev.rappel.engine.host.RunAs;
 import dev.rappel.engine.module.Change;
 import dev.rappel.engine.module.FileContent;
+import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.Sha256;
 import dev.rappel.engine.module.Step;
 import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.settings.RetentionPolicy;
+import dev.rappel.engine.ssh.HostConnections;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.DataSize;
 import dev.rappel.engine.value.FileMode;
 import dev.rappel.engine.value.Value;
-import dev.rappel.lab.host.DockerCli;
 import dev.rappel.lab.host.HostOptions;
 import dev.rappel.lab.host.HostSpec;
 import dev.rappel.lab.host.LabHost;
-import dev.rappel.lab.host.LabHosts;
-import dev.rappel.lab.process.CacheDirectory;
-import dev.rappel.lab.process.ProgressListener;
-import dev.rappel.modules.LabAccess;
+import dev.rappel.lab.host.SshdContainers;
 import dev.rappel.modules.command.CommandArguments;
 import dev.rappel.modules.command.CommandOptions;
 import dev.rappel.modules.command.CommandOrShellModule;
@@ -45,28 +44,26 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.testcontainers.junit.jupiter.Container;
+import org.testcontainers.junit.jupiter.Testcontainers;
 
 /**
  * Each module on a real host with a German locale and a /tmp that executes nothing: seen, changed,
  * seen to be right, put back.
  */
 @LabTest
+@Testcontainers
 @Tag("modules")
 class FilesIT {
-    private static final String LAB = "files-it";
-    private static final CacheDirectory CACHE = CacheDirectory.ofThisUser();
-    private static final ProgressListener QUIET = what -> new ProgressListener.Step() {
-        @Override
-        public void done() {}
+    @Container
+    private static final SshdContainers HOSTS = new SshdContainers(
+            "it-files",
+            new HostSpec("odd", HostOptions.standard().withGermanLocale().withNoexecTmp()));
 
-        @Override
-        public void done(String outcome) {}
-    };
-
-    private static DockerCli docker;
     private static LabHost host;
-    private static LabAccess root;
-    private static LabAccess user;
+    private static HostConnections links;
+    private static HostAccess root;
+    private static HostAccess user;
 
     private final CopyModule copy = new CopyModule();
     private final FileModule file = new FileModule();
@@ -75,17 +72,17 @@ class FilesIT {
 
     @BeforeAll
     static void up() throws Exception {
-        docker = DockerCli.ready(CACHE, QUIET);
-        HostOptions odd = HostOptions.standard().withGermanLocale().withNoexecTmp();
-        host = LabHosts.up(docker, CACHE, LAB, List.of(new HostSpec("odd", odd)), QUIET)
-                .host("odd");
-        root = new LabAccess(host, true);
-        user = new LabAccess(host, false);
+        host = HOSTS.host("odd");
+        links = HOSTS.connect();
+        root = links.to("odd", RunAs.of("root"));
+        user = links.to("odd", RunAs.LOGIN);
     }
 
     @AfterAll
-    static void down() throws Exception {
-        LabHosts.down(docker, CACHE, LAB, QUIET);
+    static void down() {
+        if (links != null) {
+            links.close();
+        }
     }
 
     private static ModuleCall<CopyArguments> content(String dest, String content, Optional<String> owner, String mode) {
@@ -238,7 +235,7 @@ class FilesIT {
             """);
         try {
             for (String top : List.of("/srv/disk", "/srv/ops")) {
-                LabAccess who = top.equals("/srv/ops") ? user : root;
+                HostAccess who = top.equals("/srv/ops") ? user : root;
                 String owner = top.equals("/srv/ops") ? "ops:ops" : "root:root";
                 host.putText("old\n", top + "/conf.d/app", "0640", owner);
                 String before = out("stat -c '%i %U %a' \"$1\"", top + "/conf.d/app");

@@ -10,17 +10,11 @@ import dev.rappel.engine.module.FileContent;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.ssh.HostConnections;
-import dev.rappel.engine.ssh.config.SshTarget;
-import dev.rappel.engine.ssh.keys.KeyPassphraseSource;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
-import dev.rappel.lab.host.DockerCli;
-import dev.rappel.lab.host.HostOptions;
 import dev.rappel.lab.host.HostSpec;
 import dev.rappel.lab.host.LabHost;
-import dev.rappel.lab.host.LabHosts;
-import dev.rappel.lab.process.CacheDirectory;
-import dev.rappel.lab.process.ProgressListener;
+import dev.rappel.lab.host.SshdContainers;
 import dev.rappel.testkit.LabTest;
 import dev.rappel.testkit.Rounds;
 import java.nio.file.Files;
@@ -29,7 +23,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
@@ -37,15 +30,14 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.testcontainers.junit.jupiter.Container;
+import org.testcontainers.junit.jupiter.Testcontainers;
 
 /** Ports, files and a TLS server behind a real sshd, over the engine's own connection. */
 @LabTest
+@Testcontainers
 @Tag("modules")
 class ProbesIT {
-    private static final String LAB = "probes-it";
-    private static final CacheDirectory CACHE = CacheDirectory.ofThisUser();
-    private static final ProgressListener QUIET = what -> new ProgressListener.Step() {};
-
     /** One authority, a certificate of its for the server's name, and one for a client. */
     private static final String CERTIFICATES = """
         set -e
@@ -65,7 +57,9 @@ class ProbesIT {
     @TempDir
     private static Path certificates;
 
-    private static DockerCli docker;
+    @Container
+    private static final SshdContainers HOSTS = new SshdContainers("it-probes", HostSpec.standard("plain"));
+
     private static LabHost host;
     private static HostConnections links;
     private static HostAccess access;
@@ -82,35 +76,16 @@ class ProbesIT {
                 .start();
         assertThat(openssl.waitFor(60, TimeUnit.SECONDS)).isTrue();
         assertThat(openssl.exitValue()).isZero();
-        docker = DockerCli.ready(CACHE, QUIET);
-        HostOptions plain = HostOptions.standard();
-        host = LabHosts.up(docker, CACHE, LAB, List.of(new HostSpec("plain", plain)), QUIET)
-                .host("plain");
-        links = open();
+        host = HOSTS.host("plain");
+        links = HOSTS.connect();
         access = links.to("plain", RunAs.of("root"));
     }
 
-    private static HostConnections open() {
-        return HostConnections.open(
-                List.of(new SshTarget(
-                        host.name(),
-                        host.name(),
-                        OptionalInt.empty(),
-                        Optional.of(host.user()),
-                        Optional.empty(),
-                        Optional.empty(),
-                        Optional.empty(),
-                        List.of("-F", host.directory().sshConfig().toString()),
-                        Optional.empty())),
-                KeyPassphraseSource.NONE);
-    }
-
     @AfterAll
-    static void down() throws Exception {
+    static void down() {
         if (links != null) {
             links.close();
         }
-        LabHosts.down(docker, CACHE, LAB, QUIET);
     }
 
     private static String out(String script, String... args) throws Exception {
@@ -205,7 +180,7 @@ class ProbesIT {
     void a_host_whose_sshd_forwards_nothing_is_asked_all_the_same() throws Exception {
         // Not a reload: that is over before sshd listens again.
         out("echo 'AllowTcpForwarding no' > /etc/ssh/sshd_config.d/00-no.conf;" + " systemctl restart ssh");
-        try (HostConnections strict = open()) {
+        try (HostConnections strict = HOSTS.connect()) {
             HostAccess there = strict.to("plain", RunAs.LOGIN);
             assertThat(Rounds.diff(there, waits, port(host.port(), "^SSH-2\\.0-", 10)))
                     .isInstanceOf(Change.None.class);

@@ -13,18 +13,13 @@ import dev.rappel.engine.module.ObservationMethod;
 import dev.rappel.engine.module.Step;
 import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.ssh.HostConnections;
-import dev.rappel.engine.ssh.config.SshTarget;
-import dev.rappel.engine.ssh.keys.KeyPassphraseSource;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.FileMode;
 import dev.rappel.engine.value.Value;
-import dev.rappel.lab.host.DockerCli;
 import dev.rappel.lab.host.HostOptions;
 import dev.rappel.lab.host.HostSpec;
 import dev.rappel.lab.host.LabHost;
-import dev.rappel.lab.host.LabHosts;
-import dev.rappel.lab.process.CacheDirectory;
-import dev.rappel.lab.process.ProgressListener;
+import dev.rappel.lab.host.SshdContainers;
 import dev.rappel.modules.Arguments;
 import dev.rappel.modules.file.CopyArguments;
 import dev.rappel.modules.file.CopyModule;
@@ -35,20 +30,18 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.testcontainers.junit.jupiter.Container;
+import org.testcontainers.junit.jupiter.Testcontainers;
 
 /** Units of a real systemd, over the engine's own connection, with a German locale. */
 @LabTest
+@Testcontainers
 @Tag("modules")
 class SystemdIT {
-    private static final String LAB = "systemd-it";
-    private static final CacheDirectory CACHE = CacheDirectory.ofThisUser();
-    private static final ProgressListener QUIET = what -> new ProgressListener.Step() {};
-
     /** Runs until it is ended; what it was started with is in a file then. */
     private static final String PROGRAM = """
         #!/bin/sh
@@ -58,7 +51,11 @@ class SystemdIT {
         while :; do sleep 1 & wait $!; done
         """;
 
-    private static DockerCli docker;
+    @Container
+    private static final SshdContainers HOSTS = new SshdContainers(
+            "it-systemd",
+            new HostSpec("odd", HostOptions.standard().withGermanLocale().withNoexecTmp()));
+
     private static LabHost host;
     private static HostConnections links;
     private static HostAccess root;
@@ -69,31 +66,17 @@ class SystemdIT {
 
     @BeforeAll
     static void up() throws Exception {
-        docker = DockerCli.ready(CACHE, QUIET);
-        HostOptions odd = HostOptions.standard().withGermanLocale().withNoexecTmp();
-        host = LabHosts.up(docker, CACHE, LAB, List.of(new HostSpec("odd", odd)), QUIET)
-                .host("odd");
-        SshTarget target = new SshTarget(
-                host.name(),
-                host.name(),
-                OptionalInt.empty(),
-                Optional.of(host.user()),
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty(),
-                List.of("-F", host.directory().sshConfig().toString()),
-                Optional.empty());
-        links = HostConnections.open(List.of(target), KeyPassphraseSource.NONE);
+        host = HOSTS.host("odd");
+        links = HOSTS.connect();
         root = links.to("odd", RunAs.of("root"));
         user = links.to("odd", RunAs.LOGIN);
     }
 
     @AfterAll
-    static void down() throws Exception {
+    static void down() {
         if (links != null) {
             links.close();
         }
-        LabHosts.down(docker, CACHE, LAB, QUIET);
     }
 
     private static String out(String script, String... args) throws Exception {
