@@ -17,14 +17,12 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Upgrades from 3.4 to 3.7 and downgrades to 3.5, each in one command, under load. */
+/** Upgrades from 3.4 to 3.7 and downgrades to 3.5, each in one command, and changes the patch version. */
 @LabTest
 @ExtendWith(SharedLab.class)
 @Tag("versions")
 final class UpgradeIT {
     private static final int RATE = 100;
-    private static final EtcdVersion OLD_35 = new EtcdVersion(3, 5, 36);
-    private static final EtcdVersion NEW_36 = new EtcdVersion(3, 6, 17);
     private static final EtcdVersion NEW_37 = new EtcdVersion(3, 7, 4);
 
     @Test
@@ -32,7 +30,7 @@ final class UpgradeIT {
 
         TestRoll roll = site.cluster(ClusterSpec.of(3, Playbook34.TOO_OLD));
         Path releases = Files.createDirectory(roll.directory().resolve("releases"));
-        for (EtcdVersion version : List.of(OLD_35, NEW_36, NEW_37)) {
+        for (EtcdVersion version : List.of(Playbook34.OLD, TestSite.NEW, NEW_37)) {
             Path archive = site.release(version).archive();
             Files.createSymbolicLink(releases.resolve(archive.getFileName()), archive);
         }
@@ -41,8 +39,20 @@ final class UpgradeIT {
         try (LoadClient clients = LoadClient.start(roll.load("up/").perSecond(RATE))) {
             changeVersion(roll, NEW_37);
             cleanUp(roll);
-            changeVersion(roll, OLD_35);
-            changePatch(site, roll);
+            changeVersion(roll, Playbook34.OLD);
+            report = clients.stop();
+        }
+        assertThat(report.verdict()).as(report.text()).isEqualTo(LoadReport.Verdict.KEPT);
+    }
+
+    @Test
+    void a_cluster_moves_to_an_older_patch_without_data_loss(TestSite site) throws Exception {
+        TestRoll roll = site.cluster(ClusterSpec.of(3, NEW_37));
+        String archive = "etcd_archive=" + site.release(TestSite.OLD).archive();
+        LoadReport report;
+        try (LoadClient clients = LoadClient.start(roll.load("patch/").perSecond(RATE))) {
+            Operator.run(roll, 0, Command.PLAYBOOKS.resolve("etcd-patch.yml"), "-e", archive);
+            roll.assertAllOn(TestSite.OLD.toString());
             report = clients.stop();
         }
         assertThat(report.verdict()).as(report.text()).isEqualTo(LoadReport.Verdict.KEPT);
@@ -61,18 +71,6 @@ final class UpgradeIT {
         assertThat(roll.cluster().etcdctl("member", "remove", id).ok()).as(id).isTrue();
     }
 
-    private static void changePatch(TestSite site, TestRoll roll) throws Exception {
-        EtcdVersion patch = new EtcdVersion(3, 5, 33);
-        LocalCommand.Result done = roll.rappel(
-                "run",
-                Command.PLAYBOOKS.resolve("etcd-patch.yml"),
-                "-y",
-                "-e",
-                "etcd_archive=" + site.release(patch).archive());
-        assertThat(done.status()).as(done.out() + done.err()).isZero();
-        roll.assertAllOn(patch.toString());
-    }
-
     private static void changeVersion(TestRoll roll, EtcdVersion target) throws Exception {
         Path playbook = Command.PLAYBOOKS.resolve("etcd-change-version.yml");
         List<String> arguments = List.of("-e", "etcd_target=" + target, "-e", "etcd_archives=releases");
@@ -88,7 +86,7 @@ final class UpgradeIT {
     }
 
     private static void cleanUp(TestRoll roll) throws Exception {
-        String old = "/usr/local/bin/etcd.3.6.17";
+        String old = "/usr/local/bin/etcd." + TestSite.NEW;
         assertThat(roll.host("etcd1").exec("test -e " + old).ok()).isTrue();
         LocalCommand.Result done = roll.rappel("run", Command.PLAYBOOKS.resolve("etcd-clean-up.yml"), "-y");
         assertThat(done.status()).as(done.out() + done.err()).isZero();
