@@ -179,7 +179,7 @@ final class ResumeTest {
 
     @Test
     void the_plan_says_that_a_reboot_whose_end_was_not_recorded_is_repeated() throws Exception {
-        String playbook = play("", "keep: {key: boot, value: new, mode: reboots}");
+        String playbook = roll("keep: {key: boot, value: new, mode: reboots}");
         assertThat(trial.run(playbook).failure()).isEmpty();
         Files.write(
                 trial.journal,
