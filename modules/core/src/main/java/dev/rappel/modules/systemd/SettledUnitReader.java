@@ -25,7 +25,10 @@ record SettledUnitReader<S>(
         Function<UnitState, Duration> deadline)
         implements ObservationMethod.Reader<S> {
 
-    static final String POLL_DELAY = "sleep 0.5\n";
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
+
+    /** Changes the script, because planning would answer the unchanged one with its prefetched result. */
+    static final String AGAIN = ": again\n";
 
     ObservationMethod<S> observation() {
         return new ObservationMethod.Scripted<>(query.script(), this);
@@ -53,7 +56,8 @@ record SettledUnitReader<S>(
             }
             host.reportProgress("waiting for an earlier job of %s (%s/%ss): it is %s"
                     .formatted(unit.unit(), time.elapsed().toSeconds(), limit.toSeconds(), now));
-            state = read(host.run(delayedQuery()));
+            host.pause(POLL_INTERVAL);
+            state = read(host.run(repeatedQuery()));
         }
         return state;
     }
@@ -64,14 +68,9 @@ record SettledUnitReader<S>(
                 .isPresent();
     }
 
-    /** Sleeps on the host, because planning would answer the unchanged script with its prefetched result. */
-    private Script delayedQuery() {
+    private Script repeatedQuery() {
         Script script = query.script();
         return new Script(
-                POLL_DELAY + script.text(),
-                script.parameters(),
-                script.environment(),
-                script.deadline(),
-                script.impact());
+                AGAIN + script.text(), script.parameters(), script.environment(), script.deadline(), script.impact());
     }
 }

@@ -38,7 +38,7 @@ class SettledUnitReaderTest {
         String query =
                 ((ObservationMethod.Scripted<S>) module.observe(call)).script().text();
         MemoryHost host = new MemoryHost("host");
-        for (String script : List.of(query, SettledUnitReader.POLL_DELAY + query)) {
+        for (String script : List.of(query, SettledUnitReader.AGAIN + query)) {
             host.onScript(script, _ -> {
                 String state = remaining.size() > 1 ? remaining.remove() : remaining.element();
                 return new ScriptResult(
@@ -75,7 +75,7 @@ class SettledUnitReaderTest {
 
     @Test
     void the_wait_ends_at_the_deadline() {
-        String arguments = "state: started, deadline: 10ms";
+        String arguments = "state: started, deadline: 10m";
         assertThatThrownBy(() -> plan(systemd, call(SystemdArguments.class, arguments), "deactivating+"))
                 .hasMessageContaining("systemd is still busy with app.service");
         assertThatThrownBy(() -> plan(ansible, call(AnsibleSystemdArguments.class, arguments), "deactivating+"))
