@@ -97,17 +97,17 @@ public class LocalHost implements HostAccess {
                 case FileContent.Inline(Value text, var _, var _) -> Files.writeString(part, reveal(text));
             }
             if (upload.owner().isPresent()) {
-                run(call("chown -- \"$1\" \"$2\"", upload.owner().get(), part.toString()));
+                run(Script.of(
+                        "chown -- \"$1\" \"$2\"",
+                        Duration.ofSeconds(20),
+                        new Value.Text(upload.owner().get()),
+                        new Value.Text(part.toString())));
             }
-            run(call("chmod -- \"$1\" \"$2\"", upload.mode(), part.toString()));
+            Files.setAttribute(part, "unix:mode", Integer.parseInt(upload.mode(), 8));
             Files.move(part, target, StandardCopyOption.REPLACE_EXISTING);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-    }
-
-    private static Script call(String text, String one, String other) {
-        return Script.of(text, Duration.ofSeconds(20), new Value.Text(one), new Value.Text(other));
     }
 
     @Override
