@@ -9,4 +9,9 @@ command -v mvn >/dev/null 2>&1 || {
     echo "mvnw: Maven is not on the PATH (Debian: apt-get install maven)" >&2
     exit 64
 }
-exec mvn "$@"
+started=$(mktemp)
+trap 'rm -f "$started"' EXIT
+status=0
+mvn "$@" || status=$?
+sh "$top/.mvn/skipped-tests.sh" "$top" "$started"
+exit $status

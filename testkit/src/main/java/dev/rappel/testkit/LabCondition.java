@@ -2,10 +2,11 @@ package dev.rappel.testkit;
 
 import com.sun.security.auth.module.UnixSystem;
 import java.io.File;
+import java.io.IOException;
+import java.math.BigInteger;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.extension.ConditionEvaluationResult;
@@ -15,16 +16,26 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 
 /** Skips lab tests without root or Docker. With {@code -Dlab.required}, as in CI, it fails them. */
 final class LabCondition implements ExecutionCondition {
-    private static final AtomicBoolean REPORTED = new AtomicBoolean();
+    private static final String CAPABILITIES = "CapEff:";
+    private static final int CAP_SYS_ADMIN = 21;
 
     @Override
     public ConditionEvaluationResult evaluateExecutionCondition(ExtensionContext context) {
-        ConditionEvaluationResult result =
-                evaluate(new UnixSystem().getUid() == 0, LabCondition::isOnPath, Boolean.getBoolean("lab.required"));
-        if (result.isDisabled() && !REPORTED.getAndSet(true)) {
-            result.getReason().ifPresent(System.out::println);
+        return evaluate(isPrivileged(), LabCondition::isOnPath, Boolean.getBoolean("lab.required"));
+    }
+
+    /** Root in an ordinary container cannot start Docker. */
+    private static boolean isPrivileged() {
+        try (Stream<String> status = Files.lines(Path.of("/proc/self/status"))) {
+            return new UnixSystem().getUid() == 0 && status.anyMatch(LabCondition::grantsAdministration);
+        } catch (IOException notLinux) {
+            return false;
         }
-        return result;
+    }
+
+    static boolean grantsAdministration(String statusLine) {
+        return statusLine.startsWith(CAPABILITIES)
+                && new BigInteger(statusLine.substring(CAPABILITIES.length()).strip(), 16).testBit(CAP_SYS_ADMIN);
     }
 
     static ConditionEvaluationResult evaluate(boolean root, Predicate<String> installed, boolean required) {
@@ -35,12 +46,12 @@ final class LabCondition implements ExecutionCondition {
         if (required) {
             throw new ExtensionConfigurationException("Lab tests are required, but they need " + missing.get());
         }
-        return ConditionEvaluationResult.disabled("Lab tests are skipped: they need " + missing.get());
+        return ConditionEvaluationResult.disabled("a lab needs " + missing.get());
     }
 
     private static Optional<String> missing(boolean root, Predicate<String> installed) {
         if (!root) {
-            return Optional.of("root");
+            return Optional.of("root, with all its capabilities");
         }
         return installed.test("docker") || installed.test("apt-get")
                 ? Optional.empty()

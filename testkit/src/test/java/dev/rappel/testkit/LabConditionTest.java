@@ -15,7 +15,17 @@ final class LabConditionTest {
         assertThat(LabCondition.evaluate(true, _ -> false, false).getReason())
                 .get()
                 .asString()
-                .contains("skipped", "Docker");
+                .contains("needs Docker");
+    }
+
+    @Test
+    void root_in_an_ordinary_container_lacks_a_capability() {
+        assertThat(LabCondition.grantsAdministration("CapEff:\t000001ffffffffff"))
+                .isTrue();
+        assertThat(LabCondition.grantsAdministration("CapEff:\t00000000a80425fb"))
+                .isFalse();
+        assertThat(LabCondition.grantsAdministration("CapBnd:\t000001ffffffffff"))
+                .isFalse();
     }
 
     @Test
