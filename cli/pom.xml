@@ -56,6 +56,11 @@
       <groupId>ch.qos.logback</groupId>
       <artifactId>logback-classic</artifactId>
     </dependency>
+    <dependency>
+      <groupId>dev.rappel</groupId>
+      <artifactId>rappel-testkit</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>
@@ -94,7 +99,7 @@
             <artifactId>cyclonedx-maven-plugin</artifactId>
             <executions>
               <execution>
-                <phase>${sbom.phase}</phase>
+                <phase>${full.phase}</phase>
                 <goals>
                   <goal>makeBom</goal>
                 </goals>

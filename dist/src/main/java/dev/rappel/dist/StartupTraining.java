@@ -1,6 +1,6 @@
 package dev.rappel.dist;
 
-import dev.rappel.cli.terminal.ExitCode;
+import dev.rappel.engine.ssh.shell.TestLockDirectory;
 import dev.rappel.engine.text.Failure;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -11,10 +11,8 @@ import java.security.GeneralSecurityException;
 import java.security.KeyPair;
 import java.security.PublicKey;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.apache.sshd.common.config.keys.KeyUtils;
 import org.apache.sshd.common.config.keys.PublicKeyEntry;
@@ -52,7 +50,7 @@ final class StartupTraining {
                 OpenSSHKeyPairResourceWriter.INSTANCE.writePrivateKey(user, "training", null, file);
             }
             Files.setPosixFilePermissions(key, PosixFilePermissions.fromString("rw-------"));
-            try (SshServer server = server(user, host, member)) {
+            try (SshServer server = server(user, host, member, stage)) {
                 server.start();
                 Path hosts = inventory(stage, server.getPort(), host.getPublic(), member.ca());
                 train(image, stage, "help.aot", "--help");
@@ -66,7 +64,7 @@ final class StartupTraining {
         }
     }
 
-    private static SshServer server(KeyPair user, KeyPair host, FakeEtcdMember member) {
+    private static SshServer server(KeyPair user, KeyPair host, FakeEtcdMember member, Path lockDirectory) {
         SecurityUtils.setAPrioriDisabledProvider(SecurityUtils.BOUNCY_CASTLE, true);
         SshServer server = SshServer.setUpDefaultServer();
         server.setHost("127.0.0.1");
@@ -75,11 +73,12 @@ final class StartupTraining {
         server.setForwardingFilter(AcceptAllForwardingFilter.INSTANCE);
         server.setCommandFactory((channel, command) -> {
             // Only this user's shells see the fake member, because the guards would protect it from the other plays.
-            String script = channel.getSession().getUsername().equals("member") && command.contains("/bin/sh -s")
+            String prelude = TestLockDirectory.assignment(lockDirectory)
+                    + (channel.getSession().getUsername().equals("member") ? member.shellPrelude() : "");
+            String script = command.contains("/bin/sh -s")
                     ? "{ printf '%s\\n' \"$1\"; exec cat; } | { " + command + "; }"
                     : command;
-            return new ProcessShellFactory(command, "/bin/sh", "-c", script, "sh", member.shellPrelude())
-                    .createShell(channel);
+            return new ProcessShellFactory(command, "/bin/sh", "-c", script, "sh", prelude).createShell(channel);
         });
         return server;
     }
@@ -119,25 +118,15 @@ final class StartupTraining {
                 .putAll(Map.of(
                         "RAPPEL_STATE", stage.resolve("state").toString(),
                         "RAPPEL_CACHE", stage.resolve("cache").toString()));
-        Instant deadline = Instant.now().plus(TIMEOUT);
-        int code = run(builder, deadline);
-        // Another run, for example of a concurrent build, may hold this machine's lock.
-        while (code == ExitCode.LOCKED.number() && Instant.now().isBefore(deadline)) {
-            TimeUnit.SECONDS.sleep(1);
-            code = run(builder, deadline);
+        Process process = builder.start();
+        if (!process.waitFor(TIMEOUT)) {
+            process.destroyForcibly();
         }
+        int code = process.waitFor();
         Files.writeString(launcher, text);
         List<String> output = Files.readAllLines(log);
         if (code != 0 || !Files.exists(image.resolve("lib/rappel").resolve(cache))) {
             throw new IllegalStateException("the built image does not work:\n" + String.join("\n", output));
         }
-    }
-
-    private static int run(ProcessBuilder builder, Instant deadline) throws IOException, InterruptedException {
-        Process process = builder.start();
-        if (!process.waitFor(Duration.between(Instant.now(), deadline))) {
-            process.destroyForcibly();
-        }
-        return process.waitFor();
     }
 }

@@ -2,6 +2,8 @@ package dev.rappel.e2e;
 
 import dev.rappel.engine.text.Failure;
 import dev.rappel.lab.process.LocalCommand;
+import dev.rappel.testkit.LabTest;
+import java.net.URL;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -17,6 +19,12 @@ public final class Launcher {
 
     public static List<String> commandLine(String... arguments) {
         return Stream.concat(Stream.of(PATH.toString()), Stream.of(arguments)).toList();
+    }
+
+    /** Makes local runs lock the command's home directory instead of this machine, as the testkit does for any JVM. */
+    public static LocalCommand lockingItsHome(LocalCommand command) {
+        URL testkit = LabTest.class.getProtectionDomain().getCodeSource().getLocation();
+        return command.with("RAPPEL_JAVA_OPTS", "-Xbootclasspath/a:" + testkit.getPath());
     }
 
     public static LocalCommand.Result run(String... arguments) throws Failure, InterruptedException {

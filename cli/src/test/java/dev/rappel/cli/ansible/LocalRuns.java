@@ -6,16 +6,12 @@ import dev.rappel.cli.Main;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;
 
 /** Runs commands in this process, on the local hosts of the corpus. */
 public final class LocalRuns {
     static final Path CORPUS = Path.of("src/test/resources/ansible").toAbsolutePath();
-    private static final int LOCKED = 6;
-    private static final Duration LOCK_TIMEOUT = Duration.ofSeconds(45);
 
     private LocalRuns() {}
 
@@ -46,20 +42,14 @@ public final class LocalRuns {
     }
 
     /**
-     * Runs a command. It waits while another run holds the lock of this machine.
+     * Runs a command.
      *
-     * @param home the directory under which journals are stored
+     * @param home the directory under which journals are stored, and which the run locks instead of this machine
      */
     public static Outcome rappel(Path home, String... arguments) throws InterruptedException {
         String realHome = System.setProperty("user.home", home.toString());
         try {
-            Instant deadline = Instant.now().plus(LOCK_TIMEOUT);
-            Outcome outcome = execute(arguments);
-            while (outcome.code() == LOCKED && Instant.now().isBefore(deadline)) {
-                Thread.sleep(Duration.ofSeconds(1));
-                outcome = execute(arguments);
-            }
-            return outcome;
+            return execute(arguments);
         } finally {
             System.setProperty("user.home", realHome);
         }

@@ -14,28 +14,19 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the command against the control machine. */
+@Tag("full")
 final class LocalRunTest {
-    private static final int MAX_ATTEMPTS = 20;
-
     @TempDir
     Path directory;
 
     private String output = "";
 
-    /** Retries while an unrelated run on this machine holds the host lock. */
     private int rappel(Path workingDirectory, String... arguments) throws IOException, InterruptedException {
-        int code = runOnce(workingDirectory, arguments);
-        for (int attempt = 1; code == ExitCode.LOCKED.number() && attempt < MAX_ATTEMPTS; attempt++) {
-            code = runOnce(workingDirectory, arguments);
-        }
-        return code;
-    }
-
-    private int runOnce(Path workingDirectory, String... arguments) throws IOException, InterruptedException {
         ProcessBuilder builder = new ProcessBuilder(RappelProcess.commandLine(arguments))
                 .directory(workingDirectory.toFile())
                 .redirectErrorStream(true);

@@ -10,7 +10,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
@@ -26,10 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 final class AnsiblePluginsIT {
     private static final int NEEDS_ATTENTION = 9;
     private static final int REFUSED = 4;
-    private static final int LOCKED = 6;
     private static final int INVALID = 65;
-    private static final Duration LOCK_TIMEOUT = Duration.ofMinutes(2);
-
     private final Path directory;
 
     AnsiblePluginsIT(@TempDir Path directory) throws Exception {
@@ -403,20 +399,15 @@ final class AnsiblePluginsIT {
         return execute(status, arguments.toArray(String[]::new));
     }
 
-    /** Runs a command. It waits while another run holds the lock of this machine. */
     private String execute(int status, String... arguments) throws Exception {
         LocalCommand command = LocalCommand.of(Launcher.commandLine(arguments))
                 .in(directory)
                 .with("PATH", AnsibleCore.install().bin() + File.pathSeparator + System.getenv("PATH"))
+                .with("HOME", directory.toString())
                 .with("ANSIBLE_HOME", directory.resolve("ansible-home").toString())
                 .with("RAPPEL_STATE", directory.resolve("state").toString())
                 .within(Duration.ofMinutes(4));
-        Instant deadline = Instant.now().plus(LOCK_TIMEOUT);
-        LocalCommand.Result result = command.run();
-        while (result.status() == LOCKED && Instant.now().isBefore(deadline)) {
-            Thread.sleep(Duration.ofSeconds(1));
-            result = command.run();
-        }
+        LocalCommand.Result result = Launcher.lockingItsHome(command).run();
         assertThat(result.status()).as(result.out() + result.err()).isEqualTo(status);
         return result.out() + result.err();
     }

@@ -162,7 +162,8 @@ final class PluginIT {
     }
 
     private LocalCommand rappel(String... arguments) {
-        return command(site, Launcher.commandLine(arguments).toArray(String[]::new))
+        return Launcher.lockingItsHome(
+                        command(site, Launcher.commandLine(arguments).toArray(String[]::new)))
                 .with("RAPPEL_STATE", site.resolve("state").toString());
     }
 

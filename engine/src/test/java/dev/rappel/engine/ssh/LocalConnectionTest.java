@@ -9,8 +9,10 @@ import dev.rappel.engine.module.Parallel;
 import dev.rappel.engine.module.PortReason;
 import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.ScriptResult;
+import dev.rappel.engine.module.ShellResource;
 import dev.rappel.engine.ssh.config.SshTarget;
 import dev.rappel.engine.ssh.keys.KeyPassphraseSource;
+import dev.rappel.engine.ssh.shell.ShellEnvironmentReset;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
 import java.net.InetAddress;
@@ -28,9 +30,11 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.FutureTask;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("shell")
 final class LocalConnectionTest {
     private static final Duration DEADLINE = Duration.ofMinutes(1);
 
@@ -136,6 +140,32 @@ final class LocalConnectionTest {
                     .isInstanceOfSatisfying(
                             Failure.class, failure -> assertThat(failure.kind()).isEqualTo(Failure.Kind.LOCKED));
         }
+    }
+
+    @Test
+    void tests_with_different_homes_do_not_exclude_each_other() throws Exception {
+        String home = System.getProperty("user.home");
+        try (HostConnections first = open(true)) {
+            first.lock("here", "ann");
+            System.setProperty("user.home", directory + "/bob's home");
+            try (HostConnections second = open(true)) {
+                assertThat(second.lockHolder("here")).isEmpty();
+                second.lock("here", "bob");
+                assertThat(second.lockHolder("here")).contains("bob");
+            }
+        } finally {
+            System.setProperty("user.home", home);
+        }
+    }
+
+    @Test
+    void the_environment_cannot_move_the_lock() throws Exception {
+        String holder = ShellResource.text(HostLock.class, "lock-holder.sh") + "printf %s \"$p\"";
+        ProcessBuilder shell =
+                new ProcessBuilder("sh", "-c", ShellEnvironmentReset.ENV_PREFIX + " sh -c \"$0\"", holder);
+        shell.environment().put("test_lock_directory", directory.toString());
+
+        assertThat(shell.start().inputReader().readLine()).isIn("/run/systemd/system", "/run", "/");
     }
 
     @Test

@@ -18,7 +18,7 @@ public final class ShellEnvironmentReset {
      * up to grep 3.5, {@code GREP_OPTIONS} change how programs parse their arguments.
      */
     public static final String ENV_PREFIX = "/usr/bin/env -u TMOUT -u SHELLOPTS -u BASHOPTS -u CDPATH -u GLOBIGNORE"
-            + " -u POSIXLY_CORRECT -u GREP_OPTIONS";
+            + " -u POSIXLY_CORRECT -u GREP_OPTIONS -u " + TestLockDirectory.VARIABLE;
 
     /**
      * The first commands sent to a new shell.
@@ -61,6 +61,7 @@ public final class ShellEnvironmentReset {
     static String script(Connection connection) {
         return connection.target().isLocal()
                 ? RESET + "rappel_local_path=$rappel_path rappel_script_path=$PATH; cd \"$rappel_directory\"\n"
+                        + TestLockDirectory.localAssignment()
                 : RESET;
     }
 }

@@ -86,7 +86,7 @@ public final class SudoShell {
     public static RemoteCommand shell(Connection connection, RunAs runAs)
             throws Failure, IOException, InterruptedException {
         RemoteCommand exec = start(connection, runAs);
-        byte[] reset = ShellEnvironmentReset.script(connection).getBytes(StandardCharsets.US_ASCII);
+        byte[] reset = ShellEnvironmentReset.script(connection).getBytes(StandardCharsets.UTF_8);
         int _ = exec.send(reset, reset.length, TIMEOUT);
         return exec;
     }
