@@ -132,14 +132,17 @@ record GoReleaseSource(Duration deadline, GoBuildCache sharedCache) implements R
 
     /**
      * Builds a {@code go} command whose caches are inside the work directory, so that it leaves
-     * nothing elsewhere.
+     * nothing elsewhere. An explicit {@code GOCACHE} is kept, and lets later builds reuse what this one compiles.
      */
     private static LocalCommand go(Path caches, List<String> args) {
         List<String> all = new ArrayList<>(List.of("go"));
         all.addAll(args);
         return LocalCommand.of(all)
                 .with("GOMODCACHE", caches.resolve("modules").toString())
-                .with("GOCACHE", caches.resolve("build").toString())
+                .with(
+                        "GOCACHE",
+                        System.getenv()
+                                .getOrDefault("GOCACHE", caches.resolve("build").toString()))
                 .with("GOTMPDIR", caches.toString());
     }
 
