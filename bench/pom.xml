@@ -17,10 +17,6 @@
       <artifactId>rappel-engine</artifactId>
     </dependency>
     <dependency>
-      <groupId>dev.rappel</groupId>
-      <artifactId>rappel-modules-etcd</artifactId>
-    </dependency>
-    <dependency>
       <groupId>org.openjdk.jmh</groupId>
       <artifactId>jmh-core</artifactId>
       <version>${jmh.version}</version>

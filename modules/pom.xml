@@ -27,24 +27,8 @@
     </dependency>
     <dependency>
       <groupId>dev.rappel</groupId>
-      <artifactId>rappel-lab</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>dev.rappel</groupId>
       <artifactId>rappel-testkit</artifactId>
       <scope>test</scope>
     </dependency>
   </dependencies>
-
-  <build>
-    <plugins>
-      <plugin>
-        <artifactId>maven-failsafe-plugin</artifactId>
-        <configuration>
-          <forkCount>${lab.forks}</forkCount>
-        </configuration>
-      </plugin>
-    </plugins>
-  </build>
 </project>

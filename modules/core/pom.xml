@@ -21,10 +21,6 @@
       <artifactId>netty-handler</artifactId>
     </dependency>
     <dependency>
-      <groupId>org.apache.commons</groupId>
-      <artifactId>commons-compress</artifactId>
-    </dependency>
-    <dependency>
       <groupId>dev.rappel</groupId>
       <artifactId>rappel-lab</artifactId>
       <version>${project.version}</version>
@@ -34,6 +30,11 @@
     <dependency>
       <groupId>org.testcontainers</groupId>
       <artifactId>testcontainers-junit-jupiter</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.rappel</groupId>
+      <artifactId>rappel-lab</artifactId>
       <scope>test</scope>
     </dependency>
   </dependencies>
