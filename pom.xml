@@ -32,22 +32,25 @@
     <build.output>target</build.output>
     <!-- With false, only the image that ./rappel runs is built. -->
     <rappel.packages>false</rappel.packages>
-    <sbom.phase>none</sbom.phase>
-    <!-- A module with fuzz tests sets this to "test". -->
+    <!-- The phase of what only the profiles "full" and "slow" do. A module with fuzz tests sets fuzz.phase to it. -->
+    <full.phase>none</full.phase>
     <fuzz.phase>none</fuzz.phase>
     <!-- Only NullAway, and only on the product; the profile "lint" runs all checks. -->
     <errorprone.checks>-XepDisableAllChecks -XepExcludedPaths:.*/src/test/.*</errorprone.checks>
-    <!-- The integration tests to run, as a JUnit tag expression; see "Tests" in docs/developing.md. -->
-    <tags>smoke</tags>
-    <unit.excludedTags>jazzer,slow</unit.excludedTags>
+    <!-- What `verify` runs beyond `test`, as a JUnit tag expression; see "Tests" in docs/developing.md. -->
+    <tags>smoke | shell &amp; !full</tags>
     <test.timeout>15m</test.timeout>
     <!-- Test JVMs are short-lived, so the optimizing compiler would only take CPU time from the tests. -->
     <test.jvm>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:+EnableDynamicAgentLoading --enable-native-access=ALL-UNNAMED</test.jvm>
-    <lab.forks>1</lab.forks>
+    <!-- The home of a unit test's JVM, which is also what its local runs lock. A test with state sets its own. -->
+    <test.home>${project.build.directory}/home-$${surefire.forkNumber}</test.home>
+    <lab.forks>2</lab.forks>
     <!-- -DskipTests skips all tests, -DskipUTs the unit tests, -DskipITs the integration tests. -->
     <skipTests>false</skipTests>
     <skipUTs>${skipTests}</skipUTs>
     <skipITs>${skipTests}</skipITs>
+    <!-- Skips the tests of `test`, which CI has run before its second build. -->
+    <skipQuickTests>${skipUTs}</skipQuickTests>
 
     <archunit.version>1.5.0</archunit.version>
     <assertj.version>3.27.7</assertj.version>
@@ -395,7 +398,7 @@
           <artifactId>maven-surefire-plugin</artifactId>
           <version>3.6.1</version>
           <configuration>
-            <argLine>${test.jvm}</argLine>
+            <argLine>${test.jvm} -Duser.home="${test.home}"</argLine>
             <skipTests>${skipUTs}</skipTests>
             <systemPropertyVariables>
               <junit.jupiter.execution.timeout.default>${test.timeout}</junit.jupiter.execution.timeout.default>
@@ -404,15 +407,33 @@
             <environmentVariables>
               <!-- Without a locale Java cannot open a file whose name is not ASCII; the launcher sets one too. -->
               <LC_ALL>C.UTF-8</LC_ALL>
+              <HOME>${test.home}</HOME>
             </environmentVariables>
-            <!-- Tests that run commands in their own process keep the journals in a temporary home directory. -->
-            <excludedEnvironmentVariables>RAPPEL_STATE,XDG_STATE_HOME</excludedEnvironmentVariables>
+            <excludedEnvironmentVariables>RAPPEL_STATE,RAPPEL_CACHE,RAPPEL_PLUGINS,XDG_STATE_HOME,XDG_CACHE_HOME,XDG_CONFIG_HOME</excludedEnvironmentVariables>
           </configuration>
           <executions>
             <execution>
               <id>default-test</id>
               <configuration>
-                <excludedGroups>${unit.excludedTags}</excludedGroups>
+                <argLine>${test.jvm} -Duser.home="${test.home}" -Djava.util.logging.config.file="${maven.multiModuleProjectDirectory}/.mvn/process-ban.properties"</argLine>
+                <skipTests>${skipQuickTests}</skipTests>
+                <excludedGroups>shell,full,slow,jazzer</excludedGroups>
+                <systemPropertyVariables>
+                  <junit.jupiter.execution.parallel.enabled>true</junit.jupiter.execution.parallel.enabled>
+                  <junit.jupiter.execution.parallel.mode.classes.default>concurrent</junit.jupiter.execution.parallel.mode.classes.default>
+                </systemPropertyVariables>
+              </configuration>
+            </execution>
+            <!-- These run in separate JVMs instead of threads, because they set the home and the lock directory. -->
+            <execution>
+              <id>tagged</id>
+              <phase>integration-test</phase>
+              <goals>
+                <goal>test</goal>
+              </goals>
+              <configuration>
+                <groups>(shell | full | slow) &amp; (${tags})</groups>
+                <forkCount>2</forkCount>
               </configuration>
             </execution>
             <!-- Fuzz tests replay the saved corpus in their own JVM, because the instrumentation slows
@@ -437,6 +458,7 @@
           <configuration>
             <argLine>${test.jvm}</argLine>
             <groups>${tags}</groups>
+            <forkCount>${lab.forks}</forkCount>
             <systemPropertyVariables>
               <junit.jupiter.execution.timeout.default>${test.timeout}</junit.jupiter.execution.timeout.default>
             </systemPropertyVariables>
@@ -472,26 +494,35 @@
         </plugin>
       </plugins>
     </pluginManagement>
-    <plugins>
-      <plugin>
-        <artifactId>maven-toolchains-plugin</artifactId>
-        <version>3.3.0</version>
-        <executions>
-          <execution>
-            <id>jdk25</id>
-            <goals>
-              <goal>select-jdk-toolchain</goal>
-            </goals>
-            <configuration>
-              <version>[25,)</version>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-    </plugins>
   </build>
 
   <profiles>
+    <!-- For a plain `mvn` on an older Java; ./mvnw starts Maven on 25. -->
+    <profile>
+      <id>toolchain</id>
+      <activation>
+        <jdk>(,25)</jdk>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-toolchains-plugin</artifactId>
+            <version>3.3.0</version>
+            <executions>
+              <execution>
+                <id>jdk25</id>
+                <goals>
+                  <goal>select-jdk-toolchain</goal>
+                </goals>
+                <configuration>
+                  <version>[25,)</version>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
     <profile>
       <id>checks</id>
       <activation>
@@ -608,7 +639,7 @@
                 <phase>none</phase>
               </execution>
               <execution>
-                <id>fuzz-replay</id>
+                <id>tagged</id>
                 <phase>none</phase>
               </execution>
             </executions>
@@ -629,19 +660,18 @@
       <id>full</id>
       <properties>
         <rappel.packages>true</rappel.packages>
-        <sbom.phase>package</sbom.phase>
+        <full.phase>package</full.phase>
         <tags>!slow</tags>
-        <lab.forks>2</lab.forks>
       </properties>
     </profile>
     <profile>
       <id>slow</id>
       <properties>
         <rappel.packages>true</rappel.packages>
-        <sbom.phase>package</sbom.phase>
+        <full.phase>package</full.phase>
         <tags>slow</tags>
-        <unit.excludedTags>jazzer</unit.excludedTags>
         <test.timeout>3h</test.timeout>
+        <lab.forks>1</lab.forks>
       </properties>
     </profile>
     <!-- The formatter runs inside Maven's own JVM and needs 25 there; ./mvnw ensures that. -->
@@ -653,23 +683,9 @@
           <name>!unchecked</name>
         </property>
       </activation>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>com.diffplug.spotless</groupId>
-            <artifactId>spotless-maven-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>format</id>
-                <phase>process-sources</phase>
-                <goals>
-                  <goal>check</goal>
-                </goals>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
+      <modules>
+        <module>format.xml</module>
+      </modules>
     </profile>
   </profiles>
 </project>

@@ -12,7 +12,7 @@
   <name>Rappel :: Ansible</name>
 
   <properties>
-    <fuzz.phase>test</fuzz.phase>
+    <fuzz.phase>${full.phase}</fuzz.phase>
   </properties>
 
   <dependencies>
@@ -23,6 +23,11 @@
     <dependency>
       <groupId>com.code-intelligence</groupId>
       <artifactId>jazzer-junit</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.rappel</groupId>
+      <artifactId>rappel-testkit</artifactId>
       <scope>test</scope>
     </dependency>
   </dependencies>

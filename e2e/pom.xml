@@ -54,7 +54,6 @@
       <plugin>
         <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
-          <forkCount>${lab.forks}</forkCount>
           <systemPropertyVariables>
             <lab.fork>$${surefire.forkNumber}</lab.fork>
           </systemPropertyVariables>

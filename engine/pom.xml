@@ -12,7 +12,7 @@
   <name>Rappel :: engine</name>
 
   <properties>
-    <fuzz.phase>test</fuzz.phase>
+    <fuzz.phase>${full.phase}</fuzz.phase>
   </properties>
 
   <dependencies>

@@ -4,11 +4,13 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
+import com.tngtech.archunit.junit.ArchTag;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 
 /** The directions in which the packages may depend on each other. */
 @AnalyzeClasses(packages = "dev.rappel.cli", importOptions = ImportOption.DoNotIncludeTests.class)
+@ArchTag("full")
 final class CliArchitectureTest {
     @ArchTest
     static final ArchRule progress_display_is_generic = noClasses()

@@ -7,10 +7,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The completion of bash, which splits words at other places than the shell does. */
+@Tag("full")
 final class CompletionScriptTest {
     private static final Path SCRIPT = Path.of("../dist/src/main/completions/rappel.bash");
 

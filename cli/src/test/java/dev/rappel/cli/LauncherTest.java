@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The launcher's work before there is a Java. */
+@Tag("shell")
 final class LauncherTest {
     @Test
     void a_jdk_is_found_without_a_home_directory() throws Exception {

@@ -7,6 +7,7 @@ import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -44,6 +45,7 @@ final class MainTest {
     }
 
     @Test
+    @Tag("shell")
     void facts_accepts_several_host_names() {
         assertThat(run("facts", "h1", "h9", "-i", "h1,")).isNotZero();
         assertThat(err.toString()).contains("h9").doesNotContain("Unmatched");

@@ -12,9 +12,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.assertj.core.api.SoftAssertions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Every code of every room has its own number, in its room's hundred, and is explained. */
+@Tag("full")
 final class CodesTest {
     private static final Map<String, String> ROOMS = Map.of(
             "text", "R01",
@@ -24,6 +26,8 @@ final class CodesTest {
             "expr", "R04",
             "template", "R05",
             "module", "R06");
+
+    private static final List<DiagnosticCode> CODES = codes();
 
     private static List<DiagnosticCode> codes() {
         List<DiagnosticCode> codes = new ArrayList<>();
@@ -43,7 +47,7 @@ final class CodesTest {
     void no_number_is_used_twice_and_each_lies_in_its_room() {
         Map<String, DiagnosticCode> seen = new HashMap<>();
         SoftAssertions all = new SoftAssertions();
-        for (DiagnosticCode code : codes()) {
+        for (DiagnosticCode code : CODES) {
             all.assertThat(seen.put(code.id(), code)).as(code.id() + " again").isNull();
             String room = code.getClass().getPackageName().replaceAll(".*\\.", "");
             all.assertThat(code.id())
@@ -58,7 +62,7 @@ final class CodesTest {
     @Test
     void each_is_explained_with_an_example_and_the_way_out() {
         SoftAssertions all = new SoftAssertions();
-        for (DiagnosticCode code : codes()) {
+        for (DiagnosticCode code : CODES) {
             String text = CodeExplanations.of(code.id()).orElse("");
             all.assertThat(text).as("explain/" + code.id() + ".md").startsWith("# " + code.id());
             all.assertThat(text.length()).as(code.id() + " is long enough").isGreaterThan(120);

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
+import com.tngtech.archunit.junit.ArchTag;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 import java.io.IOException;
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.Test;
 
 /** The directions in which the packages may depend on each other. */
 @AnalyzeClasses(packages = "dev.rappel.engine", importOptions = ImportOption.DoNotIncludeTests.class)
+@ArchTag("full")
 final class EngineArchitectureTest {
     @ArchTest
     static final ArchRule packages_depend_only_on_lower_layers = layeredArchitecture()

@@ -9,12 +9,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Runs plays that rely on details of ansible-core 2.19. Most write what they have seen to the file {@code result}. */
+@Tag("full")
 final class CompatibilityRunTest {
     private static final int REFUSED = 4;
     private static final int UNREACHABLE = 7;

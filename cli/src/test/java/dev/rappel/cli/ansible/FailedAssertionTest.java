@@ -4,11 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Plans a playbook whose first play checks a requirement. The second has a command that runs during planning. */
+@Tag("shell")
 final class FailedAssertionTest {
     private static final int REFUSED = 4;
     private static final String NOT_PLANNED = "later plays are not planned";

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -16,6 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tasks that define variables whose names a plan cannot know. */
 @SuppressWarnings("NullAway.Init")
+@Tag("full")
 final class LateVariablesTest {
     private static final String COPY = "copy: {src: source, dest: '{{ playbook_dir }}/join.yml'}";
     private static final String COMMAND = "command: cp {{ playbook_dir }}/source {{ playbook_dir }}/join.yml";

@@ -12,11 +12,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Compares what each playbook of the corpus does with the trace that {@code record.py} took from ansible-core. */
+@Tag("full")
 final class PlaybookCorpusTest {
     private static final ObjectMapper JSON = new ObjectMapper();
 

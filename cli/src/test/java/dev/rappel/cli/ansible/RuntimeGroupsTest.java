@@ -9,12 +9,14 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Runs plays for groups that {@code group_by} and {@code add_host} build. The file {@code leader} names a host. */
+@Tag("full")
 final class RuntimeGroupsTest {
     private static final int FAILED = 3;
     private static final int REFUSED = 4;

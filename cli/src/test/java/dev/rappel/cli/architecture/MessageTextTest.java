@@ -28,9 +28,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Wording may change at any time, so only views look into messages. Everything else uses types. */
+@Tag("full")
 final class MessageTextTest {
     /** The views, and three classes that only affect how a message is presented. */
     private static final DescribedPredicate<JavaClass> VIEWS = resideInAnyPackage("dev.rappel.engine.report..")

@@ -6,12 +6,14 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
+import com.tngtech.archunit.junit.ArchTag;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 import dev.rappel.engine.platform.Threads;
 
 /** {@link Threads} says why virtual threads are restricted. */
 @AnalyzeClasses(packages = "dev.rappel", importOptions = ImportOption.DoNotIncludeTests.class)
+@ArchTag("full")
 final class VirtualThreadsTest {
     @ArchTest
     static final ArchRule only_the_thread_factory_creates_virtual_threads = noClasses()

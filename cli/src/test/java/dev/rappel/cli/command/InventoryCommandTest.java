@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -105,6 +106,7 @@ final class InventoryCommandTest {
     }
 
     @Test
+    @Tag("shell")
     void without_a_locale_non_ascii_paths_get_a_clear_error() throws Exception {
         for (String[] words : new String[][] {
             {"inventory", "-i", "h\u00f6,", "--list"},

@@ -10,11 +10,13 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Plans file tasks beside a process named kubelet, whose static pod directory is {@code cp}. */
+@Tag("full")
 final class ManifestEditTest {
     private static final String POD = "kind: Pod\nspec:\n  containers:\n  - command:\n    - %s\n";
 

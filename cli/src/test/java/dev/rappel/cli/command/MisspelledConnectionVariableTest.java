@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -61,6 +62,7 @@ final class MisspelledConnectionVariableTest {
     }
 
     @Test
+    @Tag("shell")
     void plan_warns_too_and_no_password_is_shown() throws IOException {
         String hosts = write(
                 "hosts.ini",

@@ -15,10 +15,12 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Checks and backups as a timer runs them, on three names of this machine. */
+@Tag("full")
 final class ScheduledRunsTest {
     private static final String CHECK = "shell: {cmd: 'test ! -e @/{{cluster}}.broken', read_only: true}";
     private static final String FETCH = "fetch: {src: '@/{{cluster}}.data', dest: '@/{{cluster}}.copy', flat: true}";

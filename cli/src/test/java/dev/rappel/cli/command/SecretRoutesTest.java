@@ -24,6 +24,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -31,6 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Plants a different made-up secret by every route, each named {@code planted-ROUTE}, and searches everything that Rappel
  * prints or stores, and the host's process list.
  */
+@Tag("full")
 final class SecretRoutesTest {
     private static final Pattern PLANTED = Pattern.compile("planted-[a-z-]+|73550912");
 

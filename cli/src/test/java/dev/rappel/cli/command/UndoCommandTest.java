@@ -16,10 +16,12 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code undo}, {@code --no-rollback} and {@code resume} with real files, on two names of this machine. */
+@Tag("full")
 final class UndoCommandTest {
     private static final String EDIT = "copy: {dest: '@/{{inventory_hostname}}.conf', content: \"new\\n\"}";
     private static final String FAIL = "name: Check, wait_for: {path: '@/healthy', timeout: 1}";

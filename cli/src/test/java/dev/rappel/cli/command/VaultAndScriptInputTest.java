@@ -9,6 +9,7 @@ import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -76,6 +77,7 @@ final class VaultAndScriptInputTest {
     }
 
     @Test
+    @Tag("shell")
     void a_value_needs_its_password_only_if_it_is_used() throws IOException {
         String hosts = write("hosts.ini", "a\n");
         write("host_vars/a.yml", "token: !vault |\n" + fixture("prod").indent(2));
@@ -124,6 +126,7 @@ final class VaultAndScriptInputTest {
     }
 
     @Test
+    @Tag("shell")
     void a_script_is_queried_for_each_host_only_without_meta() throws IOException {
         String old = script("old", """
                 case $1 in
@@ -141,6 +144,7 @@ final class VaultAndScriptInputTest {
     }
 
     @Test
+    @Tag("shell")
     void failing_scripts_are_reported() throws IOException {
         assertThat(run("inventory", "-i", script("fails", "echo {}; exit 3"), "--list"))
                 .isEqualTo(65);

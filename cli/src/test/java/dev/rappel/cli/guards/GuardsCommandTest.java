@@ -11,12 +11,14 @@ import java.nio.file.Path;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Queries a stand-in process under three inventory names, with a probe that prints what the variables say. */
+@Tag("shell")
 final class GuardsCommandTest {
     private static final String TOKEN = "s3cr3t-of-the-ledger";
     private static final String GUARD = """

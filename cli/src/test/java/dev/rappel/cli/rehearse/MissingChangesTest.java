@@ -21,10 +21,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Plans on this machine as "production", changes its files, and runs the playbook on it as "the twin". */
+@Tag("shell")
 final class MissingChangesTest {
     private final CommandOutput output = new CommandOutput(
             new PrintWriter(Writer.nullWriter()), new PrintWriter(Writer.nullWriter()), true, new KnownSecrets());

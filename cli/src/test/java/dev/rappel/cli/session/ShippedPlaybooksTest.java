@@ -22,12 +22,14 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The shipped playbooks for etcd, checked before any member is asked. */
+@Tag("full")
 final class ShippedPlaybooksTest {
     private static final Path PLAYBOOKS = Path.of("..", "playbooks");
 

@@ -20,11 +20,13 @@ import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import org.jline.terminal.Size;
 import org.jline.terminal.impl.DumbTerminal;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** A run on a terminal that does not stay as it was. */
 @Timeout(30)
+@Tag("shell")
 final class LiveRunViewTest {
     private static final Event STOPPING = new Event.StopRequested(Instant.EPOCH);
 

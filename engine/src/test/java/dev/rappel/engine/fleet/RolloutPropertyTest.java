@@ -19,6 +19,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -30,6 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
  * judged by the canaries' true state when it starts, since that is the last time that they can be observed.
  * {@code -Drollout.seeds=N} sets the number of histories.
  */
+@Tag("full")
 final class RolloutPropertyTest {
     private static final int SEEDS = Integer.getInteger("rollout.seeds", 150);
     private static final List<String> NAMES = List.of("a", "b", "c", "d", "e", "f");

@@ -9,6 +9,7 @@ import dev.rappel.engine.text.DiagnosticCollector;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -19,6 +20,7 @@ final class FileNamesTest {
     private final DiagnosticCollector problems = new DiagnosticCollector();
 
     @Test
+    @Tag("shell")
     void an_undecodable_file_name_is_reported() throws Exception {
         Path hosts = Files.writeString(directory.resolve("hosts"), "web1\n");
         Path variables = Files.createDirectory(directory.resolve("host_vars"));

@@ -8,6 +8,7 @@ import dev.rappel.engine.text.DiagnosticCollector;
 import dev.rappel.engine.text.SourceText;
 import java.lang.management.ManagementFactory;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.Test;
  * thread, the least of several runs, and only the ratio of two sizes is looked at: what grows with
  * the square would give a hundred.
  */
+@Tag("full")
 final class InventoryGrowthTest {
     private static final int SMALL = 1_000;
     private static final int LARGE = 10_000;

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
  * {@code -Dsimulation.concurrent=N} sets the number of seeds, and
  * {@code -Dsimulation.first=S} the first.
  */
+@Tag("full")
 final class ConcurrentRunsTest {
     private static final int SAMPLE_SEEDS = 200;
     private static final List<String> HOSTS = List.of("h1", "h2", "h3", "h4", "h5");

@@ -3,6 +3,7 @@ package dev.rappel.engine.ssh;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 final class RappelProcessIdTest {
@@ -19,6 +20,7 @@ final class RappelProcessIdTest {
     }
 
     @Test
+    @Tag("shell")
     void an_exited_process_is_detected() throws Exception {
         Process child = new ProcessBuilder("sleep", "60").start();
         RappelProcessId run = new RappelProcessId(self.machine(), Long.toString(child.pid()), "1");

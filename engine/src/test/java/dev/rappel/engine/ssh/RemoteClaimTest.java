@@ -17,11 +17,13 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Tag("shell")
 final class RemoteClaimTest {
     private static final HostClaim.Owner ANN = new HostClaim.Owner("ann", "ann's $(run) \\c 1");
     private static final HostClaim.Owner BOB = new HostClaim.Owner("bob", "bob's run");

@@ -11,6 +11,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 final class SourceTextReaderTest {
@@ -20,6 +21,7 @@ final class SourceTextReaderTest {
 
     /** The command goes on, so that nobody but the reader empties its pipe. */
     @Test
+    @Tag("shell")
     void a_process_substitution_is_read() throws Exception {
         Set<Path> before = pipes();
         Process command = new ProcessBuilder("sh", "-c", "echo 'a: 1'; exec sleep 60 > /dev/null")

@@ -16,11 +16,13 @@ import java.time.ZoneOffset;
 import java.util.Arrays;
 import java.util.Date;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
+@Tag("full")
 final class CertificateAuthorityTest {
     private static final List<String> NAMES = List.of("172.30.0.2", "127.0.0.1", "localhost", "n1");
 

@@ -11,10 +11,12 @@ import java.nio.file.Path;
 import java.util.Base64;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The machine's own apt is asked, with lists of this test's; it fetches nothing. */
+@Tag("shell")
 final class DebianMirrorTest {
     private static final String MIRROR = "https://mirror.example/company/debian";
 

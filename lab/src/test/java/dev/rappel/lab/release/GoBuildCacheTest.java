@@ -7,9 +7,11 @@ import dev.rappel.lab.process.ProgressListener;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.FutureTask;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("shell")
 final class GoBuildCacheTest {
     private final GoBuildCache cache = new GoBuildCache();
 

@@ -10,10 +10,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The download path, from a server that does well and from servers that do not. */
+@Tag("shell")
 final class HttpDownloadTest {
     private static final String SUMS = "/v" + ID.version() + "/SHA256SUMS";
     private static final String ARCHIVE = "/v" + ID.version() + "/" + ID.archiveName();

@@ -17,6 +17,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.commons.compress.archivers.tar.TarConstants;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -41,6 +42,7 @@ final class BundleTest {
     }
 
     @Test
+    @Tag("shell")
     void tar_lists_identical_content_once() throws Exception {
         write();
         assertThat(LocalCommand.of("tar", "-tf", file().toString())

@@ -7,6 +7,7 @@ import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.sli
 
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
+import com.tngtech.archunit.junit.ArchTag;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.lang.CompositeArchRule;
@@ -15,6 +16,7 @@ import java.util.stream.Stream;
 
 /** The directions in which the packages may depend on each other. */
 @AnalyzeClasses(packages = "dev.rappel.modules", importOptions = ImportOption.DoNotIncludeTests.class)
+@ArchTag("full")
 final class ModulesArchitectureTest {
     private static final String PACKAGE = "dev.rappel.modules.";
 

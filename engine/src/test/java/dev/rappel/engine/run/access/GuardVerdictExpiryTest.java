@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rappel.engine.host.Hosts;
 import java.nio.charset.StandardCharsets;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Runs the verdict expiry check in the local shell. */
+@Tag("shell")
 final class GuardVerdictExpiryTest {
     private record Ended(int status, String out, String err) {}
 

@@ -9,11 +9,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Tag("shell")
 final class SharedSshOutputTest {
     private static final List<String> HOSTS =
             List.of("db1", "db2", "db3", "db4", "DB5", "web1", "10.0.0.1", "10.0.0.2", "10.0.0.3", "010.0.0.3");

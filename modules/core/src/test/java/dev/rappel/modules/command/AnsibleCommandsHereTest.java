@@ -16,10 +16,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Ansible's command modules with real programs. The expected results are those of ansible-core 2.19. */
+@Tag("shell")
 class AnsibleCommandsHereTest {
     @TempDir
     Path directory;

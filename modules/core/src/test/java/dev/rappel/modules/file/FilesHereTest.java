@@ -38,10 +38,12 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code copy} and {@code file} on a real file system, and their rollback. */
+@Tag("shell")
 class FilesHereTest {
     @TempDir
     Path directory;

@@ -10,10 +10,12 @@ import dev.rappel.testkit.Rounds;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Base64;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code slurp} on a real file system. */
+@Tag("shell")
 class SlurpHereTest {
     @TempDir
     Path directory;

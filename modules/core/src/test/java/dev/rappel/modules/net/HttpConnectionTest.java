@@ -29,8 +29,10 @@ import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("shell")
 final class HttpConnectionTest {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
     private static final int BODY_BYTES = 300_000;

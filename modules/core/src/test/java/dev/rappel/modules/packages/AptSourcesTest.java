@@ -15,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -76,6 +77,7 @@ class AptSourcesTest {
     }
 
     @Test
+    @Tag("shell")
     void aFailedRefreshRemovesTheSourceAgain() throws Exception {
         RelocatedHost host = host("exit 100");
         assertThatThrownBy(() -> Rounds.run(host, new AptRepositoryModule(), add()))
@@ -84,6 +86,7 @@ class AptSourcesTest {
     }
 
     @Test
+    @Tag("shell")
     void anInterruptedTaskStillRefreshes() throws Exception {
         RelocatedHost host = host("");
         AptRepositoryModule module = new AptRepositoryModule();

@@ -29,11 +29,13 @@ import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Requests to a server on this machine, and to things that only look like one. */
+@Tag("shell")
 class UriHereTest {
     private final UriModule module = new UriModule();
     private final LocalHost host = new LocalHost();

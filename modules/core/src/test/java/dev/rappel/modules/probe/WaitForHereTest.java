@@ -24,10 +24,12 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Waiting on this machine, with files and ports that are really there. */
+@Tag("shell")
 class WaitForHereTest {
     private final WaitForModule module = new WaitForModule();
     private final Watched host = new Watched();

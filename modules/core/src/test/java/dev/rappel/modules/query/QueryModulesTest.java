@@ -11,6 +11,7 @@ import dev.rappel.modules.Arguments;
 import dev.rappel.testkit.LocalHost;
 import dev.rappel.testkit.Rounds;
 import java.util.Objects;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The results of {@code ping}, {@code getent}, {@code package_facts} and {@code service_facts}. */
@@ -32,6 +33,7 @@ class QueryModulesTest {
     }
 
     @Test
+    @Tag("shell")
     void ping_returns_its_data() throws Exception {
         assertThat(at(
                         Rounds.observe(

@@ -15,6 +15,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -141,6 +142,7 @@ class SetupModuleTest {
     }
 
     @Test
+    @Tag("shell")
     void reads_this_machine_and_its_local_facts(@TempDir Path directory) throws Exception {
         Files.writeString(directory.resolve("a.fact"), "[main]\nName = x\n  y\n");
         Files.writeString(directory.resolve("b.fact"), "#!/bin/sh\nprintf '{\"n\": 1}'\n");

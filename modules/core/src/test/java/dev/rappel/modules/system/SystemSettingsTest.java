@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -67,6 +68,7 @@ class SystemSettingsTest {
     }
 
     @Test
+    @Tag("shell")
     void loadsAKernelModuleAndUnloadsItInARollback(@TempDir Path directory) throws Exception {
         RelocatedHost host = new RelocatedHost(directory);
         host.tool("id", "echo 0");

@@ -8,11 +8,13 @@ import dev.rappel.testkit.LocalHost;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+@Tag("shell")
 final class ProcessSupervisorsTest {
     private static final String CLASSIFY = "find_supervisor 7; echo \"$supervisor ${cgroup_service:--}\"";
 

@@ -28,10 +28,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The scripts for a unit's files, with a {@code systemctl} that only takes notes. */
+@Tag("shell")
 class UnitsHereTest {
     private static final String SYSTEMCTL = """
         systemctl() {

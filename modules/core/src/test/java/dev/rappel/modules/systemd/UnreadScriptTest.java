@@ -8,10 +8,12 @@ import dev.rappel.testkit.LocalHost;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The shell function that finds unit files which systemd has not loaded. */
+@Tag("shell")
 class UnreadScriptTest {
     private static final String VENDOR_UNIT = "/usr/lib/systemd/system/db@.service";
 

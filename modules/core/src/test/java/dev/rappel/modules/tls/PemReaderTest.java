@@ -9,9 +9,11 @@ import dev.rappel.modules.ScriptFactory;
 import dev.rappel.testkit.LocalHost;
 import java.security.interfaces.ECPrivateKey;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Tag("shell")
 final class PemReaderTest {
     private static String run(String script, String... parameters) throws InterruptedException {
         ScriptResult result = new LocalHost().run(ScriptFactory.reading(script, parameters));

@@ -20,12 +20,14 @@ import java.util.Random;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The rules of the bundled guard {@code kafka}, applied to output in the format of Kafka's tools. */
+@Tag("full")
 final class KafkaGuardTest {
     private static final String PARTITIONS = "every partition keeps min.insync.replicas";
     private static final String CONTROLLERS = "a majority of the controllers remains";

@@ -20,9 +20,11 @@ import java.util.Optional;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("shell")
 final class ManifestEditsTest {
     private static final String ETCD = "kind: Pod\nspec:\n  containers:\n  - command:\n    - etcd\n";
     private static final Disruption.Target POD = new Disruption.Container("etcd");

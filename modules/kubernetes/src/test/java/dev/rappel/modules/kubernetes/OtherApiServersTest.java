@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The peers of a stacked member, 10.0.0.2 and fd00::3, of which only the first is in the play. */
+@Tag("shell")
 final class OtherApiServersTest {
     private final FakeNode own;
     private final FakeNode peer;

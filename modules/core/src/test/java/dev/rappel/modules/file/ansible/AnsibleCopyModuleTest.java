@@ -9,10 +9,12 @@ import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Tag("full")
 class AnsibleCopyModuleTest extends FileModulesFixture {
     private final AnsibleCopyModule copy = new AnsibleCopyModule();
 

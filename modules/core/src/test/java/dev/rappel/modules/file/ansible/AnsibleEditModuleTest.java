@@ -9,8 +9,10 @@ import dev.rappel.engine.value.Value;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("shell")
 class AnsibleEditModuleTest extends FileModulesFixture {
     private final Module<AnsibleLineinfileArguments, ?> line = new AnsibleEditModule<>(AnsibleEditModule.LINEINFILE);
     private final Module<AnsibleBlockinfileArguments, ?> block = new AnsibleEditModule<>(AnsibleEditModule.BLOCKINFILE);

@@ -6,8 +6,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Change;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("shell")
 class AnsibleFileModuleTest extends FileModulesFixture {
     private final AnsibleFileModule file = new AnsibleFileModule();
 

@@ -8,8 +8,10 @@ import dev.rappel.testkit.Rounds;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("shell")
 class AnsibleStatModuleTest extends FileModulesFixture {
     private final AnsibleStatModule stat = new AnsibleStatModule();
 

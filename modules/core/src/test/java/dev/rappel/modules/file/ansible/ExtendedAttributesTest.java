@@ -9,9 +9,11 @@ import dev.rappel.testkit.Rounds;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.util.OptionalInt;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Uses tar to set and read ACLs, because setfacl is often not installed. */
+@Tag("shell")
 final class ExtendedAttributesTest extends FileModulesFixture {
     private final AnsibleCopyModule copy = new AnsibleCopyModule();
     private final AnsibleFileModule file = new AnsibleFileModule();

@@ -7,8 +7,10 @@ import dev.rappel.engine.module.Change;
 import dev.rappel.engine.value.Value;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("shell")
 class FetchAndTempfileTest extends FileModulesFixture {
     private final FetchModule fetch = new FetchModule();
 

@@ -11,11 +11,13 @@ import dev.rappel.modules.file.archive.AnsibleUnarchiveModule;
 import dev.rappel.modules.file.download.AnsibleGetUrlModule;
 import dev.rappel.testkit.Rounds;
 import java.nio.charset.StandardCharsets;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** An undo destroys nothing, and its inspections report the truth. */
+@Tag("shell")
 class PathUndoTest extends UndoFixture {
     private static final String KEY = "-----BEGIN PRIVATE KEY-----";
     private static final String ARCHIVE = """

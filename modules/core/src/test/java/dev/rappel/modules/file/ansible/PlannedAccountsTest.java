@@ -18,9 +18,11 @@ import dev.rappel.testkit.LocalHost;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Plans files for accounts that earlier tasks create. The accounts are only planned, and simulated for the run. */
+@Tag("shell")
 final class PlannedAccountsTest extends FileModulesFixture {
     private static final String NAME = "rappel-planned";
     private static final String OWNED = ", owner: rappel-planned, group: rappel-planned";

@@ -11,9 +11,11 @@ import dev.rappel.testkit.Rounds;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Which backups a host keeps after a run has ended. */
+@Tag("shell")
 class RetentionTest extends UndoFixture {
     private RetentionPolicy policy = policy(3, "100kB");
 

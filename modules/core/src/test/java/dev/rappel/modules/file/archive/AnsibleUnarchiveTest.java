@@ -14,9 +14,11 @@ import dev.rappel.testkit.LocalHost;
 import dev.rappel.testkit.Rounds;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("shell")
 class AnsibleUnarchiveTest {
     private final AnsibleUnarchiveModule module = new AnsibleUnarchiveModule();
     private final Path directory;

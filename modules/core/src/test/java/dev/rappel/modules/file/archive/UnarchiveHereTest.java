@@ -28,12 +28,14 @@ import java.util.Set;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** {@code unarchive} with the tar and unzip of this machine, and its rollback. */
+@Tag("shell")
 class UnarchiveHereTest {
     /** Odd names, a link, a second name, an empty folder, and one that no entry names. */
     private static final String TREE = """

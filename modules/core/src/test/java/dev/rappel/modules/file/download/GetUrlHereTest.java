@@ -28,12 +28,14 @@ import java.util.Locale;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** {@code get_url} from a server of this machine. */
+@Tag("shell")
 class GetUrlHereTest {
     private static final byte[] CONTENT = "new\n".getBytes(StandardCharsets.UTF_8);
 

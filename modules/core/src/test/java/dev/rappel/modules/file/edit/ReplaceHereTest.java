@@ -8,10 +8,12 @@ import dev.rappel.testkit.LocalHost;
 import dev.rappel.testkit.Rounds;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code replace} on a real file system, and its agreement with Python's {@code re.sub}. */
+@Tag("shell")
 class ReplaceHereTest {
     @TempDir
     Path directory;

@@ -14,10 +14,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Several paths that are looked at together. */
+@Tag("shell")
 class PathQueryBatchTest {
     /** In place of the programs: whoever starts one has not read what is known. */
     private static final String NO_PROCESS = "stat() { exit 9; }; sha256sum() { exit 9; }\n";

@@ -10,10 +10,12 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Which container is taken for a host's member, and how it is reached. */
+@Tag("shell")
 final class ContainerSearchTest {
     private final Path root;
     private final FakeProcessHost host;

@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -63,6 +64,7 @@ final class MemberConnectorTest {
     }
 
     @Test
+    @Tag("shell")
     void reads_process_options_with_an_old_systemd(@TempDir Path directory) throws Exception {
         Map<String, String> exported = Map.of("ETCD_NAME", "one");
         try (UnitHere host = new UnitHere(directory.toRealPath(), exported, "--data-dir=data")) {
@@ -74,6 +76,7 @@ final class MemberConnectorTest {
     }
 
     @Test
+    @Tag("shell")
     void ignores_a_mapping_that_only_holds_an_anchor(@TempDir Path temporary) throws Exception {
         Path directory = temporary.toRealPath();
         Files.writeString(directory.resolve("etcd.yml"), """
@@ -91,6 +94,7 @@ final class MemberConnectorTest {
     }
 
     @Test
+    @Tag("shell")
     void finds_etcd_behind_a_wrapper_and_fails_if_there_is_none(@TempDir Path directory) throws Exception {
         String url = "--listen-client-urls=http://127.0.0.1:4001";
         try (UnitHere host = new UnitHere(directory.toRealPath(), Map.of(), url)) {

@@ -9,10 +9,12 @@ import dev.rappel.engine.text.Failure;
 import dev.rappel.testkit.LocalHost;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Where a member's options come from, and the messages about a member that does not run. */
+@Tag("shell")
 final class RunningMemberOptionsTest {
     /** As 3.6.14 ended on the data of a 3.7. */
     private static final String TOO_OLD = """

@@ -10,10 +10,12 @@ import dev.rappel.testkit.LocalHost;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Which units take down an etcd that runs in a container. */
+@Tag("shell")
 final class ContainerMemberTest {
     private final FakeProcessHost host;
 

@@ -9,10 +9,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A member whose WAL directory has changed. Data directories need a real database, and are tested in a lab. */
+@Tag("shell")
 final class DirectoryCheckTest {
     private final LocalHost host = new LocalHost();
 

@@ -10,10 +10,12 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The members that Kubernetes distributions run. */
+@Tag("shell")
 final class DistributionMemberTest {
     private static final String STATIC_POD = "/kubepods/burstable/pod" + "0a".repeat(16) + "/1";
 

@@ -6,6 +6,7 @@ import dev.rappel.engine.module.Disruption;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -41,6 +42,7 @@ final class HostMembersTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"system.slice/etcd.service", "docker/b", "kubepods/pod0123456789abcdef0123456789abcdef/b"})
+    @Tag("shell")
     void only_a_reboot_takes_down_the_member_of_a_nested_system(String cgroup, @TempDir Path root) throws Exception {
         FakeProcessHost host = new FakeProcessHost(root);
         host.process(70, "etcd", "/docker/a/" + cgroup);

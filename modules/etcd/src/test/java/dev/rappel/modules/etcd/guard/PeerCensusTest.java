@@ -25,6 +25,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -136,6 +137,7 @@ final class PeerCensusTest {
     }
 
     @Test
+    @Tag("shell")
     void without_a_list_only_a_member_that_has_dialed_no_peer_may_be_restarted() throws Exception {
         assertThat(verdict(true)).as("sockets not visible").isInstanceOf(GuardVerdict.Denied.class);
 

@@ -34,10 +34,12 @@ import org.bouncycastle.cert.jcajce.JcaX509CertificateConverter;
 import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A member whose certificate ran out serves nobody, and whoever asks is told why. */
+@Tag("shell")
 final class ExpiredCertificateTest {
     private static final X500Principal AUTHORITY = new X500Principal("CN=authority");
     private static final X500Principal MEMBER = new X500Principal("CN=127.0.0.1");

@@ -39,6 +39,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Replaces the binaries and restores them, for every layout that discovery tells apart. */
+@Tag("full")
 public final class InstallationLayoutTest {
     private static final String OLD = "3.7.1";
     private static final String NEW = "3.6.14";

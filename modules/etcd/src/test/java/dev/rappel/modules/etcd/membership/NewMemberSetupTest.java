@@ -21,10 +21,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Sets up member b after member a, both on this machine and run by the user nobody. */
+@Tag("shell")
 final class NewMemberSetupTest {
     private final LocalHost host = new LocalHost();
 

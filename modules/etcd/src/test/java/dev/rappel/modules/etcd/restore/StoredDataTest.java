@@ -12,9 +12,11 @@ import java.nio.file.Path;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("shell")
 final class StoredDataTest {
     /** The beginning of a segment that etcd 3.7.1 wrote. */
     private static final String WAL_HEAD =

@@ -10,10 +10,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the scripts against a shell that is named and started like a postmaster. */
+@Tag("shell")
 final class PostmasterTest {
     private final LocalHost host = new LocalHost();
     private final Path data;

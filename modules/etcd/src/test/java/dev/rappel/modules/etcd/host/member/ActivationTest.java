@@ -10,10 +10,12 @@ import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.time.Instant;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A program is replaced and put back, however its name leads to it. */
+@Tag("shell")
 class ActivationTest {
     private static final Duration SOON = Duration.ofSeconds(30);
 

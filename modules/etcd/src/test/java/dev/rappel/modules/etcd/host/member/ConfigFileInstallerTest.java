@@ -16,10 +16,12 @@ import dev.rappel.testkit.Rounds;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Restores configuration files without destroying anything, and without a password in the undo steps. */
+@Tag("shell")
 final class ConfigFileInstallerTest {
     private static final String SECRET = "ETCD_DISCOVERY_PASSWORD=hunter2\n";
 

@@ -13,10 +13,12 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The discovery of a member, asked of a real process. */
+@Tag("shell")
 final class MemberDiscoveryTest {
     private static final Duration SOON = Duration.ofSeconds(30);
     private static final MinorVersion MINOR = new MinorVersion(3, 6);

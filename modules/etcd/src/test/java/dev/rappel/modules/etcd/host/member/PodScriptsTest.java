@@ -9,10 +9,12 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The static pod scripts, with stand-ins for the node's container tools. */
+@Tag("shell")
 final class PodScriptsTest {
     private static final String IMAGE = "registry.example:5000/etcd:3.6.14-0";
 

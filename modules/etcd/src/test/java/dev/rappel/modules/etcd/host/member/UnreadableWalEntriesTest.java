@@ -13,10 +13,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Log files with entries as 3.5.33 writes them, and their unused rest. */
+@Tag("shell")
 final class UnreadableWalEntriesTest {
     @TempDir
     Path log;

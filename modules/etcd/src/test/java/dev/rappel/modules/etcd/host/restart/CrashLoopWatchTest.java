@@ -17,9 +17,11 @@ import java.nio.file.attribute.FileTime;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("shell")
 final class CrashLoopWatchTest {
     private static final String JOURNAL = "journalctl() { echo 'panic: no such device'; }";
     private final CrashLoopWatch watch = new CrashLoopWatch("etcd", Supervisor.UNIT);

@@ -19,6 +19,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -233,6 +234,7 @@ final class MemberRestartModuleTest {
     }
 
     @Test
+    @Tag("shell")
     void options_that_the_program_refuses_are_told_before_anything_is_restarted(@TempDir Path directory)
             throws Exception {
         Path program = directory.resolve("etcd");

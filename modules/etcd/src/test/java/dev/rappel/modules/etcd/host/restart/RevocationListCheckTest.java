@@ -18,9 +18,11 @@ import java.util.Date;
 import org.bouncycastle.asn1.x500.X500Name;
 import org.bouncycastle.cert.X509v2CRLBuilder;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("shell")
 final class RevocationListCheckTest {
     private final byte[] der = new X509v2CRLBuilder(new X500Name("CN=ca"), Date.from(Instant.now()))
             .build(new JcaContentSignerBuilder("SHA256withECDSA")

@@ -21,10 +21,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The files and places that a member needs when it is started again. */
+@Tag("shell")
 final class StartupFilesCheckTest {
     @Test
     void a_key_that_is_closed_to_the_member_and_a_certificate_that_ran_out_are_told(@TempDir Path temporary)
