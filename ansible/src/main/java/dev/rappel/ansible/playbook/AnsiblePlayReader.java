@@ -75,7 +75,7 @@ final class AnsiblePlayReader {
         PlayVariables variables =
                 new PlayVariables(playbook.variables(), inventory, MagicVariables.ofRun(context, directory));
         TaskSequence sequence = new TaskSequence(span);
-        Place place = new Place(
+        ExpansionPoint place = new ExpansionPoint(
                         new TaskContext(VariableStack.of(variables), keywords(), List.of()),
                         List.of(),
                         List.of(),
@@ -154,7 +154,7 @@ final class AnsiblePlayReader {
                 : inventory;
     }
 
-    private void expandTasks(TaskExpander expander, List<RoleUse> roles, Place place) throws Refusal {
+    private void expandTasks(TaskExpander expander, List<RoleUse> roles, ExpansionPoint place) throws Refusal {
         hostDependentFiles.forEach(name -> expander.variableIncludes().includeVarsFile(name, place));
         roles.forEach(role -> expander.roles().addHandlers(role, place));
         expander.roles().handlers().add(section("handlers"), place);
@@ -209,7 +209,7 @@ final class AnsiblePlayReader {
         return Stream.concat(imports.stream(), Stream.of(node)).toList();
     }
 
-    private void readVariables(Place place, StaticValues statics) throws Refusal {
+    private void readVariables(ExpansionPoint place, StaticValues statics) throws Refusal {
         for (YamlNode.Mapping source : sources().reversed()) {
             definitions.addAll(YamlFiles.definitions(source));
         }
@@ -230,7 +230,7 @@ final class AnsiblePlayReader {
         playbook.checkSpelling(definitions);
     }
 
-    private static Optional<List<String>> evaluate(YamlNode name, StaticValues statics, Place place) {
+    private static Optional<List<String>> evaluate(YamlNode name, StaticValues statics, ExpansionPoint place) {
         // With a default, a variable of the host would seem to be undefined.
         if (Templates.containsTemplate(name) && name.span().text().matches("(?s).*\\b(default|d|defined)\\b.*")) {
             return Optional.empty();
@@ -242,7 +242,7 @@ final class AnsiblePlayReader {
         }
     }
 
-    private static String title(YamlNode name, StaticValues statics, Place place) {
+    private static String title(YamlNode name, StaticValues statics, ExpansionPoint place) {
         try {
             return statics.text(name, place.variables());
         } catch (Refusal dependsOnHost) {

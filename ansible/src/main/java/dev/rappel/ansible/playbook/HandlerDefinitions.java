@@ -30,10 +30,10 @@ final class HandlerDefinitions {
     private final List<Definition> definitions = new ArrayList<>();
 
     /** @param place its includes are those that load the handler */
-    private record Definition(YamlNode.Mapping node, Optional<String> name, Set<String> topics, Place place) {}
+    private record Definition(YamlNode.Mapping node, Optional<String> name, Set<String> topics, ExpansionPoint place) {}
 
     /** The tasks of one copy of a handler. */
-    private record Copy(List<Task> tasks) implements Place.Output {
+    private record Copy(List<Task> tasks) implements ExpansionPoint.Output {
         @Override
         public void add(Task task) {
             tasks.add(task);
@@ -55,11 +55,11 @@ final class HandlerDefinitions {
     }
 
     /** Adds the handlers of one file or play. A block hides what precedes it, and is hidden by what follows it. */
-    void add(List<YamlNode> nodes, Place place) throws Refusal {
+    void add(List<YamlNode> nodes, ExpansionPoint place) throws Refusal {
         if (place.output().isHandler()) {
             return; // The flush that is being expanded would not know them.
         }
-        Place inner = place.with(new Copy(List.of()));
+        ExpansionPoint inner = place.with(new Copy(List.of()));
         int start = 0;
         for (int i = 0; i < nodes.size(); i++) {
             if (nodes.get(i) instanceof YamlNode.Mapping node && TaskExpander.isBlock(node)) {
@@ -83,7 +83,7 @@ final class HandlerDefinitions {
         }
     }
 
-    private List<Definition> read(List<YamlNode> nodes, Place place) throws Refusal {
+    private List<Definition> read(List<YamlNode> nodes, ExpansionPoint place) throws Refusal {
         List<Definition> found = new ArrayList<>();
         for (YamlNode element : nodes) {
             YamlNode.Mapping node = Nodes.mapping(element, "a handler");
@@ -110,7 +110,7 @@ final class HandlerDefinitions {
         return found;
     }
 
-    private Definition define(YamlNode.Mapping node, Place place) {
+    private Definition define(YamlNode.Mapping node, ExpansionPoint place) {
         Optional<String> name = Nodes.get(node, "name").flatMap(written -> name(written, place));
         Set<String> topics = new HashSet<>();
         Nodes.elements(node, "listen").forEach(topic -> topics.add(topic.toString()));
@@ -124,7 +124,7 @@ final class HandlerDefinitions {
     }
 
     /** Returns empty if the name cannot be evaluated; the handler can then be notified only through {@code listen}. */
-    private Optional<String> name(YamlNode written, Place place) {
+    private Optional<String> name(YamlNode written, ExpansionPoint place) {
         try {
             return Optional.of(expander.statics().text(written, place.variables()));
         } catch (Refusal unknown) {

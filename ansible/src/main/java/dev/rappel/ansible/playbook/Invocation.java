@@ -18,7 +18,7 @@ import java.util.Optional;
  * @param outer the place around the task
  * @param place the place with the task's own keywords and variables
  */
-record Invocation(YamlNode.Mapping node, Action action, Optional<Loop> loop, Place outer, Place place) {
+record Invocation(YamlNode.Mapping node, Action action, Optional<Loop> loop, ExpansionPoint outer, ExpansionPoint place) {
 
     /** Returns the task's own conditions and those that it inherits. */
     List<JinjaExpression> conditions() {
@@ -59,9 +59,9 @@ record Invocation(YamlNode.Mapping node, Action action, Optional<Loop> loop, Pla
      * Returns the place of the tasks that a dynamic include brings in. They get its variables, but of its keywords only
      * those under {@code apply}.
      */
-    Place included() throws Refusal {
+    ExpansionPoint included() throws Refusal {
         Layer vars = YamlFiles.variables(node);
-        Place inner = outer.with(outer.variables().withIncludeParams(vars));
+        ExpansionPoint inner = outer.with(outer.variables().withIncludeParams(vars));
         Optional<YamlNode> apply = action.argument("apply");
         if (apply.isEmpty()) {
             return inner;
@@ -72,8 +72,8 @@ record Invocation(YamlNode.Mapping node, Action action, Optional<Loop> loop, Pla
     }
 
     /** Returns the place of the tasks for one choice of a dynamic include. */
-    Place included(Selection selection, Selection.Choice choice) throws Refusal {
-        Place inner = included();
+    ExpansionPoint included(Selection selection, Selection.Choice choice) throws Refusal {
+        ExpansionPoint inner = included();
         return inner.with(inner.variables().withIncludeParams(selection.variables(choice.item())))
                 .within(selection.isChosen(choice).toInclude(choice.toString()));
     }

@@ -20,8 +20,8 @@ record LateRunOnce(TaskExpander expander) {
     private static final String KEYWORD = "run_once";
 
     /** Returns the places at which to add the task: its own if {@code run_once} is known now. */
-    List<Place> places(Invocation task) {
-        Place place = task.place();
+    List<ExpansionPoint> places(Invocation task) {
+        ExpansionPoint place = task.place();
         Optional<YamlNode> node = place.context().keywords().get(KEYWORD).filter(Templates::containsTemplate);
         if (node.isEmpty()) {
             return List.of(place);
@@ -53,7 +53,7 @@ record LateRunOnce(TaskExpander expander) {
         };
     }
 
-    private String store(Evaluable value, boolean runOnce, Place place, SourceSpan span) {
+    private String store(Evaluable value, boolean runOnce, ExpansionPoint place, SourceSpan span) {
         String key = expander.playbook().newKey(span);
         expander.store(
                 new TaskCompiler.Assignment(key, value, TaskExpander.title(KEYWORD, span)), List.of(), runOnce, place);
@@ -67,7 +67,7 @@ record LateRunOnce(TaskExpander expander) {
                 : first;
     }
 
-    private static Place variant(Place place, String key, boolean once, SourceSpan span) {
+    private static ExpansionPoint variant(ExpansionPoint place, String key, boolean once, SourceSpan span) {
         Marker chosen = new Marker(
                 key,
                 stored -> stored.orElse(null) instanceof Value.Bool flag && flag.truth() == once,

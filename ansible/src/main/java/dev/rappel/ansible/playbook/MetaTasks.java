@@ -60,7 +60,7 @@ final class MetaTasks {
     }
 
     private void flush(Invocation task) throws Refusal {
-        Place place = task.place();
+        ExpansionPoint place = task.place();
         if (!task.conditions().isEmpty()) {
             String key = mark(task, false);
             place = place.within(Marker.reached(
@@ -71,7 +71,7 @@ final class MetaTasks {
     }
 
     /** Runs the pending handlers on the hosts that reach this place. */
-    void flush(Place place, SourceSpan span) throws Refusal {
+    void flush(ExpansionPoint place, SourceSpan span) throws Refusal {
         place.output().flush(place.context().within(notEnded(place)), span);
     }
 
@@ -116,7 +116,7 @@ final class MetaTasks {
     }
 
     /** Returns the conditions that a host has not left the play or an enclosing role before this place. */
-    List<ConditionalInclude> notEnded(Place place) {
+    List<ConditionalInclude> notEnded(ExpansionPoint place) {
         // A handler has the conditions of its flush.
         return place.output().isHandler()
                 ? List.of()

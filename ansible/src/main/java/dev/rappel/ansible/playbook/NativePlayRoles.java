@@ -50,7 +50,7 @@ final class NativePlayRoles {
                 ? List.of()
                 : List.of(new ConditionalInclude(
                         playbook.newKey(span), play.conditions(), play.names().scopeWith(List.of())));
-        Place place = new Place(
+        ExpansionPoint place = new ExpansionPoint(
                         new TaskContext(VariableStack.of(variables), keywords, imported),
                         List.of(),
                         List.of(),

@@ -6,7 +6,7 @@ import dev.rappel.engine.playbook.model.TaskSequence;
 import dev.rappel.engine.text.SourceSpan;
 
 /** Sends expanded tasks to a play's sequence. */
-record PlayOutput(TaskSequence sequence) implements Place.Output {
+record PlayOutput(TaskSequence sequence) implements ExpansionPoint.Output {
 
     @Override
     public void add(Task task) {

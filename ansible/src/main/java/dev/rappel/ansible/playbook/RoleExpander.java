@@ -63,7 +63,7 @@ final class RoleExpander {
     }
 
     /** Loads a play's {@code roles} and makes their variables visible to the whole play. */
-    List<RoleUse> load(List<YamlNode> entries, Place play) {
+    List<RoleUse> load(List<YamlNode> entries, ExpansionPoint play) {
         List<RoleUse> uses = new ArrayList<>();
         for (YamlNode entry : entries) {
             try {
@@ -78,7 +78,7 @@ final class RoleExpander {
     }
 
     /** Expands one of a play's {@code roles}, or a dependency. */
-    void expand(RoleUse use, Place outer) {
+    void expand(RoleUse use, ExpansionPoint outer) {
         expand(use, outer, use.allowsDuplicates(), true);
     }
 
@@ -86,7 +86,7 @@ final class RoleExpander {
         task.rejectLoop();
         task.action().allowOnly(ARGUMENTS);
         YamlNode name = name(task);
-        Place place = task.place();
+        ExpansionPoint place = task.place();
         String target = expander.statics().importedName(target(task), task.node(), place.variables());
         RoleUse use = load(target, task, name);
         imported.add(use);
@@ -105,7 +105,7 @@ final class RoleExpander {
                 selection.choices(expander.statics(), task.place().variables(), List::of, true);
         expander.store(selection, selection.expandedEntries(), task);
         for (Selection.Choice choice : choices.all()) {
-            Place place = withParentParams(task.included(selection, choice));
+            ExpansionPoint place = withParentParams(task.included(selection, choice));
             selection.markExpanded(choice);
             expander.attempt(place, name.span(), () -> {
                 RoleUse use = load(choice.target(), task, name);
@@ -121,7 +121,7 @@ final class RoleExpander {
     }
 
     /** As in Ansible, the parameters of the including role override the {@code vars} of {@code include_role}. */
-    private static Place withParentParams(Place place) {
+    private static ExpansionPoint withParentParams(ExpansionPoint place) {
         return place.role()
                 .map(parent -> place.with(place.variables().withIncludeParams(parent.params())))
                 .orElse(place);
@@ -163,8 +163,8 @@ final class RoleExpander {
     }
 
     /** Adds the handlers of a role and of its dependencies. */
-    void addHandlers(RoleUse use, Place outer) {
-        Place place = outer.inRole(use);
+    void addHandlers(RoleUse use, ExpansionPoint outer) {
+        ExpansionPoint place = outer.inRole(use);
         use.dependencies().forEach(dependency -> addHandlers(dependency, place));
         expander.attempt(place, Nodes.start(use.entry()), () -> {
             Optional<Path> file = file(use, "handlers", use.entryFiles().handlers());
@@ -175,13 +175,13 @@ final class RoleExpander {
     }
 
     /** Expands the role of an {@code import_role} or {@code include_role}. */
-    private void expand(RoleUse use, Place place, Invocation task) throws Refusal {
+    private void expand(RoleUse use, ExpansionPoint place, Invocation task) throws Refusal {
         addHandlers(use, place);
         expand(use, place, flag(task, "allow_duplicates", true), flag(task, "rolespec_validate", true));
     }
 
-    private void expand(RoleUse use, Place outer, boolean repeats, boolean validates) {
-        Place place = outer.inRole(use);
+    private void expand(RoleUse use, ExpansionPoint outer, boolean repeats, boolean validates) {
+        ExpansionPoint place = outer.inRole(use);
         use.dependencies().forEach(dependency -> expand(dependency, place));
         if (repeats || !alreadyRun.contains(use.identity())) {
             List<ConditionalInclude> first = repeats ? List.of() : notRunYet.getOrDefault(use.identity(), List.of());
@@ -192,7 +192,7 @@ final class RoleExpander {
         }
     }
 
-    private void expandTasks(RoleUse use, Place place, boolean validates) throws Refusal {
+    private void expandTasks(RoleUse use, ExpansionPoint place, boolean validates) throws Refusal {
         SourceSpan span = Nodes.start(use.entry());
         List<JinjaExpression> conditions =
                 Conditions.of(place.context().keywords().all("when"));
@@ -230,9 +230,9 @@ final class RoleExpander {
     }
 
     /** Expands a role whose tasks may all be skipped, in which case Ansible runs it again at its next use. */
-    private void expandConditional(RoleUse use, List<YamlNode> tasks, Place place) throws Refusal {
+    private void expandConditional(RoleUse use, List<YamlNode> tasks, ExpansionPoint place) throws Refusal {
         for (YamlNode task : tasks) {
-            Place inner = place.inside(Nodes.mapping(task, "a task"));
+            ExpansionPoint inner = place.inside(Nodes.mapping(task, "a task"));
             if (expander.isSelected(inner)) {
                 markRun(use, inner, Nodes.start(task));
             }
@@ -241,7 +241,7 @@ final class RoleExpander {
     }
 
     /** Makes later uses of the role skip the hosts on which the conditions of this place are true. */
-    private void markRun(RoleUse use, Place place, SourceSpan span) {
+    private void markRun(RoleUse use, ExpansionPoint place, SourceSpan span) {
         String key = store(
                 "Mark " + use.role().name() + " as run",
                 Evaluable.of(new Value.Bool(true)),
@@ -254,7 +254,7 @@ final class RoleExpander {
     }
 
     private String store(
-            String title, Evaluable value, List<JinjaExpression> conditions, Place place, SourceSpan span) {
+            String title, Evaluable value, List<JinjaExpression> conditions, ExpansionPoint place, SourceSpan span) {
         String key = expander.playbook().newKey(span);
         expander.store(
                 new TaskCompiler.Assignment(key, value, TaskExpander.title(title, span)), conditions, false, place);

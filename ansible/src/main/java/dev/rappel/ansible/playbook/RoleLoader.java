@@ -23,11 +23,11 @@ import java.util.stream.Stream;
 record RoleLoader(RoleFinder finder, PlaybookState playbook, StaticValues statics) {
 
     /** Loads a role that a play lists or another role depends on. */
-    RoleUse load(YamlNode node, Place place) throws Refusal {
+    RoleUse load(YamlNode node, ExpansionPoint place) throws Refusal {
         return load(node, place, place.role().map(RoleUse::role), List.of());
     }
 
-    private RoleUse load(YamlNode node, Place place, Optional<Role> user, List<Path> dependents) throws Refusal {
+    private RoleUse load(YamlNode node, ExpansionPoint place, Optional<Role> user, List<Path> dependents) throws Refusal {
         YamlNode.Mapping entry = node instanceof YamlNode.Mapping mapping ? mapping : Nodes.emptyMapping(node.span());
         YamlNode name = node instanceof YamlNode.Scalar
                 ? node
@@ -56,7 +56,7 @@ record RoleLoader(RoleFinder finder, PlaybookState playbook, StaticValues static
     }
 
     /** Loads the role of an {@code import_role} or {@code include_role}. */
-    RoleUse load(String name, RoleUse.EntryFiles entryFiles, YamlNode.Mapping task, Place place, SourceSpan span)
+    RoleUse load(String name, RoleUse.EntryFiles entryFiles, YamlNode.Mapping task, ExpansionPoint place, SourceSpan span)
             throws Refusal {
         Role role = finder.find(name, place.role().map(RoleUse::role), place.collections(), span);
         return load(
@@ -74,7 +74,7 @@ record RoleLoader(RoleFinder finder, PlaybookState playbook, StaticValues static
             YamlNode.Mapping entry,
             YamlNode.Mapping params,
             Optional<RoleUse.EntryFiles> fromTask,
-            Place place,
+            ExpansionPoint place,
             List<Path> dependents)
             throws Refusal {
         if (role.collection().isEmpty()) {

@@ -93,7 +93,7 @@ final class TaskExpander {
     }
 
     /** Runs a step. If it is refused, a task takes its place that fails on the hosts that reach it. */
-    void attempt(Place place, SourceSpan span, Step step) {
+    void attempt(ExpansionPoint place, SourceSpan span, Step step) {
         try {
             step.expand();
         } catch (Refusal refusal) {
@@ -111,7 +111,7 @@ final class TaskExpander {
         }
     }
 
-    void expand(List<YamlNode> nodes, Place place) {
+    void expand(List<YamlNode> nodes, ExpansionPoint place) {
         for (YamlNode node : nodes) {
             if (!playbook.isFull() && !Nodes.isNull(node)) {
                 attempt(place, Nodes.start(node), () -> expand(Nodes.mapping(node, "a task"), place));
@@ -119,7 +119,7 @@ final class TaskExpander {
         }
     }
 
-    void expand(Path file, Place place, SourceSpan use) throws Refusal {
+    void expand(Path file, ExpansionPoint place, SourceSpan use) throws Refusal {
         if (place.files().contains(file)) {
             throw Refusal.unsupported("a file that includes itself", use);
         }
@@ -131,8 +131,8 @@ final class TaskExpander {
                 .anyMatch(key -> node.entry(key).isPresent());
     }
 
-    private void expand(YamlNode.Mapping node, Place outer) throws Refusal {
-        Place place = outer.inside(node);
+    private void expand(YamlNode.Mapping node, ExpansionPoint outer) throws Refusal {
+        ExpansionPoint place = outer.inside(node);
         playbook.checkLocal(YamlFiles.definitions(node));
         if (isBlock(node)) {
             attempt(place, Nodes.start(node), () -> expandBlock(node, place));
@@ -157,7 +157,7 @@ final class TaskExpander {
         });
     }
 
-    private void expandBlock(YamlNode.Mapping node, Place place) throws Refusal {
+    private void expandBlock(YamlNode.Mapping node, ExpansionPoint place) throws Refusal {
         Keywords.check(node, Keywords.OF_BLOCKS, "a block");
         List<YamlNode> body = YamlFiles.list(Nodes.get(node, "block"), "tasks");
         Optional<YamlNode.Scalar> failureKey = Stream.of("rescue", "always")
@@ -210,7 +210,7 @@ final class TaskExpander {
                         .help("use `include_tasks` or `import_tasks`");
             default -> {
                 firstContact.add(task);
-                for (Place place : new LateRunOnce(this).places(task)) {
+                for (ExpansionPoint place : new LateRunOnce(this).places(task)) {
                     add(
                             place,
                             context -> compiler.compile(
@@ -221,7 +221,7 @@ final class TaskExpander {
     }
 
     /** Adds the task that gathers facts at the start of a play. */
-    void gatherFacts(Place place, SourceSpan span) {
+    void gatherFacts(ExpansionPoint place, SourceSpan span) {
         firstContact.addFactGathering();
         YamlNode.Mapping node = new YamlNode.Mapping(
                 List.of(new YamlNode.Entry(Nodes.string("name", span), Nodes.string("Gather facts", span))), span);
@@ -232,7 +232,7 @@ final class TaskExpander {
     }
 
     /** Whether the tags select a task. They do not apply to handlers. */
-    boolean isSelected(Place place) throws Refusal {
+    boolean isSelected(ExpansionPoint place) throws Refusal {
         Set<String> tags = new HashSet<>();
         for (YamlNode tag : place.context().keywords().all("tags")) {
             try {
@@ -249,7 +249,7 @@ final class TaskExpander {
     }
 
     /** Adds a task that stores a value under a key. */
-    void store(TaskCompiler.Assignment assignment, List<JinjaExpression> when, boolean runOnce, Place place) {
+    void store(TaskCompiler.Assignment assignment, List<JinjaExpression> when, boolean runOnce, ExpansionPoint place) {
         add(place, context -> compiler.assignment(assignment, when, runOnce, context));
     }
 
@@ -287,7 +287,7 @@ final class TaskExpander {
     }
 
     /** Adds a task that picks the host for {@code run_once}, and returns the condition that a host is that one. */
-    private JinjaExpression chooseFirstHost(Place place, SourceSpan span) {
+    private JinjaExpression chooseFirstHost(ExpansionPoint place, SourceSpan span) {
         String key = playbook.newKey(span);
         Evaluable host = scope -> scope.lookup("inventory_hostname");
         store(new TaskCompiler.Assignment(key, host, title("run_once", span)), List.of(), true, place);
@@ -298,11 +298,11 @@ final class TaskExpander {
                 Nodes.string("run_once", span));
     }
 
-    boolean isTrue(String keyword, Place place) throws Refusal {
+    boolean isTrue(String keyword, ExpansionPoint place) throws Refusal {
         return compiler.isTrue(keyword, place.context());
     }
 
-    private void add(Place place, Function<TaskContext, Task> builder) {
+    private void add(ExpansionPoint place, Function<TaskContext, Task> builder) {
         Task task = builder.apply(place.context().within(meta.notEnded(place)));
         playbook.count(task);
         place.output().add(task);

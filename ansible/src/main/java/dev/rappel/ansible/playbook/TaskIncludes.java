@@ -53,7 +53,7 @@ record TaskIncludes(TaskExpander expander) {
                 selection.choices(expander.statics(), task.place().variables(), () -> guesses(written, task), true);
         expander.store(selection, selection.expandedEntries(), task);
         for (Selection.Choice choice : choices.all()) {
-            Place place =
+            ExpansionPoint place =
                     task.included(selection, choice).guessed(choices.guessed().contains(choice));
             selection.markExpanded(choice);
             expander.attempt(place, name.span(), () -> expander.expand(Path.of(choice.target()), place, name.span()));
@@ -67,7 +67,7 @@ record TaskIncludes(TaskExpander expander) {
     }
 
     private static List<String> guesses(String name, Invocation task) {
-        Place place = task.place();
+        ExpansionPoint place = task.place();
         if (place.isGuess() && FileGuesses.matchesAnyFile(name)) {
             return List.of(); // Otherwise, such files would be expanded in every possible order.
         }

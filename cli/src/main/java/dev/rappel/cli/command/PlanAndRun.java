@@ -19,6 +19,7 @@ import dev.rappel.engine.event.Event;
 import dev.rappel.engine.event.EventJson;
 import dev.rappel.engine.event.NextCommand;
 import dev.rappel.engine.event.NextCommands;
+import dev.rappel.engine.ledger.Place;
 import dev.rappel.engine.plan.Plan;
 import dev.rappel.engine.plan.planner.ObservedResult;
 import dev.rappel.engine.report.BlockedPlanText;
@@ -243,8 +244,8 @@ final class PlanAndRun {
                     .tasks()
                     .get(observed.task())
                     .title();
-            Event.TaskPlace place =
-                    new Event.TaskPlace(observed.play(), observed.task(), observed.iteration(), observed.host(), title);
+            Place place =
+                    new Place(observed.play(), observed.task(), observed.iteration(), observed.host(), title);
             events.add(new Event.ResultKnown(
                     plan.made(), place, observed.result(), new Value.MapValue(new LinkedHashMap<>())));
             events.add(new Event.Message(plan.made(), place, observed.message(), 0));

@@ -7,6 +7,7 @@ import dev.rappel.cli.session.RunExecution;
 import dev.rappel.cli.session.RunFiles;
 import dev.rappel.engine.event.Event;
 import dev.rappel.engine.event.EventListener;
+import dev.rappel.engine.ledger.Place;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.plan.planner.ObservedResult;
 import dev.rappel.engine.plan.resolve.WriteScope;
@@ -86,7 +87,7 @@ final class ClusterRunner {
     }
 
     private static List<ObservedResult> printedResults(List<Event> events) {
-        Map<Event.TaskPlace, Value.MapValue> known = new HashMap<>();
+        Map<Place, Value.MapValue> known = new HashMap<>();
         for (Event event : events) {
             if (event instanceof Event.ResultKnown result) {
                 known.put(result.place(), result.result());
@@ -99,7 +100,7 @@ final class ClusterRunner {
                 results.add(new ObservedResult(at.play(), at.task(), at.iteration(), at.host(), text, result));
             } else if (event instanceof Event.ActEnded ended
                     && ended.act().kind().changes()) {
-                Event.TaskPlace at = ended.place();
+                Place at = ended.place();
                 String text = ended.outcome().orElseGet(ended.act()::line);
                 results.add(new ObservedResult(
                         at.play(),

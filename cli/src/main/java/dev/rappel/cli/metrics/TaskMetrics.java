@@ -2,6 +2,8 @@ package dev.rappel.cli.metrics;
 
 import dev.rappel.engine.event.Event;
 import dev.rappel.engine.event.EventListener;
+import dev.rappel.engine.ledger.Place;
+import dev.rappel.engine.ledger.TaskIndex;
 import dev.rappel.engine.module.Gauge;
 import dev.rappel.engine.module.Module;
 import dev.rappel.engine.plan.planner.ObservedResult;
@@ -20,8 +22,6 @@ import java.util.stream.Stream;
 
 /** The figures that the tasks of one cluster's plan or run have returned. Thread-safe. */
 final class TaskMetrics implements EventListener {
-    private record TaskIndex(int play, int task) {}
-
     private record Source(TaskIndex task, int iteration, String host) {}
 
     /** For each play, the module of each task. */
@@ -47,8 +47,8 @@ final class TaskMetrics implements EventListener {
     public synchronized void on(Event event) {
         if (event instanceof Event.RunStarted) {
             bySource.clear();
-        } else if (event instanceof Event.ResultKnown(var _, Event.TaskPlace place, Value.MapValue result, var _)) {
-            add(new Source(new TaskIndex(place.play(), place.task()), place.iteration(), place.host()), result);
+        } else if (event instanceof Event.ResultKnown(var _, Place place, Value.MapValue result, var _)) {
+            add(new Source(place.taskIndex(), place.iteration(), place.host()), result);
         }
     }
 

@@ -118,7 +118,7 @@ final class MissingChanges {
         Set<Iteration> unnecessary = new HashSet<>();
         for (Event event : run.events()) {
             if (event instanceof Event.TaskEnded ended && ended.end() != Event.TaskEnd.FAILED) {
-                unnecessary.add(Iteration.of(ended.place().inLedger()));
+                unnecessary.add(Iteration.of(ended.place()));
             }
         }
         Map<Iteration, Change> changes = new LinkedHashMap<>();

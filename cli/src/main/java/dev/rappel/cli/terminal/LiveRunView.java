@@ -3,6 +3,7 @@ package dev.rappel.cli.terminal;
 import dev.rappel.cli.progress.LiveLines;
 import dev.rappel.engine.event.Event;
 import dev.rappel.engine.event.EventListener;
+import dev.rappel.engine.ledger.Place;
 import dev.rappel.engine.platform.Threads;
 import dev.rappel.engine.report.OutputSanitizer;
 import dev.rappel.engine.report.RunText;
@@ -49,7 +50,7 @@ public final class LiveRunView implements EventListener, AutoCloseable {
     private final RunText text;
     private final OutputSanitizer style;
     private final Supplier<Map<String, String>> backgroundStatus;
-    private final SequencedMap<Event.TaskPlace, RunningTask> running = new LinkedHashMap<>();
+    private final SequencedMap<Place, RunningTask> running = new LinkedHashMap<>();
     private final EventListener fallback;
     private final Thread ticker;
     private boolean paused;
@@ -92,8 +93,8 @@ public final class LiveRunView implements EventListener, AutoCloseable {
     @Override
     public synchronized void on(Event event) {
         switch (event) {
-            case Event.TaskStarted(var _, Event.TaskPlace place, var _) -> running.put(place, new RunningTask());
-            case Event.Progress(var _, Event.TaskPlace place, String what) ->
+            case Event.TaskStarted(var _, Place place, var _) -> running.put(place, new RunningTask());
+            case Event.Progress(var _, Place place, String what) ->
                 running.computeIfAbsent(place, _ -> new RunningTask()).detail = what;
             case Event.ActStarted e ->
                 running.computeIfAbsent(e.place(), _ -> new RunningTask()).detail =
@@ -167,7 +168,7 @@ public final class LiveRunView implements EventListener, AutoCloseable {
     }
 
     /** @param twoLines whether a detail that does not fit after the task's title may go below it */
-    private List<String> lines(Event.TaskPlace place, RunningTask task, long now, boolean twoLines) {
+    private List<String> lines(Place place, RunningTask task, long now, boolean twoLines) {
         String head = style.text(" ▸ ") + style.line(place.host() + "  " + place.title());
         String detail = style.line(task.detail);
         String whole = detail.isEmpty() ? head : head + ": " + detail;

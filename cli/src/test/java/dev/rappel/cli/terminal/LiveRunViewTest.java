@@ -3,6 +3,7 @@ package dev.rappel.cli.terminal;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rappel.engine.event.Event;
+import dev.rappel.engine.ledger.Place;
 import dev.rappel.engine.report.EventText;
 import dev.rappel.engine.report.OutputSanitizer;
 import dev.rappel.engine.text.KnownSecrets;
@@ -78,7 +79,7 @@ final class LiveRunViewTest {
         ByteArrayOutputStream screen = new ByteArrayOutputStream();
         try (LiveRunView view = view(new Line(screen))) {
             view.on(new Event.Progress(
-                    Instant.EPOCH, new Event.TaskPlace(0, 0, 0, "etcd1", "Enable the downgrade"), wait));
+                    Instant.EPOCH, new Place(0, 0, 0, "etcd1", "Enable the downgrade"), wait));
         }
         assertThat(screen.toString(StandardCharsets.UTF_8)).contains("etcd1  Enable the downgrade", wait);
     }

@@ -24,25 +24,6 @@ import java.util.OptionalLong;
 public sealed interface Event {
     Instant at();
 
-    /**
-     * Identifies one iteration of a task on a host.
-     *
-     * @param play the zero-based index of the play
-     * @param task the zero-based index of the task in its play
-     * @param iteration the zero-based loop index; 0 without a loop
-     * @param host the host that the task runs for
-     * @param title the task's name on that host
-     */
-    record TaskPlace(int play, int task, int iteration, String host, String title) {
-        public static TaskPlace of(Place place) {
-            return new TaskPlace(place.play(), place.task(), place.iteration(), place.host(), place.title());
-        }
-
-        public Place inLedger() {
-            return new Place(play, task, iteration, host, title);
-        }
-    }
-
     /** The outcome of a task on a host. */
     enum TaskEnd {
         /** The host was already in the desired state. */
@@ -104,10 +85,10 @@ public sealed interface Event {
     record HostDone(Instant at, int play, String host) implements Event {}
 
     /** @param invocation the call, if it could be resolved; it is written only to the journal */
-    record TaskStarted(Instant at, TaskPlace place, Optional<Invocation> invocation) implements Event {}
+    record TaskStarted(Instant at, Place place, Optional<Invocation> invocation) implements Event {}
 
     /** A progress update, such as what a module is waiting for. */
-    record Progress(Instant at, TaskPlace place, String text) implements Event {}
+    record Progress(Instant at, Place place, String text) implements Event {}
 
     /**
      * A line that a running command has printed. It is never journalled.
@@ -115,7 +96,7 @@ public sealed interface Event {
      * @param line the line, with secrets masked
      * @param skipped how many lines of any host were dropped before this one, because the listener was too slow
      */
-    record Output(Instant at, TaskPlace place, boolean stderr, String line, int skipped) implements Event {}
+    record Output(Instant at, Place place, boolean stderr, String line, int skipped) implements Event {}
 
     /**
      * A message from the playbook's author, as returned by {@link
@@ -124,7 +105,7 @@ public sealed interface Event {
      * @param text the message, with secrets masked
      * @param verbosity the minimum verbosity at which it is shown; 0 to always show it
      */
-    record Message(Instant at, TaskPlace place, String text, int verbosity) implements Event {}
+    record Message(Instant at, Place place, String text, int verbosity) implements Event {}
 
     /**
      * A change is about to start.
@@ -138,7 +119,7 @@ public sealed interface Event {
      */
     record ChangeStarted(
             Instant at,
-            TaskPlace place,
+            Place place,
             String on,
             String module,
             Optional<String> user,
@@ -154,7 +135,7 @@ public sealed interface Event {
         /** Creates the event as older journals have it, where only an irreversible change is known to have side effects. */
         public ChangeStarted(
                 Instant at,
-                TaskPlace place,
+                Place place,
                 String on,
                 String module,
                 Optional<String> user,
@@ -164,7 +145,7 @@ public sealed interface Event {
         }
     }
 
-    record GuardAsked(Instant at, TaskPlace place, Act act, GuardVerdict verdict) implements Event {}
+    record GuardAsked(Instant at, Place place, Act act, GuardVerdict verdict) implements Event {}
 
     /**
      * @param number the zero-based index of the act in its change
@@ -175,7 +156,7 @@ public sealed interface Event {
      */
     record ActStarted(
             Instant at,
-            TaskPlace place,
+            Place place,
             int number,
             Act act,
             boolean remedy,
@@ -187,7 +168,7 @@ public sealed interface Event {
         }
 
         /** Creates the event for an act that takes no member down. */
-        public ActStarted(Instant at, TaskPlace place, int number, Act act, boolean remedy) {
+        public ActStarted(Instant at, Place place, int number, Act act, boolean remedy) {
             this(at, place, number, act, remedy, false, List.of());
         }
     }
@@ -198,7 +179,7 @@ public sealed interface Event {
      */
     record ActEnded(
             Instant at,
-            TaskPlace place,
+            Place place,
             int number,
             Act act,
             boolean remedy,
@@ -207,7 +188,7 @@ public sealed interface Event {
             Optional<String> outcome)
             implements Event {
         /** Creates the event for an act that is not the last of its change. */
-        public ActEnded(Instant at, TaskPlace place, int number, Act act, boolean remedy, Duration took) {
+        public ActEnded(Instant at, Place place, int number, Act act, boolean remedy, Duration took) {
             this(at, place, number, act, remedy, took, Optional.empty(), Optional.empty());
         }
     }
@@ -221,7 +202,7 @@ public sealed interface Event {
     record Receipt(String arguments, Value.MapValue done) {}
 
     /** The host rejected a started act without running any of it. */
-    record ActRefused(Instant at, TaskPlace place, int number) implements Event {}
+    record ActRefused(Instant at, Place place, int number) implements Event {}
 
     /**
      * A task has produced values for later tasks.
@@ -229,20 +210,20 @@ public sealed interface Event {
      * @param result the value for {@code register}
      * @param facts the published facts and set variables, by name
      */
-    record ResultKnown(Instant at, TaskPlace place, Value.MapValue result, Value.MapValue facts) implements Event {}
+    record ResultKnown(Instant at, Place place, Value.MapValue result, Value.MapValue facts) implements Event {}
 
     /**
      * @param note the false condition of a skipped task, the summary of a failure, or else what the task has verified
      */
-    record TaskEnded(Instant at, TaskPlace place, TaskEnd end, String note, Duration took) implements Event {}
+    record TaskEnded(Instant at, Place place, TaskEnd end, String note, Duration took) implements Event {}
 
     /**
      * A task has failed on a host. A rescue or a rollback follows.
      *
      * @param rescuable whether a {@code rescue} may handle the failure
      */
-    record TaskFailed(Instant at, TaskPlace place, Failure failure, boolean rescuable) implements Event {
-        public TaskFailed(Instant at, TaskPlace place, Failure failure) {
+    record TaskFailed(Instant at, Place place, Failure failure, boolean rescuable) implements Event {
+        public TaskFailed(Instant at, Place place, Failure failure) {
             this(at, place, failure, false);
         }
     }
@@ -261,10 +242,10 @@ public sealed interface Event {
     record ChangeOverwritten(Instant at, long entry) implements Bookkeeping {}
 
     /** A lookup that may have effects has returned. The result is opaque, and sealed in the journal. */
-    record LookupRan(Instant at, TaskPlace place, String result) implements Bookkeeping {}
+    record LookupRan(Instant at, Place place, String result) implements Bookkeeping {}
 
     /** A guard has seen an interrupted member serve again. */
-    record MemberReturned(Instant at, TaskPlace place, Interruption.Member member) implements Bookkeeping {}
+    record MemberReturned(Instant at, Place place, Interruption.Member member) implements Bookkeeping {}
 
     /**
      * A batch has stopped at a failure that nothing rescues.
@@ -283,8 +264,8 @@ public sealed interface Event {
     record UndoStarted(Instant at, String host, int acts) implements Event {}
 
     /** @param entry the ledger entry that the step reverts; absent in older journals */
-    record UndoStepStarted(Instant at, TaskPlace place, Step step, OptionalLong entry) implements Event {
-        public UndoStepStarted(Instant at, TaskPlace place, Step step) {
+    record UndoStepStarted(Instant at, Place place, Step step, OptionalLong entry) implements Event {
+        public UndoStepStarted(Instant at, Place place, Step step) {
             this(at, place, step, OptionalLong.empty());
         }
     }

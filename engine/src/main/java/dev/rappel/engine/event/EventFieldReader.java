@@ -3,7 +3,7 @@ package dev.rappel.engine.event;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.rappel.engine.event.Event.HostStatus;
 import dev.rappel.engine.event.Event.HostSummary;
-import dev.rappel.engine.event.Event.TaskPlace;
+import dev.rappel.engine.ledger.Place;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.GuardVerdict;
 import dev.rappel.engine.module.RollbackRecipe;
@@ -99,8 +99,8 @@ record EventFieldReader(JsonNode node) {
                 : plan;
     }
 
-    TaskPlace place() {
-        return new TaskPlace(count("play"), count("task"), count("turn"), text("host"), text("title"));
+    Place place() {
+        return new Place(count("play"), count("task"), count("turn"), text("host"), text("title"));
     }
 
     Act act(String field) {

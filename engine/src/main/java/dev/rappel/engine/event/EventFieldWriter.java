@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.rappel.engine.event.Event.HostSummary;
-import dev.rappel.engine.event.Event.TaskPlace;
+import dev.rappel.engine.ledger.Place;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.GuardVerdict;
 import dev.rappel.engine.module.RollbackRecipe;
@@ -146,7 +146,7 @@ final class EventFieldWriter {
         return this;
     }
 
-    EventFieldWriter place(TaskPlace place) {
+    EventFieldWriter place(Place place) {
         return number("play", place.play())
                 .number("task", place.task())
                 .number("turn", place.iteration())

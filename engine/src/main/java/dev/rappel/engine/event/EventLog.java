@@ -1,5 +1,6 @@
 package dev.rappel.engine.event;
 
+import dev.rappel.engine.ledger.Place;
 import dev.rappel.engine.text.Failure;
 import java.time.Instant;
 import java.util.Optional;
@@ -76,7 +77,7 @@ public final class EventLog {
     }
 
     /** Passes a masked line of a running command to the listener only. */
-    public void emitOutput(Instant at, Event.TaskPlace place, boolean stderr, String line) {
+    public void emitOutput(Instant at, Place place, boolean stderr, String line) {
         queue.addOutput(at, place, stderr, line);
     }
 

@@ -1,5 +1,6 @@
 package dev.rappel.engine.event;
 
+import dev.rappel.engine.ledger.Place;
 import dev.rappel.engine.platform.Threads;
 import java.time.Instant;
 import java.util.concurrent.CompletableFuture;
@@ -47,7 +48,7 @@ final class EventQueue {
     }
 
     /** Adds a line of output, which must already be masked. A slow listener loses lines, so that memory is bounded. */
-    void addOutput(Instant at, Event.TaskPlace place, boolean stderr, String line) {
+    void addOutput(Instant at, Place place, boolean stderr, String line) {
         if (added.get() - delivered.get() >= MAX_BACKLOG) {
             droppedLines.incrementAndGet();
             return;

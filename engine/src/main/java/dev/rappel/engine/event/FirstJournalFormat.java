@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.rappel.engine.event.Event.HostStatus;
 import dev.rappel.engine.event.Event.HostSummary;
 import dev.rappel.engine.event.Event.TaskEnd;
-import dev.rappel.engine.event.Event.TaskPlace;
+import dev.rappel.engine.ledger.Place;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.plan.Plan;
 import dev.rappel.engine.plan.PlayPlan;
@@ -21,7 +21,7 @@ import java.util.Optional;
 /** Reads journals in format 1, whose lines have a {@code kind} field instead of an event name. */
 final class FirstJournalFormat {
     private final List<Event> events = new ArrayList<>();
-    private final Map<TaskPlace, List<Act>> changes = new HashMap<>();
+    private final Map<Place, List<Act>> changes = new HashMap<>();
 
     /** The start of the last act on each host. */
     private final Map<String, Instant> actStarts = new HashMap<>();
@@ -179,10 +179,10 @@ final class FirstJournalFormat {
                 : changes.getOrDefault(place(line), List.of()).get(line.count("act"));
     }
 
-    private TaskPlace place(EventFieldReader line) {
+    private Place place(EventFieldReader line) {
         int number = line.count("play");
         int task = line.count("task");
-        return new TaskPlace(
+        return new Place(
                 number,
                 task,
                 line.count("turn"),

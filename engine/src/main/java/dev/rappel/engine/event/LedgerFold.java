@@ -1,6 +1,5 @@
 package dev.rappel.engine.event;
 
-import dev.rappel.engine.event.Event.TaskPlace;
 import dev.rappel.engine.host.RunAs;
 import dev.rappel.engine.ledger.BatchFailure;
 import dev.rappel.engine.ledger.Entry;
@@ -62,7 +61,7 @@ public final class LedgerFold {
 
     private final EntryTable entries = new EntryTable();
     private final Map<Key, TaskOutcome> outcomes = new LinkedHashMap<>();
-    private final Map<TaskPlace, Running> running = new HashMap<>();
+    private final Map<Place, Running> running = new HashMap<>();
     private final List<Ledger.Phase> phases = new ArrayList<>();
     private final List<Ledger.Lookup> lookups = new ArrayList<>();
     private final List<Ledger.Batch> batches = new ArrayList<>();
@@ -112,7 +111,7 @@ public final class LedgerFold {
                         failed.entry(), entry -> failed.lost() ? entry.with(Mark.LOST) : entry.with(State.FAILED));
             case Event.ChangeOverwritten lost -> entries.update(lost.entry(), entry -> entry.with(Mark.OUTDATED));
             case Event.LookupRan ran ->
-                lookups.add(new Ledger.Lookup(ran.place().inLedger(), ran.result()));
+                lookups.add(new Ledger.Lookup(ran.place(), ran.result()));
             case Event.ResultKnown known -> record(known);
             case Event.TaskFailed failed -> fail(failed);
             case Event.TaskEnded ended -> end(ended);
@@ -148,7 +147,7 @@ public final class LedgerFold {
         firstOwnId = entries.nextId();
     }
 
-    private Running running(TaskPlace place) {
+    private Running running(Place place) {
         return running.computeIfAbsent(place, _ -> new Running());
     }
 
@@ -170,7 +169,7 @@ public final class LedgerFold {
         if (firstOwnId > 0 && started.acts().stream().anyMatch(Entry::requiresRestart)) {
             // An earlier run's restart has not picked up this change, even if this run is killed before it repeats it.
             // Nor has a handler, or another task that runs because this one changes.
-            Place place = started.place().inLedger();
+            Place place = started.place();
             boolean onOwnHost = started.on().equals(place.host());
             entries.updateHost(
                     place.host(),
@@ -188,7 +187,7 @@ public final class LedgerFold {
         List<TaskPlan> tasks = plays.get(later.play()).tasks();
         return later.task() >= 0
                 && later.task() < tasks.size()
-                && tasks.get(later.task()).follows().contains(new TaskPlan.Followed(earlier.play(), earlier.task()));
+                && tasks.get(later.task()).follows().contains(earlier.taskIndex());
     }
 
     private void start(Event.ActStarted started) {
@@ -208,7 +207,7 @@ public final class LedgerFold {
     }
 
     private long open(Running task, Event.ChangeStarted change) {
-        Place place = change.place().inLedger();
+        Place place = change.place();
         Entry entry = new Entry(
                 entries.nextId(),
                 place,
@@ -251,7 +250,7 @@ public final class LedgerFold {
         });
     }
 
-    private void finish(TaskPlace place, Event.Receipt receipt) {
+    private void finish(Place place, Event.Receipt receipt) {
         running(place)
                 .entry
                 .ifPresent(id -> entries.update(id, entry -> {
@@ -266,7 +265,7 @@ public final class LedgerFold {
     }
 
     private void record(Event.ResultKnown known) {
-        TaskPlace place = known.place();
+        Place place = known.place();
         Running task = running(place);
         task.result = Optional.of(known);
         if (task.invocation.isEmpty()) {
@@ -298,7 +297,7 @@ public final class LedgerFold {
         }
     }
 
-    private static TaskOutcome outcome(TaskPlace place, Running task, Optional<TaskOutcome.Failed> failed) {
+    private static TaskOutcome outcome(Place place, Running task, Optional<TaskOutcome.Failed> failed) {
         Invocation call = task.invocation.orElseThrow();
         SequencedMap<String, Value> result = new LinkedHashMap<>();
         task.result.ifPresent(known -> result.putAll(known.result().fields()));
@@ -306,7 +305,7 @@ public final class LedgerFold {
             result.keySet().retainAll(STATUS_FIELDS);
         }
         Value.MapValue facts = task.result.map(Event.ResultKnown::facts).orElseGet(ModuleCall::nothing);
-        return new TaskOutcome(place.inLedger(), call, new Value.MapValue(result), facts, failed);
+        return new TaskOutcome(place, call, new Value.MapValue(result), facts, failed);
     }
 
     private void end(Event.TaskEnded ended) {
@@ -314,7 +313,7 @@ public final class LedgerFold {
         if (task == null || task.result.isEmpty() || ended.end() == Event.TaskEnd.FAILED) {
             return;
         }
-        Place place = ended.place().inLedger();
+        Place place = ended.place();
         Value.MapValue result = task.result.get().result();
         boolean changed = RegisteredResultBuilder.isTrue(result, ResultJudge.CHANGED);
         boolean tolerated = RegisteredResultBuilder.isTrue(result, ResultJudge.FAILED)
@@ -378,7 +377,7 @@ public final class LedgerFold {
     }
 
     private void memberReturned(Event.MemberReturned returned) {
-        Place place = returned.place().inLedger();
+        Place place = returned.place();
         BiPredicate<Entry, Interruption> precaution = (entry, interruption) -> interruption.undeclared()
                 && interruption.member().isSame(returned.member())
                 && entry.place().isInTask(place.play(), place.task());
@@ -429,7 +428,7 @@ public final class LedgerFold {
     }
 
     private void undoStepStarted(Event.UndoStepStarted step) {
-        Place place = step.place().inLedger();
+        Place place = step.place();
         UnaryOperator<Entry> started =
                 entry -> entry.reversal() == Reversal.NONE ? entry.with(Reversal.STARTED) : entry;
         if (step.entry().isPresent()) {
@@ -517,7 +516,7 @@ public final class LedgerFold {
     }
 
     /** Returns the change that a running task iteration has started last. */
-    public synchronized Optional<Entry> current(TaskPlace place) {
+    public synchronized Optional<Entry> current(Place place) {
         return Optional.ofNullable(running.get(place))
                 .flatMap(task -> task.entry)
                 .map(entries::get);

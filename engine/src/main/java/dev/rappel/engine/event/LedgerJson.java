@@ -46,7 +46,7 @@ final class LedgerJson {
                     "lookups",
                     ledger.lookups(),
                     (lookup, one) ->
-                            lookup.place(Event.TaskPlace.of(one.place())).text("result", one.result()));
+                            lookup.place(one.place()).text("result", one.result()));
         }
     }
 
@@ -70,7 +70,7 @@ final class LedgerJson {
                                 batch.count("play"), batch.texts("hosts"), batch.bool("pinned"), batch.bool("ended"))),
                 from.list("failures", LedgerJson::failure),
                 from.texts("undoing"),
-                from.list("lookups", lookup -> new Ledger.Lookup(lookup.place().inLedger(), lookup.text("result"))));
+                from.list("lookups", lookup -> new Ledger.Lookup(lookup.place(), lookup.text("result"))));
     }
 
     /** Whether a result or an undo lacks a value that the journal's secrets file should have provided. */
@@ -113,7 +113,7 @@ final class LedgerJson {
     private static void write(EventFieldWriter to, Entry entry) {
         Entry.Progress progress = entry.progress();
         to.number("id", entry.id())
-                .place(Event.TaskPlace.of(entry.place()))
+                .place(entry.place())
                 .object("call", entry.invocation(), LedgerJson::write)
                 .number("batch", entry.batch())
                 .acts("acts", entry.intent().acts())
@@ -131,7 +131,7 @@ final class LedgerJson {
     private static Entry entry(EventFieldReader from) {
         return new Entry(
                 from.number("id"),
-                from.place().inLedger(),
+                from.place(),
                 invocation(from.object("call")),
                 from.count("batch"),
                 new Entry.Intent(
@@ -199,7 +199,7 @@ final class LedgerJson {
     }
 
     private static void write(EventFieldWriter to, TaskOutcome outcome) {
-        to.place(Event.TaskPlace.of(outcome.place()))
+        to.place(outcome.place())
                 .object("call", outcome.invocation(), LedgerJson::write)
                 .value("result", outcome.result())
                 .value("facts", outcome.facts());
@@ -209,7 +209,7 @@ final class LedgerJson {
 
     private static TaskOutcome outcome(EventFieldReader from) {
         return new TaskOutcome(
-                from.place().inLedger(),
+                from.place(),
                 invocation(from.object("call")),
                 from.fields("result"),
                 from.fields("facts"),

@@ -3,15 +3,15 @@ package dev.rappel.engine.event;
 import dev.rappel.engine.event.Event.HostStatus;
 import dev.rappel.engine.event.Event.HostSummary;
 import dev.rappel.engine.event.Event.TaskEnd;
-import dev.rappel.engine.event.Event.TaskPlace;
 import dev.rappel.engine.ledger.Entry;
+import dev.rappel.engine.ledger.Place;
+import dev.rappel.engine.ledger.TaskIndex;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.RollbackRecipe;
 import dev.rappel.engine.plan.Plan;
 import dev.rappel.engine.plan.PlannedOutcome;
 import dev.rappel.engine.plan.PlayPlan;
 import dev.rappel.engine.plan.TaskPlan;
-import dev.rappel.engine.plan.TaskPlan.Followed;
 import dev.rappel.engine.text.Failure;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -36,22 +36,22 @@ public final class RunState {
         private final Map<TaskEnd, Integer> ends = new EnumMap<>(TaskEnd.class);
 
         /** The acts of unfinished tasks, by act number. */
-        private Map<TaskPlace, Map<Integer, Act>> open = new LinkedHashMap<>();
+        private Map<Place, Map<Integer, Act>> open = new LinkedHashMap<>();
 
         /** The acts of finished tasks that may still be rolled back. */
-        private Map<TaskPlace, Map<Integer, Act>> finished = new LinkedHashMap<>();
+        private Map<Place, Map<Integer, Act>> finished = new LinkedHashMap<>();
 
         /** The tasks whose changes have not been rolled back. */
-        private final Set<Followed> changed = new HashSet<>();
+        private final Set<TaskIndex> changed = new HashSet<>();
 
         /** The tasks for which the current rollback has started a step. */
-        private final Set<Followed> undoing = new HashSet<>();
+        private final Set<TaskIndex> undoing = new HashSet<>();
 
         /** The tasks that have reported a change, as opposed to having only started one. */
-        private final Set<Followed> reported = new HashSet<>();
+        private final Set<TaskIndex> reported = new HashSet<>();
 
         /** The number of completed iterations of each task that has not been rolled back. */
-        private final Map<Followed, Integer> reached = new HashMap<>();
+        private final Map<TaskIndex, Integer> reached = new HashMap<>();
 
         private int acts;
         private TaskEnd lastCounted = TaskEnd.SKIPPED;
@@ -81,7 +81,7 @@ public final class RunState {
     private boolean leftForUndo;
 
     /** The task of each ledger entry whose rollback has begun. */
-    private final Map<Long, TaskPlace> reverting = new HashMap<>();
+    private final Map<Long, Place> reverting = new HashMap<>();
 
     /** The state after these events. */
     public static RunState after(List<Event> events) {
@@ -108,7 +108,7 @@ public final class RunState {
                         });
                 for (PlayPlan play : plays) {
                     for (TaskPlan task : play.tasks()) {
-                        Followed change = new Followed(play.number(), task.number());
+                        TaskIndex change = new TaskIndex(play.number(), task.number());
                         task.changedEarlier().forEach(host -> {
                             of(host).changed.add(change);
                             of(host).reported.add(change);
@@ -137,11 +137,11 @@ public final class RunState {
                 HostState host = of(started.host());
                 host.finished.putAll(host.open);
                 host.open = host.finished;
-                host.open.keySet().forEach(place -> host.reached.remove(task(place)));
+                host.open.keySet().forEach(place -> host.reached.remove(place.taskIndex()));
                 host.finished = new LinkedHashMap<>();
             }
             case Event.UndoStepStarted step -> {
-                of(step.place().host()).undoing.add(task(step.place()));
+                of(step.place().host()).undoing.add(step.place().taskIndex());
                 step.entry().ifPresent(id -> reverting.put(id, step.place()));
             }
             case Event.UndoProgressed progressed
@@ -149,7 +149,7 @@ public final class RunState {
                 progressed.entries().stream()
                         .map(reverting::remove)
                         .filter(Objects::nonNull)
-                        .forEach(place -> of(place.host()).changed.remove(task(place)));
+                        .forEach(place -> of(place.host()).changed.remove(place.taskIndex()));
             case Event.HostLost lost -> of(lost.host()).status = HostStatus.UNREACHABLE;
             case Event.UndoEnded ended -> {
                 HostState host = of(ended.host());
@@ -178,7 +178,7 @@ public final class RunState {
     private void start(Event.ActStarted started) {
         HostState host = of(started.place().host());
         host.acts++;
-        host.changed.add(task(started.place()));
+        host.changed.add(started.place().taskIndex());
         host.status = HostStatus.PARTLY;
         host.open.computeIfAbsent(started.place(), _ -> new TreeMap<>()).put(started.number(), started.act());
     }
@@ -190,7 +190,7 @@ public final class RunState {
             open.remove(refused.number());
             host.acts--;
             if (open.isEmpty()) {
-                host.changed.remove(task(refused.place()));
+                host.changed.remove(refused.place().taskIndex());
             }
         }
         if (host.acts == 0) {
@@ -199,22 +199,22 @@ public final class RunState {
     }
 
     /** Records the end of a task. A failed task counts as unfinished until it is rolled back. */
-    private void end(TaskPlace place, TaskEnd end) {
+    private void end(Place place, TaskEnd end) {
         HostState host = of(place.host());
         boolean countsLoopOnce =
                 plan.filter(approved -> approved.request().ansible()).isPresent();
         host.count(end, countsLoopOnce && place.iteration() > 0);
         if (end == TaskEnd.CHANGED) {
-            host.reported.add(task(place));
-        } else if (end == TaskEnd.SAME && !host.reported.contains(task(place))) {
-            host.changed.remove(task(place)); // `changed_when` was false
+            host.reported.add(place.taskIndex());
+        } else if (end == TaskEnd.SAME && !host.reported.contains(place.taskIndex())) {
+            host.changed.remove(place.taskIndex()); // `changed_when` was false
         }
         if (end != TaskEnd.FAILED) {
             Map<Integer, Act> acts = host.open.remove(place);
             if (acts != null) {
                 host.finished.put(place, acts);
             }
-            host.reached.put(task(place), place.iteration() + 1);
+            host.reached.put(place.taskIndex(), place.iteration() + 1);
         }
     }
 
@@ -296,10 +296,10 @@ public final class RunState {
             for (TaskPlan task : play.tasks()) {
                 for (TaskPlan.HostPlan hostPlan : task.hostPlans()) {
                     HostState host = of(hostPlan.host());
-                    List<Followed> changed = task.follows().stream()
+                    List<TaskIndex> changed = task.follows().stream()
                             .filter(host.changed::contains)
                             .toList();
-                    Followed own = new Followed(play.number(), task.number());
+                    TaskIndex own = new TaskIndex(play.number(), task.number());
                     if (!changed.isEmpty()
                             && !hostPlan.iterations().stream().allMatch(PlannedOutcome.Same.class::isInstance)
                             && host.reached.getOrDefault(own, 0)
@@ -310,9 +310,5 @@ public final class RunState {
             }
         }
         return new MissedFollowUps(lines);
-    }
-
-    private static Followed task(TaskPlace place) {
-        return new Followed(place.play(), place.task());
     }
 }

@@ -22,16 +22,14 @@ import java.util.stream.Stream;
  * decide either, the recorded tasks are ambiguous: guessing could repeat a migration or skip one.
  */
 public final class Alignment {
-    private record Position(int play, int task) {}
-
     /** @param group the index that its play has in the current playbook; empty if that play is gone */
-    private record Candidate(Position position, Optional<Integer> group, TaskAddress address) {}
+    private record Candidate(TaskIndex position, Optional<Integer> group, TaskAddress address) {}
 
     private final Outline current;
     private final Pairing<Integer> plays;
     private final Pairing<Candidate> tasks;
-    private final Map<Position, Position> moved = new HashMap<>();
-    private final Set<Position> ambiguous = new HashSet<>();
+    private final Map<TaskIndex, TaskIndex> moved = new HashMap<>();
+    private final Set<TaskIndex> ambiguous = new HashSet<>();
 
     private Alignment(Outline recorded, Outline current) {
         this.current = current;
@@ -83,7 +81,7 @@ public final class Alignment {
         for (int play : indexes(outline)) {
             List<TaskAddress> addresses = outline.plays().get(play).tasks();
             for (int task = 0; task < addresses.size(); task++) {
-                candidates.add(new Candidate(new Position(play, task), group.apply(play), addresses.get(task)));
+                candidates.add(new Candidate(new TaskIndex(play, task), group.apply(play), addresses.get(task)));
             }
         }
         return candidates;
@@ -150,7 +148,7 @@ public final class Alignment {
     private void requireUnambiguous(Ledger ledger) throws Failure {
         List<String> titles = ledger.entries().stream()
                 .map(Entry::place)
-                .filter(place -> ambiguous.contains(new Position(place.play(), place.task())))
+                .filter(place -> ambiguous.contains(place.taskIndex()))
                 .map(place -> "\"" + place.title() + "\"")
                 .distinct()
                 .toList();
@@ -166,34 +164,34 @@ public final class Alignment {
                 .help("give the new tasks names of their own, or restore the playbook; then resume again");
     }
 
-    private Position translate(int play, int task) {
-        Position position = moved.get(new Position(play, task));
+    private TaskIndex translate(int play, int task) {
+        TaskIndex position = moved.get(new TaskIndex(play, task));
         // The changes of a task that is gone can still be rolled back, with the variables of some play.
         return position != null
                 ? position
-                : new Position(
+                : new TaskIndex(
                         plays.partnerOf(play)
                                 .orElse(Math.min(play, current.plays().size() - 1)),
                         Place.REMOVED);
     }
 
     private Place translate(Place place) {
-        Position position = translate(place.play(), place.task());
+        TaskIndex position = translate(place.play(), place.task());
         return new Place(position.play(), position.task(), place.iteration(), place.host(), place.title());
     }
 
     private Ledger.Phase translate(Ledger.Phase phase) {
-        Position position = translate(phase.play(), phase.task());
+        TaskIndex position = translate(phase.play(), phase.task());
         return new Ledger.Phase(phase.host(), position.play(), position.task(), phase.module(), phase.result());
     }
 
     private BatchFailure translate(BatchFailure failure) throws Failure {
-        Position failed = translate(failure.play(), failure.task());
+        TaskIndex failed = translate(failure.play(), failure.task());
         List<BatchFailure.HostState> hosts = new ArrayList<>();
         for (BatchFailure.HostState host : failure.hosts()) {
             List<BatchFailure.OpenBlock> blocks = new ArrayList<>();
             for (BatchFailure.OpenBlock block : host.blocks()) {
-                List<Position> bounds = Stream.of(block.start(), block.always(), block.end() - 1)
+                List<TaskIndex> bounds = Stream.of(block.start(), block.always(), block.end() - 1)
                         .map(task -> translate(failure.play(), task))
                         .toList();
                 if (bounds.stream().anyMatch(bound -> bound.task() == Place.REMOVED || bound.play() != failed.play())) {

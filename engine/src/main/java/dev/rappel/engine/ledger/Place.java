@@ -4,9 +4,10 @@ import java.util.Comparator;
 
 /**
  * One iteration of a task on a host, by its position in the playbook that the ledger is {@linkplain Alignment aligned}
- * with.
+ * with. Indexes start at zero.
  *
  * @param task the index in the play, or {@link #REMOVED}
+ * @param iteration the index in the loop; 0 without a loop
  * @param host the host that the task ran for
  * @param title the task's name on that host, for display
  */
@@ -15,7 +16,11 @@ public record Place(int play, int task, int iteration, String host, String title
     public static final int REMOVED = -1;
 
     private static final Comparator<Place> PLAYBOOK_ORDER =
-            Comparator.comparingInt(Place::play).thenComparingInt(Place::task).thenComparingInt(Place::iteration);
+            Comparator.comparing(Place::taskIndex).thenComparingInt(Place::iteration);
+
+    public TaskIndex taskIndex() {
+        return new TaskIndex(play, task);
+    }
 
     /** Whether this iteration precedes the other in the playbook. */
     public boolean isBefore(Place other) {

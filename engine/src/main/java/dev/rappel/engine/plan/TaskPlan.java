@@ -1,5 +1,6 @@
 package dev.rappel.engine.plan;
 
+import dev.rappel.engine.ledger.TaskIndex;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.ModuleSpec;
 import dev.rappel.engine.plan.allowance.Allowance;
@@ -28,7 +29,7 @@ public record TaskPlan(
         String where,
         boolean readOnly,
         boolean onFailure,
-        List<Followed> follows,
+        List<TaskIndex> follows,
         List<String> changedEarlier,
         List<HostPlan> hostPlans,
         Allowance allowance) {
@@ -46,14 +47,11 @@ public record TaskPlan(
             String where,
             boolean readOnly,
             boolean onFailure,
-            List<Followed> follows,
+            List<TaskIndex> follows,
             List<String> changedEarlier,
             List<HostPlan> hostPlans) {
         this(number, title, module, where, readOnly, onFailure, follows, changedEarlier, hostPlans, Allowance.NONE);
     }
-
-    /** Identifies a task by play and task index. */
-    public record Followed(int play, int task) {}
 
     /** Creates a plan for a task that does not depend on another task's changes. */
     public TaskPlan(int number, String title, String module, String where, List<HostPlan> hostPlans) {

@@ -3,6 +3,7 @@ package dev.rappel.engine.report;
 import dev.rappel.engine.event.Event;
 import dev.rappel.engine.event.EventListener;
 import dev.rappel.engine.event.ForwardingListener;
+import dev.rappel.engine.ledger.Place;
 import dev.rappel.engine.plan.ValueJson;
 import dev.rappel.engine.text.KnownSecrets;
 import dev.rappel.engine.value.Value;
@@ -20,9 +21,9 @@ public final class AdHocResultView extends ForwardingListener {
     private final ValueJson json;
 
     /** The tasks whose message or output the view has already shown. */
-    private final Set<Event.TaskPlace> shown = new HashSet<>();
+    private final Set<Place> shown = new HashSet<>();
 
-    private final Map<Event.TaskPlace, Value.MapValue> results = new HashMap<>();
+    private final Map<Place, Value.MapValue> results = new HashMap<>();
 
     public AdHocResultView(EventListener view, KnownSecrets secrets) {
         super(view);
@@ -56,7 +57,7 @@ public final class AdHocResultView extends ForwardingListener {
     }
 
     /** Shows the task's result unless the view has shown its output; returns whether the task has a result. */
-    private boolean showResult(Instant at, Event.TaskPlace place) {
+    private boolean showResult(Instant at, Place place) {
         Value.MapValue result = results.remove(place);
         if (!shown.remove(place) && result != null) {
             view.on(new Event.Message(at, place, text(result), 0));

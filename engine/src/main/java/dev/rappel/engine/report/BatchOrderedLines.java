@@ -1,6 +1,7 @@
 package dev.rappel.engine.report;
 
 import dev.rappel.engine.event.Event;
+import dev.rappel.engine.ledger.Place;
 import dev.rappel.engine.module.GuardVerdict;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -43,13 +44,13 @@ final class BatchOrderedLines {
                 batch.hosts().forEach(h -> byHost.put(h, held));
                 yield newLines;
             }
-            case Event.TaskStarted(var _, Event.TaskPlace place, var _) -> concat(onTaskStarted(place), newLines);
-            case Event.TaskEnded(var _, Event.TaskPlace place, var _, var _, var _) -> buffer(place.host(), newLines);
-            case Event.Message(var _, Event.TaskPlace place, var _, var _) -> buffer(place.host(), newLines);
+            case Event.TaskStarted(var _, Place place, var _) -> concat(onTaskStarted(place), newLines);
+            case Event.TaskEnded(var _, Place place, var _, var _, var _) -> buffer(place.host(), newLines);
+            case Event.Message(var _, Place place, var _, var _) -> buffer(place.host(), newLines);
             case Event.GuardAsked asked
             when asked.verdict() instanceof GuardVerdict.Allowed allowed && allowed.exclusive() ->
                 concat(stopBuffering(asked.place().host()), newLines);
-            case Event.GuardAsked(var _, Event.TaskPlace place, var _, var _) -> buffer(place.host(), newLines);
+            case Event.GuardAsked(var _, Place place, var _, var _) -> buffer(place.host(), newLines);
             case Event.BatchEnded batch -> {
                 List<String> before = release(batch.hosts());
                 batch.hosts().forEach(byHost::remove);
@@ -73,7 +74,7 @@ final class BatchOrderedLines {
         return held.release();
     }
 
-    private List<String> onTaskStarted(Event.TaskPlace place) {
+    private List<String> onTaskStarted(Place place) {
         Held held = byHost.get(place.host());
         if (held == null || held.task == place.task()) {
             return List.of();

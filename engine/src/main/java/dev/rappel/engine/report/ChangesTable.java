@@ -1,7 +1,7 @@
 package dev.rappel.engine.report;
 
 import dev.rappel.engine.event.Event;
-import dev.rappel.engine.event.Event.TaskPlace;
+import dev.rappel.engine.ledger.Place;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.text.KnownSecrets;
 import dev.rappel.engine.text.UnifiedDiff;
@@ -36,9 +36,9 @@ final class ChangesTable {
     record Row(String task, String hosts, String time, List<Change> changes, List<String> rolledBack) {}
 
     private final SequencedMap<Change, List<Event.ActEnded>> changes = new LinkedHashMap<>();
-    private final Map<TaskPlace, List<Act>> planned = new HashMap<>();
-    private final Set<TaskPlace> undoing = new HashSet<>();
-    private final Set<TaskPlace> undone = new HashSet<>();
+    private final Map<Place, List<Act>> planned = new HashMap<>();
+    private final Set<Place> undoing = new HashSet<>();
+    private final Set<Place> undone = new HashSet<>();
     private final List<String> hosts;
 
     /**

@@ -1,8 +1,8 @@
 package dev.rappel.engine.report;
 
 import dev.rappel.engine.event.Event;
-import dev.rappel.engine.event.Event.TaskPlace;
 import dev.rappel.engine.ledger.Invocation;
+import dev.rappel.engine.ledger.Place;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.GuardVerdict;
 import dev.rappel.engine.module.SummaryTable;
@@ -35,7 +35,7 @@ public final class EventText implements RunText {
     private final FailureText failures;
 
     /** The operations performed by each running task, which are printed when the task finishes. */
-    private final Map<TaskPlace, PerformedActs> acts = new HashMap<>();
+    private final Map<Place, PerformedActs> acts = new HashMap<>();
 
     /** Maps each long description to the host for which it was first printed. */
     private final Map<String, String> longDescriptions = new HashMap<>();
@@ -52,7 +52,7 @@ public final class EventText implements RunText {
     private final Map<Optional<String>, Event.OrderDecided> orders = new HashMap<>();
 
     /** The host on which each running task runs, if it is delegated. */
-    private final Map<TaskPlace, String> delegates = new HashMap<>();
+    private final Map<Place, String> delegates = new HashMap<>();
 
     private int play;
     private int hostWidth;
@@ -81,7 +81,7 @@ public final class EventText implements RunText {
                 verbose && batch.succeeded()
                         ? List.of("done: " + names(batch.hosts()) + "  " + OutputSanitizer.time(batch.took()))
                         : List.of();
-            case Event.Message(var _, TaskPlace place, String text, int verbosity) ->
+            case Event.Message(var _, Place place, String text, int verbosity) ->
                 verbosity <= (verbose ? 1 : 0) ? message(place, text) : List.of();
             case Event.Output output -> output(output);
             case Event.GuardAsked guarded -> guarded(guarded);
@@ -172,7 +172,7 @@ public final class EventText implements RunText {
         return part.map(p -> plain(p) + "  ").orElse("");
     }
 
-    private List<String> message(TaskPlace place, String text) {
+    private List<String> message(Place place, String text) {
         String lead = mark(TextStyle.UNKNOWN, "·") + host(place.host()) + "  ";
         List<String> aligned = style.message(0, lead, text);
         boolean tooWide = aligned.stream().anyMatch(line -> OutputSanitizer.width(line) > MAX_BLOCK_WIDTH);
@@ -241,7 +241,7 @@ public final class EventText implements RunText {
     }
 
     private List<String> ended(Event.TaskEnded ended) {
-        TaskPlace place = ended.place();
+        Place place = ended.place();
         List<String> done = Optional.ofNullable(acts.remove(place))
                 .map(PerformedActs::phrases)
                 .orElse(List.of());
@@ -276,11 +276,11 @@ public final class EventText implements RunText {
         };
     }
 
-    private List<String> taskLine(String mark, TaskPlace place, String details) {
+    private List<String> taskLine(String mark, Place place, String details) {
         return style.wrap(0, mark + host(place.host()) + "  ", plain(place.title()) + details);
     }
 
-    private String done(TaskPlace place, String acts) {
+    private String done(Place place, String acts) {
         if (acts.length() <= MAX_REPEATED_LENGTH) {
             return acts;
         }
@@ -288,7 +288,7 @@ public final class EventText implements RunText {
         return first == null || first.equals(place.host()) ? acts : "same as " + plain(first);
     }
 
-    private List<String> failed(TaskPlace place, Failure failure) {
+    private List<String> failed(Place place, Failure failure) {
         acts.remove(place);
         List<String> lines = new ArrayList<>();
         Optional<String> where = Optional.ofNullable(unnamed.get(List.of(place.play(), place.task())));
@@ -372,7 +372,7 @@ public final class EventText implements RunText {
                 table.legend());
     }
 
-    private String place(TaskPlace place) {
+    private String place(Place place) {
         return host(place.host()) + "  " + plain(place.title());
     }
 

@@ -1,6 +1,7 @@
 package dev.rappel.engine.report;
 
 import dev.rappel.engine.event.Event;
+import dev.rappel.engine.ledger.Place;
 import dev.rappel.engine.report.TimeAxis.Bar;
 import java.time.Duration;
 import java.time.Instant;
@@ -22,7 +23,7 @@ final class HostTimeline {
     private final TimeAxis axis;
     private final List<Bar> tasks = new ArrayList<>();
     private final List<Bar> overlays = new ArrayList<>();
-    private final Map<Event.TaskPlace, String> interrupting = new HashMap<>();
+    private final Map<Place, String> interrupting = new HashMap<>();
     private Optional<Interruption> down = Optional.empty();
     private Duration interrupted = Duration.ZERO;
     private Instant undoing;
@@ -36,7 +37,7 @@ final class HostTimeline {
         tasks.add(axis.bar("task", e.at().minus(e.took()), e.at(), e.place().title()));
     }
 
-    void stopped(Instant at, Event.TaskPlace place, String act) {
+    void stopped(Instant at, Place place, String act) {
         interrupting.put(place, act);
         down = down.or(() -> Optional.of(new Interruption(at, act)));
     }

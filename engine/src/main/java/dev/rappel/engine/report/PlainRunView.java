@@ -2,6 +2,7 @@ package dev.rappel.engine.report;
 
 import dev.rappel.engine.event.Event;
 import dev.rappel.engine.event.EventListener;
+import dev.rappel.engine.ledger.Place;
 import java.io.PrintWriter;
 import java.util.HashMap;
 import java.util.Map;
@@ -15,7 +16,7 @@ public final class PlainRunView implements EventListener {
     private final OutputSanitizer style;
     private final PrintWriter out;
     private final BatchOrderedLines order = new BatchOrderedLines();
-    private final Map<Event.TaskPlace, String> lastProgress = new HashMap<>();
+    private final Map<Place, String> lastProgress = new HashMap<>();
 
     public PlainRunView(OutputSanitizer style, RunText text, PrintWriter out) {
         this.text = text;
@@ -26,7 +27,7 @@ public final class PlainRunView implements EventListener {
     @Override
     public void on(Event event) {
         switch (event) {
-            case Event.Progress(var _, Event.TaskPlace place, String what)
+            case Event.Progress(var _, Place place, String what)
             when text.logsProgress() -> printProgress(place, what);
             case Event.TaskEnded ended -> lastProgress.remove(ended.place());
             case Event.TaskFailed failed -> lastProgress.remove(failed.place());
@@ -42,7 +43,7 @@ public final class PlainRunView implements EventListener {
     }
 
     /** Prints a progress message unless it differs from the previous one only in its numbers. */
-    private void printProgress(Event.TaskPlace place, String what) {
+    private void printProgress(Place place, String what) {
         String withoutNumbers = what.replaceAll("[0-9]+", "");
         if (!withoutNumbers.equals(lastProgress.put(place, withoutNumbers))) {
             out.println("   " + style.text("▸ ") + style.line(place.host() + "  " + place.title() + ": " + what));

@@ -1,7 +1,7 @@
 package dev.rappel.engine.report;
 
 import dev.rappel.engine.event.Event;
-import dev.rappel.engine.event.Event.TaskPlace;
+import dev.rappel.engine.ledger.Place;
 import dev.rappel.engine.plan.Plan;
 import dev.rappel.engine.plan.PlayPlan;
 import dev.rappel.engine.text.TerminalCapabilities.TextStyle;
@@ -26,7 +26,7 @@ public final class ResultText implements RunText {
     /** The messages of the current task, with the hosts that have each. */
     private final SequencedMap<Message, List<String>> pending = new LinkedHashMap<>();
 
-    private Optional<TaskPlace> current = Optional.empty();
+    private Optional<Place> current = Optional.empty();
     private Optional<Plan> plan = Optional.empty();
     private boolean printed;
 
@@ -53,7 +53,7 @@ public final class ResultText implements RunText {
                 plan = Optional.of(started.plan());
                 yield List.of();
             }
-            case Event.TaskStarted(var _, TaskPlace place, var _) -> enter(place);
+            case Event.TaskStarted(var _, Place place, var _) -> enter(place);
             case Event.Message message -> logged.isEmpty() ? List.of() : add(message);
             case Event.PlayStarted _, Event.OrderDecided _ -> List.of();
             case Event.RunEnded ended
@@ -70,7 +70,7 @@ public final class ResultText implements RunText {
         return lines;
     }
 
-    private List<String> enter(TaskPlace place) {
+    private List<String> enter(Place place) {
         boolean sameTask = current.filter(task -> task.play() == place.play() && task.task() == place.task())
                 .isPresent();
         List<String> lines = sameTask ? List.of() : flush();
@@ -89,7 +89,7 @@ public final class ResultText implements RunText {
         if (pending.isEmpty()) {
             return List.of();
         }
-        TaskPlace place = current.orElseThrow();
+        Place place = current.orElseThrow();
         PlayPlan play = plan.orElseThrow().plays().get(place.play());
         boolean bare = play.tasks().get(place.task()).hostPlans().size() == 1
                 && plan.orElseThrow().request().task().isEmpty();

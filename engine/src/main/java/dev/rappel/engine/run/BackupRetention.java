@@ -4,6 +4,7 @@ import dev.rappel.engine.event.Event;
 import dev.rappel.engine.host.BackupIndex;
 import dev.rappel.engine.host.Hosts;
 import dev.rappel.engine.host.RunAs;
+import dev.rappel.engine.ledger.Place;
 import dev.rappel.engine.module.ScriptResult;
 import dev.rappel.engine.module.Step;
 import dev.rappel.engine.module.StepRunner;
@@ -39,7 +40,7 @@ record BackupRetention(
      *
      * @param on the host that it changed
      */
-    record ClosedChange(Event.TaskPlace place, String on, RunAs user, Undo undo) {}
+    record ClosedChange(Place place, String on, RunAs user, Undo undo) {}
 
     /** Rejects invalid settings before anything is changed. */
     void validate(Plan plan) throws Failure {

@@ -4,6 +4,7 @@ import dev.rappel.engine.event.Event;
 import dev.rappel.engine.ledger.BatchFailure;
 import dev.rappel.engine.ledger.Entry;
 import dev.rappel.engine.ledger.Interruption;
+import dev.rappel.engine.ledger.Place;
 import dev.rappel.engine.module.Parallel;
 import dev.rappel.engine.plan.observe.AffectedMember;
 import dev.rappel.engine.plan.order.Leaders;
@@ -321,7 +322,7 @@ final class BatchSchedule {
     }
 
     private void reportRescue(String host, int task) {
-        Event.TaskPlace place = new Event.TaskPlace(
+        Place place = new Place(
                 guards.plan().number(),
                 task,
                 0,
@@ -362,7 +363,7 @@ final class BatchSchedule {
                             .why("it was down at the end of the play")
                             .help("see the log of " + member.unit()
                                     + " on that host; after a reboot, check that the unit is enabled");
-                    log.emit(new Event.TaskFailed(log.now(), Event.TaskPlace.of(entry.place()), failure));
+                    log.emit(new Event.TaskFailed(log.now(), entry.place(), failure));
                     return Optional.of(failure);
                 }
             }

@@ -4,6 +4,7 @@ import dev.rappel.engine.event.Event;
 import dev.rappel.engine.host.HostFileDigest;
 import dev.rappel.engine.host.Hosts;
 import dev.rappel.engine.host.RunAs;
+import dev.rappel.engine.ledger.Place;
 import dev.rappel.engine.module.FileContent;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.Script;
@@ -134,7 +135,7 @@ final class EarlyUpload implements AutoCloseable {
         for (String host : hosts) {
             Thread one = uploads.get(host);
             if (one != null && !control.stop().interruptibly(() -> one.join(REPORT_AFTER))) {
-                Event.TaskPlace place = new Event.TaskPlace(plan.number(), 0, 0, host, "large files");
+                Place place = new Place(plan.number(), 0, 0, host, "large files");
                 log.emit(new Event.Message(log.now(), place, "are still being uploaded", 0));
                 boolean _ = control.stop().interruptibly(() -> one.join(Duration.ofDays(1)));
             }

@@ -1,6 +1,6 @@
 package dev.rappel.engine.run;
 
-import dev.rappel.engine.event.Event;
+import dev.rappel.engine.ledger.Place;
 import dev.rappel.engine.module.Change;
 import dev.rappel.engine.module.DeclaredOutput;
 import dev.rappel.engine.module.Module;
@@ -86,7 +86,7 @@ final class HostOrderFactsRefresh {
     private <A extends Record, S> Optional<Value.MapValue> observe(
             CallResolution.Ready<A, S> ready, Task task, String host) throws Failure, InterruptedException {
         Module<A, S> module = ready.module();
-        Event.TaskPlace place = new Event.TaskPlace(number, 0, 0, host, ready.title());
+        Place place = new Place(number, 0, 0, host, ready.title());
         S state = control.stop()
                 .interruptibly(() -> HostObserver.at(
                         () -> guards.host(place, ready.on(), ready.privileges()), module.observe(ready.call())));

@@ -253,7 +253,7 @@ public final class PlanRunner {
         return hosts.stream()
                 .flatMap(this::closedEntries)
                 .map(entry -> new BackupRetention.ClosedChange(
-                        Event.TaskPlace.of(entry.place()),
+                        entry.place(),
                         entry.on(),
                         entry.invocation().user(),
                         entry.undo()))

@@ -3,6 +3,7 @@ package dev.rappel.engine.run;
 import dev.rappel.engine.event.Event;
 import dev.rappel.engine.host.Hosts;
 import dev.rappel.engine.ledger.Entry;
+import dev.rappel.engine.ledger.Place;
 import dev.rappel.engine.module.Parallel;
 import dev.rappel.engine.plan.PlayPlan;
 import dev.rappel.engine.plan.order.HostPartitions;
@@ -136,7 +137,7 @@ final class PlayRun {
         var _ = control.parallel().each(changed, host -> {
             approvals
                     .precheck(play, plan, partitions, inputs.host(host))
-                    .beforeWait(new Event.TaskPlace(plan.number(), 0, 0, host, plan.title()));
+                    .beforeWait(new Place(plan.number(), 0, 0, host, plan.title()));
             return host;
         });
     }
@@ -306,7 +307,7 @@ final class PlayRun {
         control.background()
                 .lines()
                 .forEach((name, line) -> log.progress(
-                        new Event.TaskPlace(plan.number(), 0, 0, "", name),
+                        new Place(plan.number(), 0, 0, "", name),
                         log.secrets().mask(line)));
     }
 

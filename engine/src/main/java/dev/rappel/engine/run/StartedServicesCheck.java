@@ -111,7 +111,7 @@ record StartedServicesCheck(RunLog log, RunControl control, ChangeHandles handle
                 Optional<Failure> ended = control.stop().interruptibly(() -> findCrashed(change));
                 if (ended.isPresent()) {
                     Failure masked = log.secrets().mask(ended.get());
-                    log.emit(new Event.TaskFailed(log.now(), Event.TaskPlace.of(change.place()), masked));
+                    log.emit(new Event.TaskFailed(log.now(), change.place(), masked));
                     return new HostResult.Failed(change.place().host(), masked);
                 }
             }

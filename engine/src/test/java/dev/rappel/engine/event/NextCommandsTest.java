@@ -2,6 +2,7 @@ package dev.rappel.engine.event;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rappel.engine.ledger.Place;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.RollbackRecipe;
 import dev.rappel.engine.module.Undo;
@@ -33,8 +34,8 @@ final class NextCommandsTest {
                         .toList();
     }
 
-    private static Event.TaskPlace on(String host) {
-        return new Event.TaskPlace(0, 0, 0, host, "task");
+    private static Place on(String host) {
+        return new Place(0, 0, 0, host, "task");
     }
 
     private static Event act(String host) {

@@ -3,6 +3,7 @@ package dev.rappel.engine.report;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rappel.engine.event.Event;
+import dev.rappel.engine.ledger.Place;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.GuardVerdict;
 import dev.rappel.engine.module.ModuleCall;
@@ -35,8 +36,8 @@ final class PlainRunViewTest {
         view.on(new Event.BatchStarted(Instant.EPOCH, 0, Optional.empty(), 0, BATCH));
     }
 
-    private static Event.TaskPlace place(int task, String host) {
-        return new Event.TaskPlace(0, task, 0, host, "task " + task);
+    private static Place place(int task, String host) {
+        return new Place(0, task, 0, host, "task " + task);
     }
 
     private void starts(int task) {
@@ -197,7 +198,7 @@ final class PlainRunViewTest {
         view.on(new Event.RunStarted(Instant.EPOCH, "run", plan, "journal", "ops", 1));
         view.on(new Event.TaskFailed(
                 Instant.EPOCH,
-                new Event.TaskPlace(0, 0, 0, "h1", "copy"),
+                new Place(0, 0, 0, "h1", "copy"),
                 Failure.of(Failure.Kind.FAILED, "it broke")));
         assertThat(written()).contains("✗ h1 copy (roll.yml:7:7)");
     }

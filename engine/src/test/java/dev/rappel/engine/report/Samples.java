@@ -4,11 +4,11 @@ import dev.rappel.engine.event.Event;
 import dev.rappel.engine.event.Event.HostStatus;
 import dev.rappel.engine.event.Event.HostSummary;
 import dev.rappel.engine.event.Event.TaskEnd;
-import dev.rappel.engine.event.Event.TaskPlace;
 import dev.rappel.engine.event.NextCommand;
 import dev.rappel.engine.ledger.BatchFailure;
 import dev.rappel.engine.ledger.Entry;
 import dev.rappel.engine.ledger.Interruption;
+import dev.rappel.engine.ledger.Place;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Act.Kind;
 import dev.rappel.engine.module.GuardVerdict;
@@ -160,9 +160,9 @@ public final class Samples {
 
     /** One of each kind of event, in an order in which they could happen. */
     public static List<Event> events() {
-        TaskPlace conf = new TaskPlace(1, 0, 0, "h2", "The configuration");
-        TaskPlace start = new TaskPlace(1, 2, 0, "h2", "It runs what is installed");
-        TaskPlace start3 = new TaskPlace(1, 2, 0, "h3", "It runs what is installed");
+        Place conf = new Place(1, 0, 0, "h2", "The configuration");
+        Place start = new Place(1, 2, 0, "h2", "It runs what is installed");
+        Place start3 = new Place(1, 2, 0, "h3", "It runs what is installed");
         Value.MapValue seen = new Value.MapValue(new LinkedHashMap<>());
         Failure failure = Failure.of(Failure.Kind.FAILED, "hello.service did not start")
                 .why("its main process ended with status 1 after 0.2 s")
@@ -212,7 +212,7 @@ public final class Samples {
                 new Event.SoakStarted(AT, 1, Duration.ofSeconds(2)),
                 new Event.StopRequested(AT),
                 new Event.TaskEnded(
-                        AT, new TaskPlace(1, 1, 0, "h3", "The key"), TaskEnd.SKIPPED, "when: false", Duration.ZERO),
+                        AT, new Place(1, 1, 0, "h3", "The key"), TaskEnd.SKIPPED, "when: false", Duration.ZERO),
                 new Event.GuardAsked(AT, start3, restart(), new GuardVerdict.Denied("h2 is down", "start it", seen)),
                 new Event.TaskFailed(AT, start3, failure),
                 new Event.TaskEnded(AT, start3, TaskEnd.FAILED, "", Duration.ofMillis(90)),

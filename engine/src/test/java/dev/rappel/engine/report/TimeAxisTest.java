@@ -3,7 +3,7 @@ package dev.rappel.engine.report;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rappel.engine.event.Event;
-import dev.rappel.engine.event.Event.TaskPlace;
+import dev.rappel.engine.ledger.Place;
 import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.Step;
 import dev.rappel.engine.text.Failure;
@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 
 /** The time for which a host's service was interrupted. */
 final class TimeAxisTest {
-    private static final TaskPlace RESTART = new TaskPlace(0, 0, 0, "h1", "Restart");
+    private static final Place RESTART = new Place(0, 0, 0, "h1", "Restart");
 
     private static Instant at(int seconds) {
         return Samples.AT.plusSeconds(seconds);

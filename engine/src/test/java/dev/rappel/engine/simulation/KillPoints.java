@@ -1,6 +1,7 @@
 package dev.rappel.engine.simulation;
 
 import dev.rappel.engine.event.Event;
+import dev.rappel.engine.ledger.Place;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -70,7 +71,7 @@ final class KillPoints {
     }
 
     /** The entries of one task on one host; {@code end} is exclusive. */
-    private record Segment(Event.TaskPlace place, int start, int end) {
+    private record Segment(Place place, int start, int end) {
         boolean runsAlongside(Segment previous) {
             return previous.end == start && previous.place.task() == place.task();
         }
@@ -81,14 +82,14 @@ final class KillPoints {
         List<Segment> segments = new ArrayList<>();
         int runStart = trace.size() - trace.lastRun().size();
         for (int i = runStart; i < trace.size(); i++) {
-            Optional<Event.TaskPlace> place = trace.entries().get(i) instanceof Trace.Logged(Event event)
+            Optional<Place> place = trace.entries().get(i) instanceof Trace.Logged(Event event)
                             && !(event instanceof Event.UndoStepStarted)
                     ? Trace.placeOf(event)
                     : Optional.empty();
             if (place.isEmpty()) {
                 continue;
             }
-            Event.TaskPlace current = place.get();
+            Place current = place.get();
             boolean continues = !segments.isEmpty()
                     && segments.getLast().place().host().equals(current.host())
                     && segments.getLast().place().task() == current.task()

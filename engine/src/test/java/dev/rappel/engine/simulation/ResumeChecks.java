@@ -1,6 +1,7 @@
 package dev.rappel.engine.simulation;
 
 import dev.rappel.engine.event.Event;
+import dev.rappel.engine.ledger.Place;
 import dev.rappel.engine.text.Failure;
 import java.util.ArrayList;
 import java.util.List;
@@ -144,7 +145,7 @@ record ResumeChecks(Trace reference, Trace killed, Trace resumed, Invariant.Repo
                     && (event instanceof Event.TaskFailed || (event instanceof Event.ActEnded ended && !ended.remedy()))
                     && Trace.placeOf(event)
                             .filter(place -> place.host().equals(host))
-                            .map(Event.TaskPlace::title)
+                            .map(Place::title)
                             .equals(Optional.of(task))) {
                 isOpen = false;
             }

@@ -1,6 +1,7 @@
 package dev.rappel.engine.simulation;
 
 import dev.rappel.engine.event.Event;
+import dev.rappel.engine.ledger.Place;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.plan.Plan;
 import dev.rappel.engine.plan.PlannedOutcome;
@@ -126,7 +127,7 @@ final class StepChecks {
             reporter.report(Invariant.JOURNAL_COMES_FIRST, operation.toString());
             return;
         }
-        Event.TaskPlace place = started.place();
+        Place place = started.place();
         List<PlannedOutcome> outcomes =
                 plan.plays().get(place.play()).tasks().get(place.task()).iterations(place.host());
         if (!isPlanned(operation, outcomes) && !followsUnpredictableChange(operation, before.lastRun())) {
@@ -159,7 +160,7 @@ final class StepChecks {
 
     private void checkRepeat(Operation command, List<PlannedOutcome> outcomes, Trace before) {
         // A handler runs at each flush before which it was notified, so a command is identified by its position too.
-        Event.TaskPlace place = before.events(Event.ActStarted.class)
+        Place place = before.events(Event.ActStarted.class)
                 .filter(started -> started.place().host().equals(command.host()))
                 .toList()
                 .getLast()

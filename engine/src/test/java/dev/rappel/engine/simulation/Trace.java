@@ -1,6 +1,7 @@
 package dev.rappel.engine.simulation;
 
 import dev.rappel.engine.event.Event;
+import dev.rappel.engine.ledger.Place;
 import dev.rappel.engine.text.Failure;
 import java.util.List;
 import java.util.Optional;
@@ -139,7 +140,7 @@ record Trace(ClusterState initial, List<Entry> entries) {
     }
 
     /** Returns the task and host that an event is about, if any. */
-    static Optional<Event.TaskPlace> placeOf(Event event) {
+    static Optional<Place> placeOf(Event event) {
         return Optional.ofNullable(
                 switch (event) {
                     case Event.TaskStarted e -> e.place();

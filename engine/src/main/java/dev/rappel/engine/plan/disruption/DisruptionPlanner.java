@@ -73,7 +73,7 @@ public final class DisruptionPlanner {
         List<List<String>> tiers(List<String> hosts);
     }
 
-    private record Place(String host, int task, int iteration) {}
+    private record HostIteration(String host, int task, int iteration) {}
 
     /** A member that a planned act leaves stopped. */
     private static final class Stop {
@@ -151,7 +151,7 @@ public final class DisruptionPlanner {
         private final FailurePaths paths;
         private final Map<String, List<Call>> calls;
         private final Access access;
-        private final Map<Place, List<Finding>> findings = new ConcurrentHashMap<>();
+        private final Map<HostIteration, List<Finding>> findings = new ConcurrentHashMap<>();
 
         /** Maps each host to the index of its first task that interrupts a cluster member. */
         private final Map<String, Integer> firstInterruption = new ConcurrentHashMap<>();
@@ -162,7 +162,7 @@ public final class DisruptionPlanner {
         /** The leaders' hosts that wait for the rest of their batch before their first change. */
         private final Set<String> heldBack = ConcurrentHashMap.newKeySet();
 
-        private final Map<Place, PlannedOutcome> blocked = new HashMap<>();
+        private final Map<HostIteration, PlannedOutcome> blocked = new HashMap<>();
 
         /** The run waits for a member that a killed run was restarting, and rolls its host back if it stays down. */
         private final List<Interruption.Member> restarting;
@@ -268,7 +268,7 @@ public final class DisruptionPlanner {
                                 host, leader.member().handover(), BinaryOperator.maxBy(Comparator.naturalOrder()));
                     }
                 }
-                findings.put(new Place(host, call.task(), call.iteration()), found);
+                findings.put(new HostIteration(host, call.task(), call.iteration()), found);
             }
             return true;
         }
@@ -295,16 +295,16 @@ public final class DisruptionPlanner {
         }
 
         private void simulate(String host, boolean serial) throws Failure, InterruptedException {
-            Map<Place, Call> own = new HashMap<>();
+            Map<HostIteration, Call> own = new HashMap<>();
             calls.getOrDefault(host, List.of())
-                    .forEach(call -> own.put(new Place(host, call.task(), call.iteration()), call));
+                    .forEach(call -> own.put(new HostIteration(host, call.task(), call.iteration()), call));
             for (int task = 0; task < outcomes.size(); task++) {
                 if (paths.isOffPath(play.tasks().get(task), host)) {
                     continue; // A start in a rescue does not end a stop.
                 }
                 List<PlannedOutcome> iterations = outcomes.get(task).getOrDefault(host, List.of());
                 for (int iteration = 0; iteration < iterations.size(); iteration++) {
-                    Place place = new Place(host, task, iteration);
+                    HostIteration place = new HostIteration(host, task, iteration);
                     Call call = own.get(place);
                     if (call != null) {
                         for (Finding finding : findings.getOrDefault(place, List.of())) {
@@ -324,7 +324,7 @@ public final class DisruptionPlanner {
             return finder.calls().modules().module(task.module()).mayDisrupt(task.argumentSources());
         }
 
-        private void simulate(Place place, Call call, Finding finding, boolean serial)
+        private void simulate(HostIteration place, Call call, Finding finding, boolean serial)
                 throws Failure, InterruptedException {
             String on = call.ready().on();
             finding.failure().ifPresent(failure -> block(place, call, failure.getMessage(), failure.help()));
@@ -384,7 +384,7 @@ public final class DisruptionPlanner {
             }
         }
 
-        private void simulateStart(Place place, Call call, Disruption.Target target) {
+        private void simulateStart(HostIteration place, Call call, Disruption.Target target) {
             String on = call.ready().on();
             for (Stop stop : stopsOn(on)) {
                 if (stop.member.member().isStartedBy(target)) {
@@ -431,7 +431,7 @@ public final class DisruptionPlanner {
                     started);
         }
 
-        private void block(Place place, Call call, String why, String help) {
+        private void block(HostIteration place, Call call, String why, String help) {
             blocked.putIfAbsent(place, new PlannedOutcome.Blocked(call.ready().title(), why, help));
         }
 
@@ -440,7 +440,7 @@ public final class DisruptionPlanner {
                     .map(hostPlan -> hostPlan.withIterations(IntStream.range(
                                     0, hostPlan.iterations().size())
                             .mapToObj(iteration -> blocked.getOrDefault(
-                                    new Place(hostPlan.host(), task.number(), iteration),
+                                    new HostIteration(hostPlan.host(), task.number(), iteration),
                                     hostPlan.iterations().get(iteration)))
                             .toList()))
                     .toList());

@@ -1,7 +1,7 @@
 package dev.rappel.engine.plan.resolve;
 
 import dev.rappel.engine.expr.Expression;
-import dev.rappel.engine.plan.TaskPlan;
+import dev.rappel.engine.ledger.TaskIndex;
 import dev.rappel.engine.playbook.model.Notification;
 import dev.rappel.engine.playbook.model.Play;
 import dev.rappel.engine.playbook.model.Task;
@@ -34,13 +34,13 @@ public final class FollowUps {
      *
      * @param plays the plays up to and including that of the task
      */
-    public static List<TaskPlan.Followed> followedBy(List<Play> plays, int number) {
+    public static List<TaskIndex> followedBy(List<Play> plays, int number) {
         Task task = plays.getLast().tasks().get(number);
-        List<TaskPlan.Followed> follows = new ArrayList<>();
+        List<TaskIndex> follows = new ArrayList<>();
         task.includes().stream()
                 .flatMap(include -> include.notification().stream())
                 .flatMap(notification -> notification.notifiers().stream())
-                .forEach(notifier -> follows.add(new TaskPlan.Followed(plays.size() - 1, notifier)));
+                .forEach(notifier -> follows.add(new TaskIndex(plays.size() - 1, notifier)));
         List<Expression> conditions = task.conditions();
         Set<String> found = new HashSet<>();
         for (int play = plays.size() - 1; play >= 0 && !conditions.isEmpty(); play--) {
@@ -50,7 +50,7 @@ public final class FollowUps {
                 if (name.filter(n -> testsChanged(conditions, n))
                         .filter(found::add)
                         .isPresent()) {
-                    follows.add(new TaskPlan.Followed(play, i));
+                    follows.add(new TaskIndex(play, i));
                 }
             }
         }

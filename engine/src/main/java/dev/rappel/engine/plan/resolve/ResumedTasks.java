@@ -5,8 +5,8 @@ import dev.rappel.engine.ledger.Invocation;
 import dev.rappel.engine.ledger.Ledger;
 import dev.rappel.engine.ledger.Place;
 import dev.rappel.engine.ledger.StoredValues;
+import dev.rappel.engine.ledger.TaskIndex;
 import dev.rappel.engine.ledger.TaskOutcome;
-import dev.rappel.engine.plan.TaskPlan;
 import dev.rappel.engine.playbook.model.Play;
 import dev.rappel.engine.playbook.model.Task;
 import dev.rappel.engine.value.NameBindings;
@@ -22,29 +22,24 @@ import java.util.stream.Collectors;
 
 /** Looks up what the ledger of an earlier run says about the tasks of a playbook. Thread-safe. */
 final class ResumedTasks {
-    private record Position(int play, int task) {
-        static final Comparator<Position> ORDER =
-                Comparator.comparingInt(Position::play).thenComparingInt(Position::task);
-    }
-
     private record HostTask(String host, int play, int task) {
         static HostTask of(Place place) {
             return new HostTask(place.host(), place.play(), place.task());
         }
     }
 
-    private final IdentityHashMap<Task, Position> positions = new IdentityHashMap<>();
-    private final Map<Position, List<TaskPlan.Followed>> followed = new ConcurrentHashMap<>();
+    private final IdentityHashMap<Task, TaskIndex> positions = new IdentityHashMap<>();
+    private final Map<TaskIndex, List<TaskIndex>> followed = new ConcurrentHashMap<>();
     private final ReversedChanges reversed = new ReversedChanges();
     private final List<Play> plays;
     private final Ledger ledger;
     private final Map<String, List<Entry>> entriesByHost;
-    private final Map<Position, List<Entry>> entriesByTask;
+    private final Map<TaskIndex, List<Entry>> entriesByTask;
     private final Map<HostTask, List<TaskOutcome>> outcomes;
     private final Map<String, List<Ledger.Phase>> phases;
 
     /** The tasks in which a killed run has changed a host, in the order of the playbook. */
-    private final List<Position> pinnedTasks;
+    private final List<TaskIndex> pinnedTasks;
 
     /** The last play that has run a command or interrupted a service, or -1. */
     private final int lastPlayWithSideEffects;
@@ -59,12 +54,12 @@ final class ResumedTasks {
                 .collect(Collectors.groupingBy(entry -> entry.place().host()));
         this.entriesByTask = inEffect.stream()
                 .collect(Collectors.groupingBy(entry ->
-                        new Position(entry.place().play(), entry.place().task())));
+                        entry.place().taskIndex()));
         this.pinnedTasks = inEffect.stream()
                 .filter(ledger::isPinned)
-                .map(entry -> new Position(entry.place().play(), entry.place().task()))
+                .map(entry -> entry.place().taskIndex())
                 .distinct()
-                .sorted(Position.ORDER)
+                .sorted()
                 .toList();
         this.lastPlayWithSideEffects = inEffect.stream()
                 .filter(entry -> (entry.ranProgram() && !entry.onlyRead()) || entry.interrupts())
@@ -77,7 +72,7 @@ final class ResumedTasks {
         for (int play = 0; play < plays.size() && ledger.isResumed(); play++) {
             List<Task> tasks = plays.get(play).tasks();
             for (int task = 0; task < tasks.size(); task++) {
-                positions.put(tasks.get(task), new Position(play, task));
+                positions.put(tasks.get(task), new TaskIndex(play, task));
             }
         }
     }
@@ -90,7 +85,7 @@ final class ResumedTasks {
         return reversed;
     }
 
-    private List<Entry> entries(Position position, String host) {
+    private List<Entry> entries(TaskIndex position, String host) {
         return entriesByHost.getOrDefault(host, List.of()).stream()
                 .filter(entry -> entry.place().isInTask(position.play(), position.task()))
                 .toList();
@@ -102,13 +97,13 @@ final class ResumedTasks {
     }
 
     List<Entry> entries(Task task, String host) {
-        Position position = positions.get(task);
+        TaskIndex position = positions.get(task);
         return position == null ? List.of() : entries(position, host);
     }
 
     /** Returns the tasks whose changes make a task run. */
-    List<TaskPlan.Followed> follows(Task task) {
-        Position position = positions.get(task);
+    List<TaskIndex> follows(Task task) {
+        TaskIndex position = positions.get(task);
         return position == null
                 ? List.of()
                 : followed.computeIfAbsent(
@@ -116,7 +111,7 @@ final class ResumedTasks {
     }
 
     Resumption of(Task task, String host, CallResolution.Ready<?, ?> call) {
-        Position position = positions.get(task);
+        TaskIndex position = positions.get(task);
         if (position == null) {
             return Resumption.NONE;
         }
@@ -187,7 +182,7 @@ final class ResumedTasks {
     private boolean followsKilledChange(Place place) {
         return !pinnedTasks.isEmpty()
                 && pinnedTasks.getLast().play() <= place.play()
-                && Position.ORDER.compare(pinnedTasks.getFirst(), new Position(place.play(), place.task())) <= 0;
+                && pinnedTasks.getFirst().compareTo(place.taskIndex()) <= 0;
     }
 
     /** Selects the records of the call's loop item. An item with volatile content is recognized by its index. */
@@ -242,7 +237,7 @@ final class ResumedTasks {
      * single batch runs it on behalf of all hosts, including those that were unreachable.
      */
     List<String> runOnceExecutors(Play play, Task task, String host) {
-        Position position = positions.get(task);
+        TaskIndex position = positions.get(task);
         if (position == null || !task.runOnce()) {
             return List.of();
         }
@@ -265,7 +260,7 @@ final class ResumedTasks {
 
     /** Returns the recorded result of the nearest task with the same module in the same play. */
     Optional<Value.MapValue> phase(Task task, String host) {
-        Position position = positions.get(task);
+        TaskIndex position = positions.get(task);
         if (position == null) {
             return Optional.empty();
         }

@@ -2,13 +2,13 @@ package dev.rappel.engine.plan.resolve;
 
 import dev.rappel.engine.ledger.Entry;
 import dev.rappel.engine.ledger.Place;
+import dev.rappel.engine.ledger.TaskIndex;
 import dev.rappel.engine.ledger.TaskOutcome;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Change;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.ObservationMethod;
 import dev.rappel.engine.module.ServiceClient;
-import dev.rappel.engine.plan.TaskPlan;
 import dev.rappel.engine.text.Failure;
 import java.util.List;
 import java.util.Optional;
@@ -52,7 +52,7 @@ public record Resumption(
      */
     public record History(
             Predicate<String> startedEarlier,
-            List<TaskPlan.Followed> follows,
+            List<TaskIndex> follows,
             boolean playFinished,
             boolean overtaken,
             boolean resultLost,
@@ -172,7 +172,7 @@ public record Resumption(
         return preceding.stream()
                 .filter(act -> !ranCommand
                         || (act.host().equals(place.host())
-                                && history.follows().contains(new TaskPlan.Followed(act.play(), act.task()))))
+                                && history.follows().contains(new TaskIndex(act.play(), act.task()))))
                 .filter(act -> act.host().equals(place.host())
                         || act.play() < place.play()
                         || history.startedEarlier().test(act.host()))

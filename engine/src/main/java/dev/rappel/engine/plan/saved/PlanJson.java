@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.rappel.engine.inventory.config.AnsibleConfig;
 import dev.rappel.engine.ledger.Interruption;
+import dev.rappel.engine.ledger.TaskIndex;
 import dev.rappel.engine.module.Handover;
 import dev.rappel.engine.module.ServiceIdentity;
 import dev.rappel.engine.plan.AccessSettings;
@@ -198,7 +199,7 @@ public final class PlanJson {
         if (task.onFailure()) {
             node.put("on_failure", true);
         }
-        for (TaskPlan.Followed followed : task.follows()) {
+        for (TaskIndex followed : task.follows()) {
             node.withArrayProperty("follows")
                     .addObject()
                     .put("play", followed.play())
@@ -397,7 +398,7 @@ public final class PlanJson {
                 node.path("on_failure").asBoolean(),
                 each(
                         node.path("follows"),
-                        f -> new TaskPlan.Followed(
+                        f -> new TaskIndex(
                                 f.path("play").asInt(), f.path("task").asInt())),
                 strings(node.path("changed_earlier")),
                 each(node.path("hosts"), PlanJson::readHostPlan),

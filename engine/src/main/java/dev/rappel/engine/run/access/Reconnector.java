@@ -1,8 +1,8 @@
 package dev.rappel.engine.run.access;
 
-import dev.rappel.engine.event.Event;
 import dev.rappel.engine.host.Hosts;
 import dev.rappel.engine.host.RunAs;
+import dev.rappel.engine.ledger.Place;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.run.control.RunControl;
 import dev.rappel.engine.run.state.RunLog;
@@ -19,7 +19,7 @@ record Reconnector(
         RunControl control,
         Hosts connections,
         UnreachableHosts unreachable,
-        Event.TaskPlace place,
+        Place place,
         String on) {
     private static final Duration RETRY_INTERVAL = Duration.ofSeconds(2);
 

@@ -3,6 +3,7 @@ package dev.rappel.engine.run.access;
 import dev.rappel.engine.event.Event;
 import dev.rappel.engine.host.Hosts;
 import dev.rappel.engine.host.RunAs;
+import dev.rappel.engine.ledger.Place;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.Script;
 import dev.rappel.engine.plan.observe.HostAccessWithPeers;
@@ -21,7 +22,7 @@ import java.util.function.Supplier;
 public final class RunHosts {
     /** Binds an interrupting script to the reservations that a task's host holds. */
     public interface Fence {
-        Script apply(Event.TaskPlace place, String on, Script script, Optional<String> onLapse);
+        Script apply(Place place, String on, Script script, Optional<String> onLapse);
     }
 
     private final RunLog log;
@@ -44,7 +45,7 @@ public final class RunHosts {
     }
 
     /** Connects to the host, reconnecting if the connection was lost. */
-    public TaskHostAccess open(HostPartitions partitions, Event.TaskPlace place, String on, RunAs privileges)
+    public TaskHostAccess open(HostPartitions partitions, Place place, String on, RunAs privileges)
             throws Failure, InterruptedException {
         HostAccess host =
                 log.state().isChanged() ? reconnector(place, on).hosts(privileges) : connections.to(on, privileges);
@@ -84,15 +85,15 @@ public final class RunHosts {
     }
 
     /** Records a connection loss, which starts the reconnect timeout. */
-    public void markLost(Event.TaskPlace place, String on, Failure loss) {
+    public void markLost(Place place, String on, Failure loss) {
         reconnector(place, on).markLost(loss);
     }
 
-    private Reconnector reconnector(Event.TaskPlace place, String on) {
+    private Reconnector reconnector(Place place, String on) {
         return new Reconnector(log, control, connections, unreachable, place, on);
     }
 
-    Script fence(Event.TaskPlace place, String on, Script script, Optional<String> onLapse) {
+    Script fence(Place place, String on, Script script, Optional<String> onLapse) {
         return fence.apply(place, on, script, onLapse);
     }
 

@@ -1,8 +1,8 @@
 package dev.rappel.engine.run.access;
 
-import dev.rappel.engine.event.Event;
 import dev.rappel.engine.host.ChangeId;
 import dev.rappel.engine.ledger.Entry;
+import dev.rappel.engine.ledger.Place;
 import dev.rappel.engine.module.BackgroundTask;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.Script;
@@ -26,7 +26,7 @@ public final class TaskHostAccess extends HostAccessWithPeers {
     private final RunLog log;
     private final RunControl control;
     private final RunHosts runHosts;
-    private final Event.TaskPlace place;
+    private final Place place;
     private final Optional<GuardVerdictExpiry> expiry;
     private final List<AffectedMember> interrupted;
     private boolean hidesOutput;
@@ -44,7 +44,7 @@ public final class TaskHostAccess extends HostAccessWithPeers {
             RunLog log,
             RunControl control,
             RunHosts runHosts,
-            Event.TaskPlace place,
+            Place place,
             Optional<GuardVerdictExpiry> expiry,
             List<AffectedMember> interrupted) {
         super(host, peers);

@@ -1,6 +1,5 @@
 package dev.rappel.engine.run.approval;
 
-import dev.rappel.engine.event.Event;
 import dev.rappel.engine.inventory.Host;
 import dev.rappel.engine.ledger.Place;
 import dev.rappel.engine.module.Act;
@@ -79,7 +78,7 @@ public final class Approvals {
         return Optional.ofNullable(failures.get(host));
     }
 
-    public void recordFailure(Event.TaskPlace place, Failure failure) {
-        failures.put(place.host(), new FailedTask(place.inLedger(), failure.is(ApprovalRefusal.Reason.NOT_IN_PLAN)));
+    public void recordFailure(Place place, Failure failure) {
+        failures.put(place.host(), new FailedTask(place, failure.is(ApprovalRefusal.Reason.NOT_IN_PLAN)));
     }
 }

@@ -1,6 +1,5 @@
 package dev.rappel.engine.run.approval;
 
-import dev.rappel.engine.event.Event;
 import dev.rappel.engine.inventory.Host;
 import dev.rappel.engine.ledger.Entry;
 import dev.rappel.engine.ledger.Place;
@@ -50,7 +49,7 @@ public record HostPrecheck(
      *
      * @param queued whether the task was deferred until now
      */
-    public void before(Event.TaskPlace place, boolean queued) throws Failure, InterruptedException {
+    public void before(Place place, boolean queued) throws Failure, InterruptedException {
         boolean first = place.iteration() == 0
                 && mayChange(place.task())
                 && IntStream.range(0, place.task()).noneMatch(this::mayChange);
@@ -68,7 +67,7 @@ public record HostPrecheck(
      * Records a {@link Baseline} before the host waits for its turn at this task, if the run has made unpredictable
      * changes on it. Only another program renews a baseline: a restart must not hide an edit made in the meantime.
      */
-    public void beforeWait(Event.TaskPlace place) throws InterruptedException {
+    public void beforeWait(Place place) throws InterruptedException {
         List<Entry> changes = log.ownChangesOn(host.name());
         boolean needed = approvals
                 .baseline(plan.number(), host.name())
@@ -95,7 +94,7 @@ public record HostPrecheck(
      *
      * @throws Failure if one of them needs an act that was not approved
      */
-    public Snapshot beforeHandover(Event.TaskPlace place) throws Failure, InterruptedException {
+    public Snapshot beforeHandover(Place place) throws Failure, InterruptedException {
         List<TaskLookahead.Observed> calls = lookahead().observeAll(place);
         requireApproved(calls.stream()
                 .filter(call -> !call.ready().resumption().isRecallable())
@@ -104,7 +103,7 @@ public record HostPrecheck(
     }
 
     /** Lets the tasks of the cluster's hosts change the files that the handover is seen to have rewritten on this one. */
-    public void afterHandover(Event.TaskPlace place, Snapshot before, List<String> members)
+    public void afterHandover(Place place, Snapshot before, List<String> members)
             throws InterruptedException {
         List<ActSignature> known = before.acts().stream().map(ActSignature::of).toList();
         lookahead().observeAll(place).stream()
@@ -125,7 +124,7 @@ public record HostPrecheck(
         return plan.tasks().get(task).iterations(host.name());
     }
 
-    private void checkIdentity(Event.TaskPlace place) throws Failure, InterruptedException {
+    private void checkIdentity(Place place) throws Failure, InterruptedException {
         Plan approved = log.state().plan();
 
         if (approved.identities().stream().noneMatch(identity -> identity.host().equals(host.name()))
@@ -168,7 +167,7 @@ public record HostPrecheck(
      *
      * @param waited whether the host has waited for others; if so, planned overwrites are checked too
      */
-    private void checkLaterTasks(Event.TaskPlace place, boolean waited) throws Failure, InterruptedException {
+    private void checkLaterTasks(Place place, boolean waited) throws Failure, InterruptedException {
         int firstUnpredictable = IntStream.range(place.task(), play.tasks().size())
                 .filter(task -> !isDelegated(task) && outcomes(task).stream().anyMatch(PlannedOutcome::isUnpredictable))
                 .findFirst()

@@ -1,7 +1,7 @@
 package dev.rappel.engine.run.approval;
 
-import dev.rappel.engine.event.Event;
 import dev.rappel.engine.inventory.Host;
+import dev.rappel.engine.ledger.Place;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Change;
 import dev.rappel.engine.module.Module;
@@ -48,17 +48,17 @@ record TaskLookahead(
      * Observes the selected tasks from {@code from} on, each as if the acts before it had run. Omits iterations that are
      * delegated, depend on pending results, were not predicted by the plan, or cannot be observed yet.
      */
-    List<Observed> observe(Event.TaskPlace from, IntPredicate selected) throws InterruptedException {
+    List<Observed> observe(Place from, IntPredicate selected) throws InterruptedException {
         return observe(from, selected, ready -> !ready.resumption().isRecallable());
     }
 
     /** Observes all tasks from {@code from} on, including those that the run being resumed has finished. */
-    List<Observed> observeAll(Event.TaskPlace from) throws InterruptedException {
+    List<Observed> observeAll(Place from) throws InterruptedException {
         return observe(from, _ -> true, _ -> true);
     }
 
     private List<Observed> observe(
-            Event.TaskPlace from, IntPredicate selected, Predicate<CallResolution.Ready<?, ?>> wanted)
+            Place from, IntPredicate selected, Predicate<CallResolution.Ready<?, ?>> wanted)
             throws InterruptedException {
         List<Observed> observed = new ArrayList<>();
         List<Act> earlier = new ArrayList<>();
@@ -89,7 +89,7 @@ record TaskLookahead(
     }
 
     private Optional<Observed> observe(
-            Event.TaskPlace place, int task, int iteration, CallResolution.Ready<?, ?> ready, List<Act> earlier)
+            Place place, int task, int iteration, CallResolution.Ready<?, ?> ready, List<Act> earlier)
             throws InterruptedException {
 
         return control.stop()
@@ -110,7 +110,7 @@ record TaskLookahead(
     }
 
     private <A extends Record, S> Optional<List<Act>> needed(
-            Event.TaskPlace place, CallResolution.Ready<A, S> ready, List<Act> earlier) throws InterruptedException {
+            Place place, CallResolution.Ready<A, S> ready, List<Act> earlier) throws InterruptedException {
         Module<A, S> module = ready.module();
         try {
             HostObserver.Host host = () -> runHosts.open(partitions, place, ready.on(), ready.privileges());

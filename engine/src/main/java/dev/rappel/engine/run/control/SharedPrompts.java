@@ -1,6 +1,6 @@
 package dev.rappel.engine.run.control;
 
-import dev.rappel.engine.event.Event;
+import dev.rappel.engine.ledger.Place;
 import dev.rappel.engine.module.Parallel;
 import dev.rappel.engine.text.Failure;
 import java.time.Duration;
@@ -28,12 +28,12 @@ public final class SharedPrompts {
     }
 
     private static final class SharedQuestion {
-        private final Event.TaskPlace first;
+        private final Place first;
         private final String question;
         private final Set<String> hosts = new HashSet<>();
         private final CompletableFuture<Optional<String>> answer = new CompletableFuture<>();
 
-        private SharedQuestion(Event.TaskPlace first, String question) {
+        private SharedQuestion(Place first, String question) {
             this.first = first;
             this.question = question;
         }
@@ -42,7 +42,7 @@ public final class SharedPrompts {
          * Whether this prompt's answer can be reused for the host. A host that repeats a question, because its task
          * is retried, gets a new prompt.
          */
-        private boolean isFor(Event.TaskPlace place, String text) {
+        private boolean isFor(Place place, String text) {
             return first.task() == place.task()
                     && first.iteration() == place.iteration()
                     && question.equals(text)
@@ -57,7 +57,7 @@ public final class SharedPrompts {
     }
 
     /** Prompts like {@link Prompter#answer}, but once per batch. */
-    public Optional<String> answer(Event.TaskPlace place, String question, Optional<Duration> deadline)
+    public Optional<String> answer(Place place, String question, Optional<Duration> deadline)
             throws Failure, InterruptedException {
         SharedQuestion asked = sharedQuestion(place, question);
         if (asked.first.equals(place)) {
@@ -70,7 +70,7 @@ public final class SharedPrompts {
         return Parallel.result(asked.answer);
     }
 
-    private synchronized SharedQuestion sharedQuestion(Event.TaskPlace place, String question) {
+    private synchronized SharedQuestion sharedQuestion(Place place, String question) {
         List<SharedQuestion> batch = batches.computeIfAbsent(place.host(), _ -> new ArrayList<>());
         SharedQuestion asked = batch.stream()
                 .filter(a -> a.isFor(place, question))

@@ -1,10 +1,10 @@
 package dev.rappel.engine.run.guard;
 
-import dev.rappel.engine.event.Event;
 import dev.rappel.engine.host.HostClaim;
 import dev.rappel.engine.host.Hosts;
 import dev.rappel.engine.host.RunAs;
 import dev.rappel.engine.ledger.Ledger;
+import dev.rappel.engine.ledger.Place;
 import dev.rappel.engine.module.GuardVerdict;
 import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.ServiceCluster;
@@ -89,7 +89,7 @@ public final class ClusterReservations {
      *
      * @throws Failure of kind LOCKED if another run keeps a cluster for too long
      */
-    public void reserve(PlayGuards play, Event.TaskPlace place, List<AffectedMember> members)
+    public void reserve(PlayGuards play, Place place, List<AffectedMember> members)
             throws Failure, InterruptedException {
         // All runs use the same order, so that they cannot deadlock.
         for (AffectedMember member : members.stream()
@@ -126,7 +126,7 @@ public final class ClusterReservations {
     }
 
     /** Takes over the reservation for a member that the resumed run has left down. Never waits: it may be started anyway. */
-    public void takeOver(PlayGuards play, Event.TaskPlace place, AffectedMember member) throws InterruptedException {
+    public void takeOver(PlayGuards play, Place place, AffectedMember member) throws InterruptedException {
         ServiceCluster cluster =
                 MemberHosts.clusterOfPeers(hosts, play.finder(), member).orElse(ServiceCluster.UNSHARED);
         Slot slot = lock(place, member);
@@ -139,7 +139,7 @@ public final class ClusterReservations {
     }
 
     /** Returns the slot of a member's cluster, locked and held by the host of a task. */
-    private Slot lock(Event.TaskPlace place, AffectedMember member) throws InterruptedException {
+    private Slot lock(Place place, AffectedMember member) throws InterruptedException {
         Slot slot = slots.computeIfAbsent(
                 key(member),
                 _ -> new Slot(member.claimed().describe(), new Reservation(control, hosts, member.claimed(), owner)));
@@ -156,7 +156,7 @@ public final class ClusterReservations {
     }
 
     /** A member that seems to be alone still claims its host, where a run that has stopped its peer has a claim. */
-    private MemberHosts findHosts(Slot slot, PlayGuards play, Event.TaskPlace place, AffectedMember member)
+    private MemberHosts findHosts(Slot slot, PlayGuards play, Place place, AffectedMember member)
             throws Failure, InterruptedException {
         if (slot.found.isPresent() && slot.reservation.covers(member)) {
             return slot.found.get();
@@ -204,7 +204,7 @@ public final class ClusterReservations {
                 .toList();
     }
 
-    private void await(PlayGuards play, Event.TaskPlace place, String host, String cluster, Attempt attempt)
+    private void await(PlayGuards play, Place place, String host, String cluster, Attempt attempt)
             throws Failure, InterruptedException {
         Duration timeout = play.finder()
                 .settings()
@@ -253,7 +253,7 @@ public final class ClusterReservations {
      *
      * @param onLapse given for the script that begins an act; applies only if the host has reserved a cluster for that act
      */
-    public Script fence(Event.TaskPlace place, String on, Script script, Optional<String> onLapse) {
+    public Script fence(Place place, String on, Script script, Optional<String> onLapse) {
         Optional<String> check = onLapse.filter(_ -> aboutToAct.remove(place.host()));
         Script fenced = script;
         for (Slot slot : byHolder.getOrDefault(place.host(), Set.of())) {

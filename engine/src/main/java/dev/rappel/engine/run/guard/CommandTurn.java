@@ -1,8 +1,8 @@
 package dev.rappel.engine.run.guard;
 
-import dev.rappel.engine.event.Event;
 import dev.rappel.engine.ledger.Entry;
 import dev.rappel.engine.ledger.Interruption;
+import dev.rappel.engine.ledger.Place;
 import dev.rappel.engine.ledger.TaskOutcome;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.HostAccess;
@@ -37,7 +37,7 @@ public final class CommandTurn implements AutoCloseable {
     private final TaskInputs inputs;
     private final RunGuards runGuards;
     private final TaskGuards services;
-    private final Event.TaskPlace place;
+    private final Place place;
     private final CommandRules rules;
     private final TurnOrder order;
     private final List<DisruptionMutex.Held> locks = new ArrayList<>();

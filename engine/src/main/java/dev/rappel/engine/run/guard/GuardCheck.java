@@ -2,6 +2,7 @@ package dev.rappel.engine.run.guard;
 
 import dev.rappel.engine.event.Event;
 import dev.rappel.engine.ledger.Entry;
+import dev.rappel.engine.ledger.Place;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.GuardVerdict;
 import dev.rappel.engine.module.ServiceMember;
@@ -37,7 +38,7 @@ public final class GuardCheck implements AutoCloseable {
     private final RunControl control;
     private final RunGuards runGuards;
     private final TaskGuards services;
-    private final Event.TaskPlace place;
+    private final Place place;
     private final CallResolution.Ready<?, ?> ready;
     private final IdentityHashMap<Act, List<AffectedMember>> membersByAct = new IdentityHashMap<>();
     private final List<DisruptionMutex.Held> clusterLocks = new ArrayList<>();

@@ -1,7 +1,7 @@
 package dev.rappel.engine.run.guard;
 
-import dev.rappel.engine.event.Event;
 import dev.rappel.engine.host.RunAs;
+import dev.rappel.engine.ledger.Place;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Disruption;
 import dev.rappel.engine.module.GuardVerdict;
@@ -50,18 +50,18 @@ public record PlayGuards(
         return new MemberFinder(inputs.calls(), play, inputs.values());
     }
 
-    public TaskHostAccess host(Event.TaskPlace place, String host, RunAs privileges)
+    public TaskHostAccess host(Place place, String host, RunAs privileges)
             throws Failure, InterruptedException {
         return runHosts.open(partitions, place, host, privileges);
     }
 
-    public void markLost(Event.TaskPlace place, String host, Failure loss) {
+    public void markLost(Place place, String host, Failure loss) {
         runHosts.markLost(place, host, loss);
     }
 
     /** Returns the task location to use for events that do not belong to a task. */
-    public Event.TaskPlace placeOf(String host) {
-        return new Event.TaskPlace(plan.number(), 0, 0, host, "service guard");
+    public Place placeOf(String host) {
+        return new Place(plan.number(), 0, 0, host, "service guard");
     }
 
     /** Queries which of the hosts lead a cluster now. A host whose role is unknown counts as a follower. */
@@ -90,7 +90,7 @@ public record PlayGuards(
     }
 
     /** Finds a planned member; empty if it is down. */
-    public Optional<AffectedMember> find(Event.TaskPlace place, RewritingMember planned)
+    public Optional<AffectedMember> find(Place place, RewritingMember planned)
             throws Failure, InterruptedException {
         return findRewriting(
                         place,
@@ -103,7 +103,7 @@ public record PlayGuards(
     }
 
     /** Finds the members in a unit whose handover rewrites their configuration, with the user and variables of a task. */
-    List<AffectedMember> findRewriting(Event.TaskPlace place, String host, String unit, int number)
+    List<AffectedMember> findRewriting(Place place, String host, String unit, int number)
             throws Failure, InterruptedException {
         Task task = play.tasks().get(number);
         RunAs privileges = inputs.calls().privileges(task, inputs.host(host));
@@ -128,7 +128,7 @@ public record PlayGuards(
      * @param together all members that the act takes down
      */
     public GuardVerdict canSpare(
-            Event.TaskPlace place, AffectedMember member, List<AffectedMember> together, ServiceMember.Purpose purpose)
+            Place place, AffectedMember member, List<AffectedMember> together, ServiceMember.Purpose purpose)
             throws Failure, InterruptedException {
         return member.member()
                 .canSpare(
@@ -137,7 +137,7 @@ public record PlayGuards(
     }
 
     /** Waits for a member to recover, reconnecting if its host reboots. Returns false if the member is stopped. */
-    public boolean awaitBack(Event.TaskPlace place, AffectedMember member) throws Failure, InterruptedException {
+    public boolean awaitBack(Place place, AffectedMember member) throws Failure, InterruptedException {
         for (int reconnects = 0; ; reconnects++) {
             TaskHostAccess host = host(place, member.host(), member.privileges());
             try {
@@ -156,7 +156,7 @@ public record PlayGuards(
      *
      * @param locks receives each lock as soon as it is held
      */
-    public void lockClusters(Event.TaskPlace place, List<AffectedMember> members, List<DisruptionMutex.Held> locks)
+    public void lockClusters(Place place, List<AffectedMember> members, List<DisruptionMutex.Held> locks)
             throws InterruptedException {
         SortedMap<String, String> hostByCluster = new TreeMap<>(); // Lock in sorted order to avoid deadlocks.
         members.forEach(member -> hostByCluster.put(member.lockName(), member.host()));

@@ -1,8 +1,8 @@
 package dev.rappel.engine.run.guard;
 
-import dev.rappel.engine.event.Event;
 import dev.rappel.engine.ledger.Entry;
 import dev.rappel.engine.ledger.Interruption;
+import dev.rappel.engine.ledger.Place;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.GuardSettings;
 import dev.rappel.engine.module.GuardVerdict;
@@ -21,8 +21,8 @@ import java.util.Optional;
 /** Connects a ledger entry, which may come from an earlier run, with its host, its module and the service guards. */
 public record RecordedChange(TaskInputs inputs, RunGuards runGuards, Entry entry) {
 
-    public Event.TaskPlace place() {
-        return Event.TaskPlace.of(entry.place());
+    public Place place() {
+        return entry.place();
     }
 
     public PlayGuards guards() {
@@ -57,7 +57,7 @@ public record RecordedChange(TaskInputs inputs, RunGuards runGuards, Entry entry
     }
 
     /** Waits for a member that the change has interrupted. Returns false if it is stopped. */
-    public boolean awaitBack(Event.TaskPlace waiting, Interruption interruption) throws Failure, InterruptedException {
+    public boolean awaitBack(Place waiting, Interruption interruption) throws Failure, InterruptedException {
         Optional<AffectedMember> member = runGuards.handles().member(entry, interruption);
         if (member.isEmpty()) {
             member = guards().finder().recall(interruption, host(), settings());

@@ -3,6 +3,7 @@ package dev.rappel.engine.run.guard;
 import dev.rappel.engine.event.Event;
 import dev.rappel.engine.ledger.Entry;
 import dev.rappel.engine.ledger.Interruption;
+import dev.rappel.engine.ledger.Place;
 import dev.rappel.engine.ledger.RollbackScope;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Disruption;
@@ -22,7 +23,7 @@ import java.util.stream.Stream;
 
 /** The service guards for one task iteration on one host. */
 public record TaskGuards(
-        RunLog log, RunGuards runGuards, PlayGuards play, BatchInterruptions batch, Task task, Event.TaskPlace place) {
+        RunLog log, RunGuards runGuards, PlayGuards play, BatchInterruptions batch, Task task, Place place) {
 
     /** Whether several hosts delegate this task and may therefore change the same resource. */
     public boolean isShared() {
@@ -96,7 +97,7 @@ public record TaskGuards(
             for (Interruption interruption : change.interruptions()) {
                 // A killed run's interruption is not awaited before the resumed run has reached it.
                 if (interruption.down()
-                        && !place.inLedger().isBefore(change.place())
+                        && !place.isBefore(change.place())
                         && asked.stream().noneMatch(interruption.member()::isSame)) {
                     asked.add(interruption.member());
                     if (runGuards.change(change).awaitBack(place, interruption)) {

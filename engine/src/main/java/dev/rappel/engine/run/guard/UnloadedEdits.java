@@ -3,6 +3,7 @@ package dev.rappel.engine.run.guard;
 import dev.rappel.engine.event.Event;
 import dev.rappel.engine.ledger.Entry;
 import dev.rappel.engine.ledger.Interruption;
+import dev.rappel.engine.ledger.Place;
 import dev.rappel.engine.ledger.StoredValues;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Change;
@@ -42,7 +43,7 @@ public record UnloadedEdits(RunLog log, RunGuards runGuards, PlayGuards play) {
     }
 
     /** Called before a member hands over at a task, to tell the effects of earlier programs from the handover's. */
-    void beforeHandover(Event.TaskPlace place, AffectedMember leader) throws Failure, InterruptedException {
+    void beforeHandover(Place place, AffectedMember leader) throws Failure, InterruptedException {
         Set<String> hosts = new LinkedHashSet<>(List.of(leader.host()));
         play.plan().rewritingPeers(leader.identity()).forEach(peer -> hosts.add(peer.host()));
         for (String host : hosts) {
@@ -57,11 +58,11 @@ public record UnloadedEdits(RunLog log, RunGuards runGuards, PlayGuards play) {
             }
         }
         long lastChange = log.ledger().all().stream().mapToLong(Entry::id).max().orElse(-1);
-        rewrites().add(new ConfigRewrites.Attempt(leader.identity(), place.inLedger(), lastChange));
+        rewrites().add(new ConfigRewrites.Attempt(leader.identity(), place, lastChange));
     }
 
     /** Called after an early handover, so that a later change of leader can be noticed. */
-    public void afterHandover(Event.TaskPlace place, AffectedMember former) throws Failure, InterruptedException {
+    public void afterHandover(Place place, AffectedMember former) throws Failure, InterruptedException {
         for (RewritingMember peer : play.plan().rewritingPeers(former.identity())) {
             Optional<AffectedMember> member = play.find(place, peer);
             if (member.isPresent() && play.leads(member.get())) {
@@ -88,7 +89,7 @@ public record UnloadedEdits(RunLog log, RunGuards runGuards, PlayGuards play) {
     }
 
     /** Returns the denial for an interruption after which the member would start without an edit. */
-    Optional<GuardVerdict.Denied> beforeInterruption(Event.TaskPlace place, AffectedMember member)
+    Optional<GuardVerdict.Denied> beforeInterruption(Place place, AffectedMember member)
             throws Failure, InterruptedException {
         return report(Stream.concat(revertedEdits(member).stream(), uncertainCommands(place, member).stream())
                         .toList())
@@ -172,7 +173,7 @@ public record UnloadedEdits(RunLog log, RunGuards runGuards, PlayGuards play) {
     }
 
     /** Returns the commands that may be the reason for this interruption, and that a change of leader has followed. */
-    private List<Loss> uncertainCommands(Event.TaskPlace place, AffectedMember member)
+    private List<Loss> uncertainCommands(Place place, AffectedMember member)
             throws Failure, InterruptedException {
         List<Loss> losses = new ArrayList<>();
         for (Entry change : unloaded(member)) {

@@ -5,6 +5,7 @@ import dev.rappel.engine.event.EventLog;
 import dev.rappel.engine.event.LedgerFold;
 import dev.rappel.engine.event.RunState;
 import dev.rappel.engine.ledger.Entry;
+import dev.rappel.engine.ledger.Place;
 import dev.rappel.engine.plan.resolve.WriteScope;
 import dev.rappel.engine.run.control.TimeSource;
 import dev.rappel.engine.text.Failure;
@@ -73,7 +74,7 @@ public final class RunLog {
         return changesOn(host).stream().filter(ledger()::isOwn).toList();
     }
 
-    public void progress(Event.TaskPlace place, String text) {
+    public void progress(Place place, String text) {
         emit(new Event.Progress(now(), place, text));
     }
 
@@ -100,6 +101,6 @@ public final class RunLog {
     }
 
     public void report(Entry change, String text) {
-        emit(new Event.Message(now(), Event.TaskPlace.of(change.place()), secrets.mask(text), 0));
+        emit(new Event.Message(now(), change.place(), secrets.mask(text), 0));
     }
 }

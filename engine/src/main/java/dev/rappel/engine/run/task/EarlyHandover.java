@@ -1,6 +1,6 @@
 package dev.rappel.engine.run.task;
 
-import dev.rappel.engine.event.Event;
+import dev.rappel.engine.ledger.Place;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.GuardVerdict;
 import dev.rappel.engine.plan.RewritingMember;
@@ -88,7 +88,7 @@ record EarlyHandover(
                 && log.ledger().awaited(place().host()).isEmpty();
     }
 
-    private Event.TaskPlace place() {
+    private Place place() {
         return services.place();
     }
 

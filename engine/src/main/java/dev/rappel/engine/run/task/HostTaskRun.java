@@ -184,7 +184,7 @@ public final class HostTaskRun {
                 || !open.getLast().place().isInTask(plan.number(), number)) {
             return Optional.empty();
         }
-        Event.TaskPlace place = Event.TaskPlace.of(open.getLast().place());
+        Place place = open.getLast().place();
         TimeSource.Stopwatch watch = control.time().stopwatch();
         try {
             TaskGuards services = new TaskGuards(log, runGuards, guards, interruptions, task, place);
@@ -206,7 +206,7 @@ public final class HostTaskRun {
         }
         return FollowUps.notifyHandlers(evaluation(), true, inputs.values())
                 .map(error -> {
-                    Event.TaskPlace place = place(
+                    Place place = place(
                             Math.max(0, nextIteration - 1),
                             CallResolver.title(task, evaluation().names()));
                     return failed(
@@ -215,8 +215,8 @@ public final class HostTaskRun {
                 .orElseGet(HostResult.Succeeded::new);
     }
 
-    private Event.TaskPlace place(int iteration, String title) {
-        return new Event.TaskPlace(
+    private Place place(int iteration, String title) {
+        return new Place(
                 plan.number(), number, iteration, host.name(), log.secrets().mask(title));
     }
 
@@ -274,7 +274,7 @@ public final class HostTaskRun {
     private HostResult runIteration(int index, CallResolver.Iteration iteration) throws InterruptedException {
         Optional<TaskOutcome> finished = finishedWithLostLookup(index, iteration.item());
         if (finished.isPresent()) {
-            Event.TaskPlace place = place(index, finished.get().place().title());
+            Place place = place(index, finished.get().place().title());
             log.emit(new Event.TaskStarted(
                     log.now(), place, Optional.of(finished.get().invocation())));
             return replay(
@@ -287,7 +287,7 @@ public final class HostTaskRun {
         String title = resolution instanceof CallResolution.Ready<?, ?> ready
                 ? ready.title()
                 : CallResolver.title(task, evaluation().names());
-        Event.TaskPlace place = place(index, title);
+        Place place = place(index, title);
         TimeSource.Stopwatch watch = control.time().stopwatch();
         log.emit(new Event.TaskStarted(
                 log.now(),
@@ -339,7 +339,7 @@ public final class HostTaskRun {
 
     /** A deferred iteration has paused before, and one that an earlier run has finished does nothing now. */
     private void pauseBetweenIterations(
-            Event.TaskPlace place, CallResolver.Iteration iteration, CallResolution.Ready<?, ?> ready)
+            Place place, CallResolver.Iteration iteration, CallResolution.Ready<?, ?> ready)
             throws Failure, InterruptedException {
         if (task.loopPause().isEmpty()
                 || place.iteration() == 0
@@ -363,7 +363,7 @@ public final class HostTaskRun {
     }
 
     private HostResult endInvalid(
-            Event.TaskPlace place, CallResolver.Iteration iteration, Diagnostic error, TimeSource.Stopwatch watch) {
+            Place place, CallResolver.Iteration iteration, Diagnostic error, TimeSource.Stopwatch watch) {
         ResultJudge judge = new ResultJudge(new TaskEvaluation(play, task, host, iteration.bind(seenByIteration())));
         Optional<Value.MapValue> ignored = judge.ignored(error);
         if (ignored.isEmpty()) {
@@ -404,7 +404,7 @@ public final class HostTaskRun {
                 traits);
     }
 
-    private static Failure invalidTask(Event.TaskPlace place, Diagnostic diagnostic) {
+    private static Failure invalidTask(Place place, Diagnostic diagnostic) {
         return Failure.of(Failure.Kind.REFUSED, place.title())
                 .why(diagnostic.title()
                         + diagnostic.span().map(s -> " (" + s.at() + ")").orElse(""))
@@ -412,7 +412,7 @@ public final class HostTaskRun {
     }
 
     private HostResult runAttempts(
-            Event.TaskPlace place,
+            Place place,
             CallResolver.Iteration iteration,
             CallResolution.Ready<?, ?> ready,
             TimeSource.Stopwatch watch)
@@ -425,7 +425,7 @@ public final class HostTaskRun {
             // failed. A task that
             // was only polling has not.
             boolean started = log.ledger().open(host.name()).stream()
-                    .anyMatch(entry -> entry.place().equals(place.inLedger()));
+                    .anyMatch(entry -> entry.place().equals(place));
             if (lastFailure.isEmpty() || !started) {
                 throw stopped;
             }
@@ -434,7 +434,7 @@ public final class HostTaskRun {
     }
 
     private HostResult repeat(
-            Event.TaskPlace place,
+            Place place,
             CallResolver.Iteration iteration,
             CallResolution.Ready<?, ?> first,
             TimeSource.Stopwatch watch)
@@ -503,7 +503,7 @@ public final class HostTaskRun {
 
     /** Ends the iteration if its host is unreachable and the task may ignore that, and returns whether it has. */
     private boolean ignoreLoss(
-            Event.TaskPlace place,
+            Place place,
             CallResolution.Ready<?, ?> ready,
             ResultJudge judge,
             Failure failure,
@@ -514,7 +514,7 @@ public final class HostTaskRun {
         return result.isPresent();
     }
 
-    private void reportIgnored(Event.TaskPlace place, Value.MapValue result, String why, TimeSource.Stopwatch watch) {
+    private void reportIgnored(Place place, Value.MapValue result, String why, TimeSource.Stopwatch watch) {
         Module.Message message = new Module.Message(new Value.Text("ignored: " + why), 0);
         reportSuccess(
                 place,
@@ -525,7 +525,7 @@ public final class HostTaskRun {
     }
 
     private <A extends Record, S> AttemptResult attempt(
-            Event.TaskPlace place, CallResolution.Ready<A, S> ready, ResultJudge judge) throws InterruptedException {
+            Place place, CallResolution.Ready<A, S> ready, ResultJudge judge) throws InterruptedException {
         if (!task.results().ignoreUnreachable().isEmpty()
                 && ready.mayChangeHost()
                 && !ready.resumption().isRecallable()) {
@@ -575,7 +575,7 @@ public final class HostTaskRun {
         }
     }
 
-    private HostResult replay(Event.TaskPlace place, String on, TaskOutcome recorded, TimeSource.Stopwatch watch) {
+    private HostResult replay(Place place, String on, TaskOutcome recorded, TimeSource.Stopwatch watch) {
         if (recorded.failed().isEmpty()) {
             reportSuccess(
                     place,
@@ -595,7 +595,7 @@ public final class HostTaskRun {
     }
 
     private void reportSuccess(
-            Event.TaskPlace place, String on, AttemptResult.Succeeded success, TimeSource.Stopwatch watch) {
+            Place place, String on, AttemptResult.Succeeded success, TimeSource.Stopwatch watch) {
         reportResult(place, success.result(), success.facts());
         results.add(success.result());
 
@@ -612,7 +612,7 @@ public final class HostTaskRun {
                 watch);
     }
 
-    private void reportResult(Event.TaskPlace place, Value.MapValue result, Value.MapValue assigned) {
+    private void reportResult(Place place, Value.MapValue result, Value.MapValue assigned) {
         maskIfSecret(task.register(), result);
         NamedSecrets.registerResult(task.register(), result, log.secrets());
         assigned.fields().forEach((name, value) -> maskIfSecret(Optional.of(name), value));
@@ -629,7 +629,7 @@ public final class HostTaskRun {
         }
     }
 
-    private void message(Event.TaskPlace place, Module.Message message) {
+    private void message(Place place, Module.Message message) {
         String text = switch (message.value()) {
             case Value.Scalar scalar -> log.secrets().mask(scalar.written());
             case Value.Secret _ -> Value.Secret.MASK;
@@ -638,24 +638,24 @@ public final class HostTaskRun {
         log.emit(new Event.Message(log.now(), place, text, message.verbosity()));
     }
 
-    private void end(Event.TaskPlace place, Event.TaskEnd end, String note, TimeSource.Stopwatch watch) {
+    private void end(Place place, Event.TaskEnd end, String note, TimeSource.Stopwatch watch) {
         log.emit(new Event.TaskEnded(log.now(), place, end, note, watch.elapsed()));
     }
 
     /** Ends with a failure of the task itself, as opposed to a guard's refusal, an unapproved act or a lost host. */
     private HostResult failedRescuably(
-            Event.TaskPlace place, Failure failure, Optional<Value.MapValue> result, TimeSource.Stopwatch watch) {
+            Place place, Failure failure, Optional<Value.MapValue> result, TimeSource.Stopwatch watch) {
         rescuable = true;
         return failed(place, failure, result, watch);
     }
 
-    private HostResult failed(Event.TaskPlace place, Failure failure, TimeSource.Stopwatch watch) {
+    private HostResult failed(Place place, Failure failure, TimeSource.Stopwatch watch) {
         return failed(place, failure, Optional.empty(), watch);
     }
 
     /** @param result the result, if it has been reported */
     private HostResult failed(
-            Event.TaskPlace place, Failure failure, Optional<Value.MapValue> result, TimeSource.Stopwatch watch) {
+            Place place, Failure failure, Optional<Value.MapValue> result, TimeSource.Stopwatch watch) {
         results.add(result.orElseGet(
                 () -> RegisteredResultBuilder.failed(AttemptJudge.message(failure), FailedResult.of(failure))));
         if (result.isEmpty() && !task.sections().isEmpty()) {

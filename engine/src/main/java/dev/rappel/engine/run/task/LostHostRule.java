@@ -1,7 +1,7 @@
 package dev.rappel.engine.run.task;
 
-import dev.rappel.engine.event.Event;
 import dev.rappel.engine.ledger.Entry;
+import dev.rappel.engine.ledger.Place;
 import dev.rappel.engine.plan.CommandTurns;
 import dev.rappel.engine.plan.GuardedCluster;
 import dev.rappel.engine.plan.PlayPlan;
@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 
 /** Decides whether {@code ignore_unreachable} may apply. It never replaces a rollback or the wait for a member. */
 record LostHostRule(RunLog log, PlayPlan plan) {
-    boolean mayContinue(Event.TaskPlace place, CallResolution.Ready<?, ?> call) {
+    boolean mayContinue(Place place, CallResolution.Ready<?, ?> call) {
         List<Entry> open = log.ledger().open(place.host());
         if (open.stream().anyMatch(entry -> !entry.interruptions().isEmpty())) {
             return false;

@@ -3,6 +3,7 @@ package dev.rappel.engine.run.task;
 import dev.rappel.engine.event.Event;
 import dev.rappel.engine.host.ChangeId;
 import dev.rappel.engine.ledger.Entry;
+import dev.rappel.engine.ledger.Place;
 import dev.rappel.engine.ledger.TaskOutcome;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Change;
@@ -61,7 +62,7 @@ final class ModuleCallRun<A extends Record, S> {
     private final RunLog log;
     private final RunControl control;
     private final RunGuards runGuards;
-    private final Event.TaskPlace place;
+    private final Place place;
     private final CallResolution.Ready<A, S> ready;
     private final Module<A, S> module;
     private final ApprovalCheck approval;
@@ -86,7 +87,7 @@ final class ModuleCallRun<A extends Record, S> {
             RunControl control,
             TaskInputs inputs,
             RunGuards runGuards,
-            Event.TaskPlace place,
+            Place place,
             CallResolution.Ready<A, S> ready,
             ApprovalCheck approval,
             boolean secretResult,

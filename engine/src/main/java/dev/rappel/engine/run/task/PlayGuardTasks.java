@@ -1,6 +1,6 @@
 package dev.rappel.engine.run.task;
 
-import dev.rappel.engine.event.Event;
+import dev.rappel.engine.ledger.Place;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Change;
 import dev.rappel.engine.module.GuardVerdict;
@@ -25,7 +25,7 @@ import java.util.stream.Collectors;
  * Runs a play's own guard: read-only tasks that run on the host right before each interruption. All
  * must pass, in addition to the guard of the interrupting module.
  */
-record PlayGuardTasks(TaskInputs inputs, PlayGuards guards, Event.TaskPlace place) {
+record PlayGuardTasks(TaskInputs inputs, PlayGuards guards, Place place) {
     /** The guard of a module. */
     interface ModuleGuard {
         GuardVerdict verdict() throws Failure, InterruptedException;

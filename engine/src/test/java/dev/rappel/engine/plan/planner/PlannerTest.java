@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.rappel.engine.host.Hosts;
 import dev.rappel.engine.host.RunAs;
+import dev.rappel.engine.ledger.TaskIndex;
 import dev.rappel.engine.module.ConnectionCache;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.Script;
@@ -177,8 +178,8 @@ final class PlannerTest {
                 .extracting(TaskPlan::follows)
                 .containsExactly(
                         List.of(),
-                        List.of(new TaskPlan.Followed(1, 0), new TaskPlan.Followed(0, 1)),
-                        List.of(new TaskPlan.Followed(1, 0)));
+                        List.of(new TaskIndex(1, 0), new TaskIndex(0, 1)),
+                        List.of(new TaskIndex(1, 0)));
     }
 
     @Test

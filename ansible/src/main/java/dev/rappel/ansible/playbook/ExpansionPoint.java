@@ -24,7 +24,7 @@ import java.util.stream.Stream;
  * @param isGuess whether an enclosing include is not known to choose this file
  * @param output receives the tasks
  */
-record Place(TaskContext context, List<RoleUse> roles, List<Path> files, boolean isGuess, Output output) {
+record ExpansionPoint(TaskContext context, List<RoleUse> roles, List<Path> files, boolean isGuess, Output output) {
 
     /** The tasks of a play, or of one copy of a handler. */
     interface Output {
@@ -51,20 +51,20 @@ record Place(TaskContext context, List<RoleUse> roles, List<Path> files, boolean
                 .toList();
     }
 
-    Place with(TaskContext other) {
-        return new Place(other, roles, files, isGuess, output);
+    ExpansionPoint with(TaskContext other) {
+        return new ExpansionPoint(other, roles, files, isGuess, output);
     }
 
-    Place with(VariableStack other) {
+    ExpansionPoint with(VariableStack other) {
         return with(context.with(other));
     }
 
-    Place with(Output other) {
-        return new Place(context, roles, files, isGuess, other);
+    ExpansionPoint with(Output other) {
+        return new ExpansionPoint(context, roles, files, isGuess, other);
     }
 
     /** Enters a block, an import or a task, with its keywords and {@code vars}. */
-    Place inside(YamlNode.Mapping node) throws Refusal {
+    ExpansionPoint inside(YamlNode.Mapping node) throws Refusal {
         TaskContext inner = context.withKeywords(node);
         return with(
                 Nodes.get(node, "vars").isEmpty()
@@ -72,23 +72,23 @@ record Place(TaskContext context, List<RoleUse> roles, List<Path> files, boolean
                         : inner.with(variables().withTaskVars(YamlFiles.variables(node))));
     }
 
-    Place within(ConditionalInclude condition) {
+    ExpansionPoint within(ConditionalInclude condition) {
         return with(context.within(List.of(condition)));
     }
 
-    Place guessed(boolean guess) {
-        return new Place(context, roles, files, isGuess || guess, output);
+    ExpansionPoint guessed(boolean guess) {
+        return new ExpansionPoint(context, roles, files, isGuess || guess, output);
     }
 
-    Place inFile(Path file) {
-        Place inner = new Place(context, roles, append(files, file), isGuess, output);
+    ExpansionPoint inFile(Path file) {
+        ExpansionPoint inner = new ExpansionPoint(context, roles, append(files, file), isGuess, output);
         return inner.with(variables()
                 .withMagic(Layer.ofValues(Map.of("ansible_search_path", MagicVariables.texts(inner.searchPath())))));
     }
 
-    Place inRole(RoleUse use) {
+    ExpansionPoint inRole(RoleUse use) {
         VariableStack variables = variables().inRole(use.layers(roles)).withMagic(MagicVariables.ofRole(use, roles));
-        return new Place(context.withKeywords(use.entry()).with(variables), append(roles, use), files, isGuess, output);
+        return new ExpansionPoint(context.withKeywords(use.entry()).with(variables), append(roles, use), files, isGuess, output);
     }
 
     Path playbookDirectory() {
