@@ -21,18 +21,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** Plans the acts that bring a unit into the desired state. */
 final class UnitChangePlanner {
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
-    private static final String ADMIN_UNIT_DIRECTORY = "/etc/systemd/system/";
 
     /** The key of the property that holds the name of a socket unit's running service. */
     static final String SERVED = "served";
-
-    /** The key of the property that holds systemd's errors about the unit's files, separated by {@code |}. */
-    private static final String LOAD_ERRORS = "bad";
 
     /** The name of the result field that is set when this task has stopped the unit. */
     static final String STOPPED = "stopped";
@@ -46,148 +43,93 @@ final class UnitChangePlanner {
 
     static Change<UnitState> of(UnitState state, ModuleCall<SystemdArguments> call) {
         SystemdArguments args = call.args();
-        boolean starts = args.wantsRunning();
-        boolean forcesRestart = args.wants(SystemdArguments.State.RESTARTED) && !hasStarted(call);
-        boolean unmasks = args.masked().equals(Optional.of(false));
-        if (state.get("LoadState").equals("masked") && starts && !unmasks) {
-            return new Change.Blocked<>(
-                    state.unit() + " is masked", "set `masked: false` to allow it to run", Change.Lifted.BY_ACTS);
+        SortedMap<String, String> dropIns = new TreeMap<>(args.dropIns());
+        dropIns.entrySet().removeAll(state.dropIns().entrySet());
+        Optional<UnitAction> job = neededJob(state, call, !dropIns.isEmpty());
+        boolean loadsFiles = !dropIns.isEmpty() || state.needsDaemonReload();
+        Optional<Change<UnitState>> blocked = UnitBlockers.ofDefinition(state, args)
+                .or(() -> UnitBlockers.ofProcess(state, args, forcesRestart(call)))
+                .or(() -> UnitBlockers.ofUnitFile(state, args))
+                .or(() -> job.flatMap(action -> UnitBlockers.ofJob(state, call, action, loadsFiles)));
+        if (blocked.isPresent()) {
+            return blocked.get();
         }
-        boolean wanted = starts
-                || args.enabled().equals(Optional.of(true))
-                || !args.dropIns().isEmpty();
-        if (wanted && state.get("LoadState").equals("bad-setting")) {
-            String errors = state.get(LOAD_ERRORS).replace("|", "; ");
-            return new Change.Blocked<>(
-                    "systemd rejects " + state.unit() + (errors.isEmpty() ? "" : ": " + errors),
-                    "correct the unit; `systemd-analyze verify " + state.unit() + "` shows the details",
-                    Change.Lifted.BY_ACTS);
-        }
-        if (wanted && !state.known() && !state.get("LoadState").equals("masked")) {
-            return new Change.Blocked<>(
-                    "systemd cannot load the unit " + state.unit() + " (" + state.get("LoadState") + ")",
-                    "install the unit in an earlier task, or correct its name",
-                    Change.Lifted.BY_ACTS);
-        }
-        if (starts && !forcesRestart && state.loops().isPresent() && !state.differs()) {
-            String ended = state.get("ended");
-            return new Change.Blocked<>(
-                    "%s is in a restart loop: systemd has restarted it %s times%s"
-                            .formatted(
-                                    state.unit(),
-                                    state.loops().get(),
-                                    ended.isEmpty() ? "" : "; " + UnitProcessExit.of(ended)),
-                    "journalctl -u " + state.unit() + " shows why",
-                    Change.Lifted.BY_ACTS);
-        }
-        if (starts && state.active() && state.hidden()) {
-            return new Change.Blocked<>(
-                    "the task's user is not permitted to inspect which binary " + state.unit() + " runs",
-                    "add `become: true` to the task");
-        }
-        if (args.enabled().equals(Optional.of(true))
-                && state.get("UnitFileState").equals("static")
-                && !state.enabled()) {
-            return new Change.Blocked<>(
-                    state.unit() + " has no [Install] section: it cannot be enabled",
-                    "remove `enabled`, or add an [Install] section to the unit",
-                    Change.Lifted.BY_ACTS);
-        }
-        boolean masks = args.masked().equals(Optional.of(true))
-                && !state.get("UnitFileState").startsWith("masked");
-        if (masks && state.get("FragmentPath").startsWith(ADMIN_UNIT_DIRECTORY)) {
-            return new Change.Blocked<>(
-                    state.unit() + " cannot be masked: the mask would overwrite its unit file",
-                    "set `enabled: false`, or remove " + state.get("FragmentPath") + " first",
-                    Change.Lifted.BY_ACTS);
-        }
+
+        boolean starts = job.filter(action -> action == UnitAction.START || action == UnitAction.RESTART)
+                .isPresent();
         List<Act> acts = new ArrayList<>();
-        if (unmasks && state.get("UnitFileState").startsWith("masked")) {
+        if (args.masked().equals(Optional.of(false)) && isMasked(state)) {
             acts.add(file(state, UnitAction.UNMASK));
         }
-        Map<String, String> texts = new HashMap<>(state.dropIns());
-        boolean dropIns = false;
-        for (var dropIn : new TreeMap<>(args.dropIns()).entrySet()) {
-            String old = state.dropIns().getOrDefault(dropIn.getKey(), "");
-            boolean there = state.dropIns().containsKey(dropIn.getKey());
-            if (!there || !old.equals(dropIn.getValue())) {
-                acts.add(dropIn(state, call, dropIn.getKey(), old, dropIn.getValue(), there));
-                texts.put(dropIn.getKey(), dropIn.getValue());
-                dropIns = true;
-            }
-        }
-        boolean outdated = args.wants(SystemdArguments.State.STARTED) && (state.differs() || dropIns);
-        boolean restart = ((state.active() || state.starting()) && (forcesRestart || outdated))
-                || (state.startQueued() && (forcesRestart || (outdated && dropIns)));
-        if (restart && !state.get(SERVED).isEmpty()) {
-            return new Change.Blocked<>(
-                    "systemd cannot restart a socket while its service " + state.get(SERVED) + " is running",
-                    "stop " + state.get(SERVED) + " in an earlier task, and start it in a later one",
-                    Change.Lifted.BY_ACTS);
-        }
-        boolean start = starts && !state.active() && !restart && !ran(state, call);
-        if (start && !state.alive() && hasStarted(call)) {
-            return new Change.Blocked<>(
-                    state.unit()
-                            + " has exited since it was started"
-                            + UnitProcessExit.of(state.properties())
-                                    .map(exit -> ": " + exit)
-                                    .orElse(""),
-                    "journalctl -u " + state.unit() + " shows why",
-                    Change.Lifted.BY_ACTS);
-        }
-        boolean stops = args.wants(SystemdArguments.State.STOPPED) && (state.alive() || state.startQueued());
-        if (stops
-                && state.onDemand()
-                && call.done().filter(UnitChangePlanner::stopped).isPresent()) {
-            String by = state.get("TriggeredBy").replace(" ", " or ");
-            return new Change.Blocked<>(
-                    by + " has started " + state.unit() + " again",
-                    "stop " + by + " in an earlier task",
-                    Change.Lifted.BY_ACTS);
-        }
-        boolean daemonReload = dropIns || state.needsDaemonReload();
-        boolean reload = args.wants(SystemdArguments.State.RELOADED)
-                && state.active()
-                && !hasStarted(call)
-                && !UnitReload.isDone(call);
-        // Files that systemd has not loaded yet may add ExecReload.
-        if (reload && !daemonReload && state.get(UnitReload.CAN_RELOAD).equals("no")) {
-            return new Change.Blocked<>(
-                    state.unit() + " cannot be reloaded: it has no ExecReload",
-                    "use `state: restarted`, or add ExecReload to the unit",
-                    Change.Lifted.BY_PROGRAMS);
-        }
-        if (daemonReload && !restart && !start) {
+        dropIns.forEach((name, text) -> acts.add(dropIn(state, call, name, text)));
+        if (loadsFiles && !starts) {
             acts.add(act(Act.Kind.CHANGE, state, UnitAction.DAEMON_RELOAD, UnitScripts.RELOAD));
         }
-        if (args.enabled().isPresent()) {
-            if (args.enabled().get() && !state.enabled()) {
-                acts.add(file(state, UnitAction.ENABLE));
-            } else if (!args.enabled().get() && state.get("UnitFileState").startsWith("enabled")) {
-                acts.add(file(state, UnitAction.DISABLE));
-            }
-        }
-        if (restart) {
-            acts.add(enqueue(state, UnitAction.RESTART));
-        } else if (start) {
-            acts.add(enqueue(state, UnitAction.START));
-        } else if (reload) {
-            acts.add(UnitReload.act(state, args.deadline()));
-        } else if (stops) {
-            acts.add(enqueue(state, UnitAction.STOP));
-        }
-        if (masks) {
+        enablement(state, args).ifPresent(action -> acts.add(file(state, action)));
+        job.ifPresent(action -> acts.add(
+                action == UnitAction.RELOAD ? UnitReload.act(state, args.deadline()) : enqueue(state, action)));
+        if (masks(state, args)) {
             acts.add(file(state, UnitAction.MASK));
         }
-        if (acts.isEmpty()) {
-            return new Change.None<>();
+        return acts.isEmpty()
+                ? new Change.None<>()
+                : new Change.Some<>(
+                        acts, after(state, dropIns, acts), starts ? SystemdModule.unknownUntilStarted() : Set.of());
+    }
+
+    /** Decides whether the unit must be restarted, started, reloaded or stopped. */
+    private static Optional<UnitAction> neededJob(UnitState state, ModuleCall<SystemdArguments> call, boolean editsDropIns) {
+        SystemdArguments args = call.args();
+        if (needsRestart(state, call, editsDropIns)) {
+            return Optional.of(UnitAction.RESTART);
         }
-        UnitState expected = state.dropIns(texts);
+        if (args.wantsRunning() && !state.active() && !ran(state, call)) {
+            return Optional.of(UnitAction.START);
+        }
+        if (args.wants(SystemdArguments.State.RELOADED)
+                && state.active()
+                && !hasStarted(call)
+                && !UnitReload.isDone(call)) {
+            return Optional.of(UnitAction.RELOAD);
+        }
+        boolean stops = args.wants(SystemdArguments.State.STOPPED) && (state.alive() || state.startQueued());
+        return stops ? Optional.of(UnitAction.STOP) : Optional.empty();
+    }
+
+    private static boolean needsRestart(UnitState state, ModuleCall<SystemdArguments> call, boolean editsDropIns) {
+        boolean runs = state.active() || state.starting();
+        if (call.args().wants(SystemdArguments.State.STARTED)) {
+            return editsDropIns ? runs || state.startQueued() : runs && state.differs();
+        }
+        return forcesRestart(call) && (runs || state.startQueued());
+    }
+
+    private static boolean forcesRestart(ModuleCall<SystemdArguments> call) {
+        return call.args().wants(SystemdArguments.State.RESTARTED) && !hasStarted(call);
+    }
+
+    private static Optional<UnitAction> enablement(UnitState state, SystemdArguments args) {
+        return args.enabled()
+                .filter(wanted -> wanted ? !state.enabled() : state.get("UnitFileState").startsWith("enabled"))
+                .map(wanted -> wanted ? UnitAction.ENABLE : UnitAction.DISABLE);
+    }
+
+    static boolean masks(UnitState state, SystemdArguments args) {
+        return args.masked().equals(Optional.of(true)) && !isMasked(state);
+    }
+
+    private static boolean isMasked(UnitState state) {
+        return state.get("UnitFileState").startsWith("masked");
+    }
+
+    private static UnitState after(UnitState state, Map<String, String> newDropIns, List<Act> acts) {
+        Map<String, String> dropIns = new HashMap<>(state.dropIns());
+        dropIns.putAll(newDropIns);
+        UnitState expected = state.dropIns(dropIns);
         for (Act act : acts) {
             expected = after(expected, act);
         }
-        return new Change.Some<>(acts, expected, restart || start ? SystemdModule.unknownUntilStarted() : Set.of());
+        return expected;
     }
 
     /**
@@ -201,14 +143,10 @@ final class UnitChangePlanner {
     }
 
     /** Whether this task has started or restarted the unit. */
-    private static boolean hasStarted(ModuleCall<SystemdArguments> call) {
+    static boolean hasStarted(ModuleCall<SystemdArguments> call) {
         return call.done()
                 .filter(d -> d.fields().containsKey("started") || d.fields().containsKey("restarted"))
                 .isPresent();
-    }
-
-    private static boolean stopped(Value.MapValue done) {
-        return done.fields().containsKey(STOPPED);
     }
 
     /** Whether the act starts, restarts, reloads or stops a unit. */
@@ -246,8 +184,9 @@ final class UnitChangePlanner {
         };
     }
 
-    private static Act dropIn(
-            UnitState state, ModuleCall<SystemdArguments> call, String name, String old, String text, boolean there) {
+    private static Act dropIn(UnitState state, ModuleCall<SystemdArguments> call, String name, String text) {
+        boolean there = state.dropIns().containsKey(name);
+        String old = state.dropIns().getOrDefault(name, "");
         HostPath path = new HostPath("/etc/systemd/system/" + state.unit() + ".d/" + name);
         return new Act(
                 there ? Act.Kind.CHANGE : Act.Kind.CREATE,
