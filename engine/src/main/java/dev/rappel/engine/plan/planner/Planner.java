@@ -442,7 +442,6 @@ public final class Planner {
         boolean aborts = false;
         Set<String> removals = new LinkedHashSet<>();
         boolean deferred = paths.isDeferred(task, name);
-        String deferredBy = task.isRescue() ? "only on failure" : PlannedCallResult.EARLIER;
         PrefetchedHost prefetched = prefetch.at(host);
         for (CallResolver.Iteration iteration : prefetched.iterations(play, task, calls)) {
             NameBindings learned = results.isEmpty()
@@ -451,62 +450,23 @@ public final class Planner {
                             task, values.bindings(name), results.getLast().result());
             CallResolution resolved = iteration.prepare(learned);
             TaskEvaluation evaluation = new TaskEvaluation(play, task, host, iteration.bind(learned));
-            PlannedCallResult call = switch (resolved) {
-                case CallResolution.Skipped(String condition) -> PlannedCallResult.skipped(task, condition);
-                case CallResolution.Invalid(var diagnostic)
-                when deferred && !diagnostic.code().isRescuable() -> PlannedCallResult.of(blocked(task, diagnostic));
-                case CallResolution _ when deferred -> later(evaluation, deferredBy);
-                case CallResolution.Ready<?, ?> ready
-                when localWrites.affects(ready) -> PlannedCallResult.later(PlannedCallResult.EARLIER);
-                case CallResolution.Ready<?, ?> ready ->
-                    ready(ready, evaluation, number, partitions, prefetched, afterChanges, acts);
-                case CallResolution.Later(var names) -> later(evaluation, String.join(", ", names));
-                case CallResolution.Invalid(var diagnostic) ->
-                    // No change on a host can create a missing local file.
-                    afterChanges
-                                    && diagnostic.code() != ModuleUseErrorCode.LOCAL_FILE
-                                    && predicted.areUsedBy(play, task, host)
-                            ? later(evaluation, diagnostic.title())
-                            : PlannedCallResult.ignored(new ResultJudge(evaluation), diagnostic)
-                                    .orElseGet(() -> PlannedCallResult.of(blocked(task, diagnostic)));
-            };
+            PlannedCallResult call =
+                    resolved instanceof CallResolution.Ready<?, ?> ready && !deferred && !localWrites.affects(ready)
+                            ? ready(ready, evaluation, number, partitions, prefetched, afterChanges, acts)
+                            : unobserved(resolved, evaluation, deferred, afterChanges);
             if (call.outcome() instanceof PlannedOutcome.Blocked failure && isRescued(evaluation, resolved)) {
-                call = deferred ? PlannedCallResult.later(deferredBy) : PlannedCallResult.rescued(failure);
+                call = deferred ? PlannedCallResult.later(deferredBy(task)) : PlannedCallResult.rescued(failure);
                 fails |= !deferred;
             }
             if (call.outcome() instanceof PlannedOutcome.Later later) {
                 call = hasFailedEarlier(resolved) ? call : call.with(calls.notingRepeat(later, task, name));
                 fails |= hasFailedEarlier(resolved) && play.rescuingBlock(task).isPresent();
             }
-            if (resolved instanceof CallResolution.Ready<?, ?> ready
-                    && call.outcome() instanceof PlannedOutcome.Acts outcome) {
-                DisruptionPlanner.Call acting =
-                        new DisruptionPlanner.Call(number, results.size(), ready, outcome.acts());
-                if (DisruptionPlanner.Call.isRelevant(outcome.acts())) {
-                    addDisruptingCall(name, acting);
-                }
-                if (CommandRules.appliesTo(outcome.acts())) {
-                    commands.add(
-                            new HostCommands.Command(name, ready.on(), ready.privileges(), task, Optional.of(acting)));
-                }
-            } else if (call.outcome() instanceof PlannedOutcome.Later) {
-                recordLaterCommand(task, host, resolved);
-            }
+            PlannedStep step = new PlannedStep(
+                    number, results.size(), evaluation, resolved, call.outcome().changingActs());
+            recordDisruptions(step, call.outcome());
             if (!paths.isOffPath(task, name)) {
-                if (call.outcome() instanceof PlannedOutcome.Later
-                        && (fails || makesLaterTasksUnknown(task, resolved))) {
-                    acts.computeIfAbsent(name, _ -> new ArrayList<>())
-                            .add(new PrecedingAct(name, plays.size() - 1, number, UNKNOWN_CHANGE));
-                }
-                recordLocalWrites(evaluation, resolved, call.outcome());
-                if (call.outcome().mayChange() && mayChangeHost(task, resolved)) {
-                    lockstep.record(new PlannedStep(
-                            number,
-                            results.size(),
-                            evaluation,
-                            resolved,
-                            call.outcome().changingActs()));
-                }
+                recordEffects(step, call.outcome(), fails, acts);
             }
             aborts |= call.outcome() instanceof PlannedOutcome.Blocked && isAnsibleAssertion(task, resolved);
             recordResult(task, name, call);
@@ -516,6 +476,73 @@ public final class Planner {
             mayChangeHost |= mayChangeHost(task, resolved);
         }
         return new HostIterations(results, acts, mayChangeHost, fails, aborts, List.copyOf(removals));
+    }
+
+    /**
+     * Plans an iteration for which the host is not observed.
+     *
+     * @param deferred whether the host reaches the task only after a failure, whose effects are unknown
+     */
+    private PlannedCallResult unobserved(
+            CallResolution resolved, TaskEvaluation evaluation, boolean deferred, boolean afterChanges) {
+        Task task = evaluation.task();
+        return switch (resolved) {
+            case CallResolution.Skipped(String condition) -> PlannedCallResult.skipped(task, condition);
+            case CallResolution.Invalid(var diagnostic)
+            when deferred && !diagnostic.code().isRescuable() -> PlannedCallResult.of(blocked(task, diagnostic));
+            case CallResolution _ when deferred -> later(evaluation, deferredBy(task));
+            case CallResolution.Ready<?, ?> _ -> PlannedCallResult.later(PlannedCallResult.EARLIER);
+            case CallResolution.Later(var names) -> later(evaluation, String.join(", ", names));
+            case CallResolution.Invalid(var diagnostic) ->
+                // No change on a host can create a missing local file.
+                afterChanges
+                                && diagnostic.code() != ModuleUseErrorCode.LOCAL_FILE
+                                && predicted.areUsedBy(evaluation.play(), task, evaluation.host())
+                        ? later(evaluation, diagnostic.title())
+                        : PlannedCallResult.ignored(new ResultJudge(evaluation), diagnostic)
+                                .orElseGet(() -> PlannedCallResult.of(blocked(task, diagnostic)));
+        };
+    }
+
+    private static String deferredBy(Task task) {
+        return task.isRescue() ? "only on failure" : PlannedCallResult.EARLIER;
+    }
+
+    /** Notes the interruptions and commands of an iteration, for the guards of its play. */
+    private void recordDisruptions(PlannedStep step, PlannedOutcome outcome) {
+        Task task = step.evaluation().task();
+        Host host = step.evaluation().host();
+        if (step.resolution() instanceof CallResolution.Ready<?, ?> ready && outcome instanceof PlannedOutcome.Acts acts) {
+            DisruptionPlanner.Call acting = new DisruptionPlanner.Call(step.task(), step.iteration(), ready, acts.acts());
+            if (DisruptionPlanner.Call.isRelevant(acts.acts())) {
+                addDisruptingCall(host.name(), acting);
+            }
+            if (CommandRules.appliesTo(acts.acts())) {
+                commands.add(new HostCommands.Command(
+                        host.name(), ready.on(), ready.privileges(), task, Optional.of(acting)));
+            }
+        } else if (outcome instanceof PlannedOutcome.Later) {
+            recordLaterCommand(task, host, step.resolution());
+        }
+    }
+
+    /**
+     * Notes what an iteration may change, for the tasks after it.
+     *
+     * @param fails whether the task is known to fail on this host
+     */
+    private void recordEffects(
+            PlannedStep step, PlannedOutcome outcome, boolean fails, Map<String, List<PrecedingAct>> acts) {
+        Task task = step.evaluation().task();
+        String host = step.evaluation().host().name();
+        if (outcome instanceof PlannedOutcome.Later && (fails || makesLaterTasksUnknown(task, step.resolution()))) {
+            acts.computeIfAbsent(host, _ -> new ArrayList<>())
+                    .add(new PrecedingAct(host, plays.size() - 1, step.task(), UNKNOWN_CHANGE));
+        }
+        recordLocalWrites(step.evaluation(), step.resolution(), outcome);
+        if (outcome.mayChange() && mayChangeHost(task, step.resolution())) {
+            lockstep.record(step);
+        }
     }
 
     /** Whether the call only judges values, as {@code assert} and {@code fail} do. Native playbooks list every blocker. */
