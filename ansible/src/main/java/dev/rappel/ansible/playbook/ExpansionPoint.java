@@ -88,7 +88,8 @@ record ExpansionPoint(TaskContext context, List<RoleUse> roles, List<Path> files
 
     ExpansionPoint inRole(RoleUse use) {
         VariableStack variables = variables().inRole(use.layers(roles)).withMagic(MagicVariables.ofRole(use, roles));
-        return new ExpansionPoint(context.withKeywords(use.entry()).with(variables), append(roles, use), files, isGuess, output);
+        return new ExpansionPoint(
+                context.withKeywords(use.entry()).with(variables), append(roles, use), files, isGuess, output);
     }
 
     Path playbookDirectory() {

@@ -18,7 +18,8 @@ import java.util.Optional;
  * @param outer the place around the task
  * @param place the place with the task's own keywords and variables
  */
-record Invocation(YamlNode.Mapping node, Action action, Optional<Loop> loop, ExpansionPoint outer, ExpansionPoint place) {
+record Invocation(
+        YamlNode.Mapping node, Action action, Optional<Loop> loop, ExpansionPoint outer, ExpansionPoint place) {
 
     /** Returns the task's own conditions and those that it inherits. */
     List<JinjaExpression> conditions() {

@@ -27,7 +27,8 @@ record RoleLoader(RoleFinder finder, PlaybookState playbook, StaticValues static
         return load(node, place, place.role().map(RoleUse::role), List.of());
     }
 
-    private RoleUse load(YamlNode node, ExpansionPoint place, Optional<Role> user, List<Path> dependents) throws Refusal {
+    private RoleUse load(YamlNode node, ExpansionPoint place, Optional<Role> user, List<Path> dependents)
+            throws Refusal {
         YamlNode.Mapping entry = node instanceof YamlNode.Mapping mapping ? mapping : Nodes.emptyMapping(node.span());
         YamlNode name = node instanceof YamlNode.Scalar
                 ? node
@@ -56,7 +57,8 @@ record RoleLoader(RoleFinder finder, PlaybookState playbook, StaticValues static
     }
 
     /** Loads the role of an {@code import_role} or {@code include_role}. */
-    RoleUse load(String name, RoleUse.EntryFiles entryFiles, YamlNode.Mapping task, ExpansionPoint place, SourceSpan span)
+    RoleUse load(
+            String name, RoleUse.EntryFiles entryFiles, YamlNode.Mapping task, ExpansionPoint place, SourceSpan span)
             throws Refusal {
         Role role = finder.find(name, place.role().map(RoleUse::role), place.collections(), span);
         return load(

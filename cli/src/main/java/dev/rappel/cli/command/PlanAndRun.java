@@ -244,8 +244,7 @@ final class PlanAndRun {
                     .tasks()
                     .get(observed.task())
                     .title();
-            Place place =
-                    new Place(observed.play(), observed.task(), observed.iteration(), observed.host(), title);
+            Place place = new Place(observed.play(), observed.task(), observed.iteration(), observed.host(), title);
             events.add(new Event.ResultKnown(
                     plan.made(), place, observed.result(), new Value.MapValue(new LinkedHashMap<>())));
             events.add(new Event.Message(plan.made(), place, observed.message(), 0));

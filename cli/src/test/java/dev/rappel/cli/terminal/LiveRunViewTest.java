@@ -78,8 +78,7 @@ final class LiveRunViewTest {
         String wait = "waiting for cluster and storage version 3.6 on etcd1, etcd2, etcd3";
         ByteArrayOutputStream screen = new ByteArrayOutputStream();
         try (LiveRunView view = view(new Line(screen))) {
-            view.on(new Event.Progress(
-                    Instant.EPOCH, new Place(0, 0, 0, "etcd1", "Enable the downgrade"), wait));
+            view.on(new Event.Progress(Instant.EPOCH, new Place(0, 0, 0, "etcd1", "Enable the downgrade"), wait));
         }
         assertThat(screen.toString(StandardCharsets.UTF_8)).contains("etcd1  Enable the downgrade", wait);
     }

@@ -134,13 +134,7 @@ public sealed interface Event {
 
         /** Creates the event as older journals have it, where only an irreversible change is known to have side effects. */
         public ChangeStarted(
-                Instant at,
-                Place place,
-                String on,
-                String module,
-                Optional<String> user,
-                List<Act> acts,
-                Undo undo) {
+                Instant at, Place place, String on, String module, Optional<String> user, List<Act> acts, Undo undo) {
             this(at, place, on, module, user, acts, undo, undo instanceof Undo.Impossible, Optional.empty());
         }
     }

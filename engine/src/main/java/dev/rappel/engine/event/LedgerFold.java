@@ -110,8 +110,7 @@ public final class LedgerFold {
                 entries.update(
                         failed.entry(), entry -> failed.lost() ? entry.with(Mark.LOST) : entry.with(State.FAILED));
             case Event.ChangeOverwritten lost -> entries.update(lost.entry(), entry -> entry.with(Mark.OUTDATED));
-            case Event.LookupRan ran ->
-                lookups.add(new Ledger.Lookup(ran.place(), ran.result()));
+            case Event.LookupRan ran -> lookups.add(new Ledger.Lookup(ran.place(), ran.result()));
             case Event.ResultKnown known -> record(known);
             case Event.TaskFailed failed -> fail(failed);
             case Event.TaskEnded ended -> end(ended);

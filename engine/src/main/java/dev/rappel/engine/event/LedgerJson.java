@@ -45,8 +45,7 @@ final class LedgerJson {
             to.objects(
                     "lookups",
                     ledger.lookups(),
-                    (lookup, one) ->
-                            lookup.place(one.place()).text("result", one.result()));
+                    (lookup, one) -> lookup.place(one.place()).text("result", one.result()));
         }
     }
 

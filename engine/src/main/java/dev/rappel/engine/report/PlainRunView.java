@@ -27,8 +27,7 @@ public final class PlainRunView implements EventListener {
     @Override
     public void on(Event event) {
         switch (event) {
-            case Event.Progress(var _, Place place, String what)
-            when text.logsProgress() -> printProgress(place, what);
+            case Event.Progress(var _, Place place, String what) when text.logsProgress() -> printProgress(place, what);
             case Event.TaskEnded ended -> lastProgress.remove(ended.place());
             case Event.TaskFailed failed -> lastProgress.remove(failed.place());
             default -> {}

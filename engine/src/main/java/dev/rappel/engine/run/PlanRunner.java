@@ -253,10 +253,7 @@ public final class PlanRunner {
         return hosts.stream()
                 .flatMap(this::closedEntries)
                 .map(entry -> new BackupRetention.ClosedChange(
-                        entry.place(),
-                        entry.on(),
-                        entry.invocation().user(),
-                        entry.undo()))
+                        entry.place(), entry.on(), entry.invocation().user(), entry.undo()))
                 .toList();
     }
 

@@ -307,8 +307,7 @@ final class PlayRun {
         control.background()
                 .lines()
                 .forEach((name, line) -> log.progress(
-                        new Place(plan.number(), 0, 0, "", name),
-                        log.secrets().mask(line)));
+                        new Place(plan.number(), 0, 0, "", name), log.secrets().mask(line)));
     }
 
     private void confirm(List<String> batch) throws Failure, InterruptedException {

@@ -197,9 +197,7 @@ final class PlainRunViewTest {
         Plan plan = new Plan("7K3", Instant.EPOCH, asked, List.of(), List.of(play));
         view.on(new Event.RunStarted(Instant.EPOCH, "run", plan, "journal", "ops", 1));
         view.on(new Event.TaskFailed(
-                Instant.EPOCH,
-                new Place(0, 0, 0, "h1", "copy"),
-                Failure.of(Failure.Kind.FAILED, "it broke")));
+                Instant.EPOCH, new Place(0, 0, 0, "h1", "copy"), Failure.of(Failure.Kind.FAILED, "it broke")));
         assertThat(written()).contains("✗ h1 copy (roll.yml:7:7)");
     }
 }

@@ -512,8 +512,10 @@ public final class Planner {
     private void recordDisruptions(PlannedStep step, PlannedOutcome outcome) {
         Task task = step.evaluation().task();
         Host host = step.evaluation().host();
-        if (step.resolution() instanceof CallResolution.Ready<?, ?> ready && outcome instanceof PlannedOutcome.Acts acts) {
-            DisruptionPlanner.Call acting = new DisruptionPlanner.Call(step.task(), step.iteration(), ready, acts.acts());
+        if (step.resolution() instanceof CallResolution.Ready<?, ?> ready
+                && outcome instanceof PlannedOutcome.Acts acts) {
+            DisruptionPlanner.Call acting =
+                    new DisruptionPlanner.Call(step.task(), step.iteration(), ready, acts.acts());
             if (DisruptionPlanner.Call.isRelevant(acts.acts())) {
                 addDisruptingCall(host.name(), acting);
             }

@@ -53,8 +53,7 @@ final class ResumedTasks {
         this.entriesByHost = inEffect.stream()
                 .collect(Collectors.groupingBy(entry -> entry.place().host()));
         this.entriesByTask = inEffect.stream()
-                .collect(Collectors.groupingBy(entry ->
-                        entry.place().taskIndex()));
+                .collect(Collectors.groupingBy(entry -> entry.place().taskIndex()));
         this.pinnedTasks = inEffect.stream()
                 .filter(ledger::isPinned)
                 .map(entry -> entry.place().taskIndex())

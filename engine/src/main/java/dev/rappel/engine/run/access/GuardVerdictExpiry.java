@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
 /**
@@ -31,7 +32,7 @@ public final class GuardVerdictExpiry {
     /**
      * The maximum number of guard checks. The validity period doubles with each check, to allow for slow clusters.
      */
-    public static final int MAX_ATTEMPTS = 4;
+    private static final int MAX_ATTEMPTS = 4;
 
     private static final Duration UPTIME_TIMEOUT = Duration.ofSeconds(30);
 
@@ -51,6 +52,23 @@ public final class GuardVerdictExpiry {
         if [ "$rappel_up" -lt 0 ] || [ "$rappel_up" -gt "$rappel_good" ]; then REJECT; fi
         unset rappel_up rappel_rest rappel_asked rappel_good
         """.replace("REJECT", REJECT);
+
+    /** Why a guarded act was not performed, although no guard has denied it. */
+    public enum Reason implements Failure.Reason {
+        EVERY_VERDICT_EXPIRED
+    }
+
+    /** Asks the guards, and throws their refusal. Attempts are numbered from 1. */
+    @FunctionalInterface
+    public interface Request {
+        GuardVerdictExpiry allow(int attempt) throws Failure, InterruptedException;
+    }
+
+    /** Interrupts a service, through a host that enforces the expiry. */
+    @FunctionalInterface
+    public interface Covered {
+        void run(GuardVerdictExpiry expiry) throws Failure, InterruptedException;
+    }
 
     private final String uptimeAtCheck;
     private final int validitySeconds;
@@ -94,18 +112,34 @@ public final class GuardVerdictExpiry {
         return expired;
     }
 
-    /** Returns the progress message for a repeated guard check. */
-    public String retryMessage() {
-        return "the guard check expired after " + validitySeconds + "s, before the interruption began; checking again";
+    /**
+     * Runs an interruption right after the guards have allowed it, and asks them again if the verdict expires first.
+     *
+     * @param title names the interruption in a failure
+     */
+    public static void runWhenAllowed(String title, Consumer<String> progress, Request request, Covered interruption)
+            throws Failure, InterruptedException {
+        for (int attempt = 1; ; attempt++) {
+            GuardVerdictExpiry expiry = request.allow(attempt);
+            try {
+                interruption.run(expiry);
+                return;
+            } catch (Failure failure) {
+                if (!expiry.expired) {
+                    throw failure;
+                }
+            }
+            if (attempt == MAX_ATTEMPTS) {
+                throw expiry.tooSlow(title);
+            }
+            progress.accept("the guard check expired after " + expiry.validitySeconds
+                    + "s, before the interruption began; checking again");
+        }
     }
 
-    /**
-     * Returns the failure to report when every verdict has expired.
-     *
-     * @param title the title of the guarded operation
-     */
-    public Failure tooSlow(String title) {
+    private Failure tooSlow(String title) {
         return Failure.of(Failure.Kind.REFUSED, title + " is not safe now")
+                .reason(Reason.EVERY_VERDICT_EXPIRED)
                 .why("the hosts responded too slowly: every guard check expired, the last one after "
                         + validitySeconds
                         + "s")

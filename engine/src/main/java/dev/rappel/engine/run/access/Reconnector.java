@@ -15,12 +15,7 @@ import java.time.Duration;
  * rebooting or its sshd busy, and giving up would leave the host or its cluster partially changed.
  */
 record Reconnector(
-        RunLog log,
-        RunControl control,
-        Hosts connections,
-        UnreachableHosts unreachable,
-        Place place,
-        String on) {
+        RunLog log, RunControl control, Hosts connections, UnreachableHosts unreachable, Place place, String on) {
     private static final Duration RETRY_INTERVAL = Duration.ofSeconds(2);
 
     /**

@@ -103,8 +103,7 @@ public record HostPrecheck(
     }
 
     /** Lets the tasks of the cluster's hosts change the files that the handover is seen to have rewritten on this one. */
-    public void afterHandover(Place place, Snapshot before, List<String> members)
-            throws InterruptedException {
+    public void afterHandover(Place place, Snapshot before, List<String> members) throws InterruptedException {
         List<ActSignature> known = before.acts().stream().map(ActSignature::of).toList();
         lookahead().observeAll(place).stream()
                 .flatMap(call -> call.acts().stream())

@@ -57,8 +57,7 @@ record TaskLookahead(
         return observe(from, _ -> true, _ -> true);
     }
 
-    private List<Observed> observe(
-            Place from, IntPredicate selected, Predicate<CallResolution.Ready<?, ?>> wanted)
+    private List<Observed> observe(Place from, IntPredicate selected, Predicate<CallResolution.Ready<?, ?>> wanted)
             throws InterruptedException {
         List<Observed> observed = new ArrayList<>();
         List<Act> earlier = new ArrayList<>();

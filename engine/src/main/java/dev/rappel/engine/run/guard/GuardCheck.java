@@ -5,13 +5,15 @@ import dev.rappel.engine.ledger.Entry;
 import dev.rappel.engine.ledger.Place;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.GuardVerdict;
+import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.ServiceMember;
 import dev.rappel.engine.plan.observe.AffectedMember;
 import dev.rappel.engine.plan.observe.MemberFinder;
 import dev.rappel.engine.plan.resolve.CallResolution;
+import dev.rappel.engine.run.access.GuardVerdictExpiry;
+import dev.rappel.engine.run.access.TaskHostAccess;
 import dev.rappel.engine.run.control.RunControl;
 import dev.rappel.engine.run.control.TimeSource;
-import dev.rappel.engine.run.state.AttemptResult;
 import dev.rappel.engine.run.state.RunLog;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
@@ -44,6 +46,11 @@ public final class GuardCheck implements AutoCloseable {
     private final List<DisruptionMutex.Held> clusterLocks = new ArrayList<>();
     private Optional<DisruptionMutex.Held> partitionLock = Optional.empty();
 
+    /** Why an act was not performed. */
+    private enum Reason implements Failure.Reason {
+        DENIED
+    }
+
     /** Queries whether an act may be performed now. */
     @FunctionalInterface
     public interface Guard {
@@ -54,6 +61,13 @@ public final class GuardCheck implements AutoCloseable {
     @FunctionalInterface
     public interface Remedy {
         void act(Act act) throws Failure, InterruptedException;
+    }
+
+    /** Journals and performs an act that the guards have allowed. */
+    @FunctionalInterface
+    public interface AllowedAct {
+        /** @param host rejects the act if the verdict has expired or the reservation has lapsed */
+        void perform(HostAccess host) throws Failure, InterruptedException;
     }
 
     public GuardCheck(
@@ -83,7 +97,7 @@ public final class GuardCheck implements AutoCloseable {
     }
 
     /** Waits until no other run is interrupting a cluster of the members that the act takes down. */
-    public void reserve(Act act) throws Failure, InterruptedException {
+    private void reserve(Act act) throws Failure, InterruptedException {
         if (!membersOf(act).isEmpty()) {
             control.stop().interruptibly(() -> {
                 runGuards.reservations().reserve(services.play(), place, membersOf(act));
@@ -95,22 +109,49 @@ public final class GuardCheck implements AutoCloseable {
     /**
      * Checks the guards as for an interruption of a leader, which makes it hand over, but interrupts nothing.
      *
-     * @return the refusal; empty if the member could be interrupted now
+     * @throws Failure if the member could not be interrupted now
      */
-    public Optional<AttemptResult> handOver(AffectedMember leader, Guard guard) throws Failure, InterruptedException {
+    public void handOver(AffectedMember leader, Guard guard) throws Failure, InterruptedException {
         Act act = PlayGuards.restartOf(leader.member().unit());
         membersByAct.put(act, List.of(leader));
         reserve(act);
-        return record(act, verdict(0, act, guard, _ -> {}));
+        require(act, verdict(0, act, guard, _ -> {}));
     }
 
     /**
-     * Returns the refusal, or empty if the act may be performed.
+     * Reserves and locks the clusters that an act interrupts, asks the guards, and performs the act while their verdict
+     * is valid.
      *
      * @param number the zero-based index of the act in its change
+     * @throws Failure from the act, or one that {@link #isRefusal}
      */
-    public Optional<AttemptResult> check(int number, Act act, Guard guard, Remedy remedy)
+    public void pass(int number, Act act, TaskHostAccess connected, Guard guard, Remedy remedy, AllowedAct allowed)
             throws Failure, InterruptedException {
+        TaskHostAccess host = connected.interrupting(membersOf(act));
+        GuardVerdictExpiry.Request request = attempt -> {
+            reserve(act);
+            GuardVerdictExpiry expiry = GuardVerdictExpiry.from(host, attempt, act.steps());
+            check(number, act, guard, remedy);
+            return expiry;
+        };
+        GuardVerdictExpiry.runWhenAllowed(ready.title(), host::reportProgress, request, expiry -> {
+            try {
+                allowed.perform(isExclusive() ? host.allowed(expiry) : host.fenced());
+            } catch (Failure failure) {
+                if (expiry.isExpired()) {
+                    log.emitDurably(new Event.ActRefused(log.now(), place, number));
+                }
+                throw failure;
+            }
+        });
+    }
+
+    /** Whether the guards have prevented an act, which no keyword of the task may override. */
+    public static boolean isRefusal(Failure failure) {
+        return failure.is(Reason.DENIED) || failure.is(GuardVerdictExpiry.Reason.EVERY_VERDICT_EXPIRED);
+    }
+
+    private void check(int number, Act act, Guard guard, Remedy remedy) throws Failure, InterruptedException {
         GuardVerdict verdict = verdict(number, act, guard, remedy);
         for (AffectedMember member : membersOf(act)) {
             if (verdict instanceof GuardVerdict.Allowed && member.member().handoverRewritesConfig()) {
@@ -119,7 +160,7 @@ public final class GuardCheck implements AutoCloseable {
                 verdict = reverted.isPresent() ? reverted.get() : verdict;
             }
         }
-        return record(act, verdict);
+        require(act, verdict);
     }
 
     private GuardVerdict verdict(int number, Act act, Guard guard, Remedy remedy) throws Failure, InterruptedException {
@@ -137,17 +178,14 @@ public final class GuardCheck implements AutoCloseable {
         return verdict;
     }
 
-    private Optional<AttemptResult> record(Act act, GuardVerdict verdict) {
+    private void require(Act act, GuardVerdict verdict) throws Failure {
         log.emit(new Event.GuardAsked(log.now(), place, act, verdict));
-        return switch (verdict) {
-            case GuardVerdict.Allowed _ -> Optional.empty();
-            case GuardVerdict.Denied denied ->
-                Optional.of(new AttemptResult.Failed(
-                        Failure.of(Failure.Kind.REFUSED, ready.title() + ": " + act.line() + " is not safe now")
-                                .why(denied.why())
-                                .help(denied.help()),
-                        false));
-        };
+        if (verdict instanceof GuardVerdict.Denied denied) {
+            throw Failure.of(Failure.Kind.REFUSED, ready.title() + ": " + act.line() + " is not safe now")
+                    .reason(Reason.DENIED)
+                    .why(denied.why())
+                    .help(denied.help());
+        }
     }
 
     private GuardVerdict checkServices(int number, List<AffectedMember> members, GuardVerdict.Allowed own)
@@ -224,7 +262,7 @@ public final class GuardCheck implements AutoCloseable {
     }
 
     /** Whether the last verdict relies on other hosts, and therefore expires. */
-    public boolean isExclusive() {
+    private boolean isExclusive() {
         return partitionLock.isPresent() || !clusterLocks.isEmpty();
     }
 

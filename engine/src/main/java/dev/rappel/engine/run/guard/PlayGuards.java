@@ -50,8 +50,7 @@ public record PlayGuards(
         return new MemberFinder(inputs.calls(), play, inputs.values());
     }
 
-    public TaskHostAccess host(Place place, String host, RunAs privileges)
-            throws Failure, InterruptedException {
+    public TaskHostAccess host(Place place, String host, RunAs privileges) throws Failure, InterruptedException {
         return runHosts.open(partitions, place, host, privileges);
     }
 
@@ -90,8 +89,7 @@ public record PlayGuards(
     }
 
     /** Finds a planned member; empty if it is down. */
-    public Optional<AffectedMember> find(Place place, RewritingMember planned)
-            throws Failure, InterruptedException {
+    public Optional<AffectedMember> find(Place place, RewritingMember planned) throws Failure, InterruptedException {
         return findRewriting(
                         place,
                         planned.host(),

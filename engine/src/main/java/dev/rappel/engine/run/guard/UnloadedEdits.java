@@ -173,8 +173,7 @@ public record UnloadedEdits(RunLog log, RunGuards runGuards, PlayGuards play) {
     }
 
     /** Returns the commands that may be the reason for this interruption, and that a change of leader has followed. */
-    private List<Loss> uncertainCommands(Place place, AffectedMember member)
-            throws Failure, InterruptedException {
+    private List<Loss> uncertainCommands(Place place, AffectedMember member) throws Failure, InterruptedException {
         List<Loss> losses = new ArrayList<>();
         for (Entry change : unloaded(member)) {
             if (change.ranProgram()

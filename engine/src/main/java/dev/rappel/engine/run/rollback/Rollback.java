@@ -55,12 +55,6 @@ final class Rollback {
     /** A module guard's approval to revert a change. */
     private record GuardApproval(RecordedChange guarded, GuardVerdictExpiry expiry) {}
 
-    /** Runs a guard check; attempts are numbered from 1. */
-    @FunctionalInterface
-    private interface Permission {
-        GuardVerdictExpiry request(int attempt) throws Failure, InterruptedException;
-    }
-
     private final RunLog log;
     private final RunGuards runGuards;
     private final RollbackJournal journal;
@@ -276,25 +270,14 @@ final class Rollback {
     }
 
     /** Runs steps right after a guard check, and repeats the check if its verdict expires first. */
-    private void whileAllowed(RecordedChange change, List<Step> steps, Permission permission)
+    private void whileAllowed(RecordedChange change, List<Step> steps, GuardVerdictExpiry.Request request)
             throws Failure, InterruptedException {
-        for (int attempt = 1; ; attempt++) {
-            GuardVerdictExpiry expiry = permission.request(attempt);
-            try {
-                for (Step step : steps) {
-                    run(change, step, Optional.of(expiry));
-                }
-                return;
-            } catch (Failure failure) {
-                if (!expiry.isExpired()) {
-                    throw failure;
-                }
-                if (attempt == GuardVerdictExpiry.MAX_ATTEMPTS) {
-                    throw expiry.tooSlow("rolling back " + change.entry().on());
-                }
-                report(change, expiry.retryMessage());
-            }
-        }
+        GuardVerdictExpiry.runWhenAllowed(
+                "rolling back " + change.entry().on(), what -> report(change, what), request, expiry -> {
+                    for (Step step : steps) {
+                        run(change, step, Optional.of(expiry));
+                    }
+                });
     }
 
     /** Runs a step. Steps are idempotent, so it is retried once after a lost connection. */

@@ -22,14 +22,25 @@ public sealed interface AttemptResult {
             Optional<Entry> begun)
             implements AttemptResult {}
 
-    /**
-     * @param retryable whether a retry may succeed; never true after a guard's denial
-     * @param tolerable whether the module itself failed, so that the task may continue. Never true for a denial, an
-     *     unapproved act, a lost connection, or a change that has interrupted a cluster member
-     */
-    record Failed(Failure failure, boolean retryable, boolean tolerable) implements AttemptResult {
-        public Failed(Failure failure, boolean retryable) {
-            this(failure, retryable, false);
+    record Failed(Failure failure, Recourse recourse) implements AttemptResult {}
+
+    /** What the keywords of a task may do about a failed attempt. */
+    enum Recourse {
+        /** Nothing: a guard has refused, an act is unapproved, the host is lost, or a member is not back. */
+        NONE,
+        /** Only another attempt, because the task must not pass over a member that may be down, or an unknown state. */
+        RETRY,
+        /** The task itself has failed in a way that another attempt cannot change. It may be ignored or rescued. */
+        TOLERATE,
+        /** The task itself has failed. */
+        RETRY_OR_TOLERATE;
+
+        public boolean mayRetry() {
+            return this == RETRY || this == RETRY_OR_TOLERATE;
+        }
+
+        public boolean mayTolerate() {
+            return this == TOLERATE || this == RETRY_OR_TOLERATE;
         }
     }
 

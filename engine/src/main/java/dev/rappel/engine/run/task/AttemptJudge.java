@@ -12,6 +12,7 @@ import dev.rappel.engine.playbook.model.Task;
 import dev.rappel.engine.playbook.model.TemplatedValue;
 import dev.rappel.engine.playbook.model.TemplatedValueEvaluator;
 import dev.rappel.engine.run.state.AttemptResult;
+import dev.rappel.engine.run.state.AttemptResult.Recourse;
 import dev.rappel.engine.text.Diagnostic;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.text.KnownSecrets;
@@ -76,7 +77,7 @@ record AttemptJudge(
         return switch (attempt) {
             case AttemptResult.Succeeded success -> judge(success, Optional.empty(), number);
             case AttemptResult.Failed failed
-            when failed.tolerable() && task().results().toleratesFailure() ->
+            when failed.recourse().mayTolerate() && task().results().toleratesFailure() ->
                 judge(
                         new AttemptResult.Succeeded(
                                 RegisteredResultBuilder.failed(
@@ -89,8 +90,8 @@ record AttemptJudge(
                         number);
             case AttemptResult.Failed failed ->
                 new Outcome(
-                        failed.tolerable()
-                                ? new AttemptResult.Failed(shown(failed.failure()), failed.retryable())
+                        failed.recourse().mayTolerate()
+                                ? new AttemptResult.Failed(shown(failed.failure()), failed.recourse())
                                 : failed);
             case AttemptResult.Deferred _, AttemptResult.Replayed _ -> new Outcome(attempt);
         };
@@ -109,7 +110,10 @@ record AttemptJudge(
                             verdict instanceof ResultJudge.Undecided(CallResolution.Invalid(var error))
                                     ? error.title()
                                     : "");
-            return new Outcome(new AttemptResult.Failed(failure, false), Optional.empty(), Optional.of(failed(result)));
+            return new Outcome(
+                    new AttemptResult.Failed(failure, Recourse.TOLERATE),
+                    Optional.empty(),
+                    Optional.of(failed(result)));
         }
         Optional<ResultJudge.UnmetCondition> unmet =
                 // With `retries: 0`, Ansible does not evaluate `until`.
@@ -138,7 +142,7 @@ record AttemptJudge(
         return !retry && judge.ignoresErrors()
                 ? new Outcome(succeeded(done, last, new LinkedHashMap<>()), Optional.of(failure), Optional.empty())
                 : new Outcome(
-                        new AttemptResult.Failed(failure, retry),
+                        new AttemptResult.Failed(failure, retry ? Recourse.RETRY_OR_TOLERATE : Recourse.TOLERATE),
                         Optional.empty(),
                         retry ? Optional.of(judged.result()).filter(_ -> judged.hasFailed()) : Optional.of(last));
     }

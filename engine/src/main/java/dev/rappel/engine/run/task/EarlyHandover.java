@@ -12,7 +12,7 @@ import dev.rappel.engine.run.control.RunControl;
 import dev.rappel.engine.run.guard.ConfigRewrites;
 import dev.rappel.engine.run.guard.GuardCheck;
 import dev.rappel.engine.run.guard.TaskGuards;
-import dev.rappel.engine.run.state.AttemptResult;
+import dev.rappel.engine.run.state.AttemptResult.Recourse;
 import dev.rappel.engine.run.state.RunLog;
 import dev.rappel.engine.text.Failure;
 import java.util.LinkedHashMap;
@@ -40,26 +40,25 @@ record EarlyHandover(
         PlayGuardTasks playGuard) {
 
     /** What a call must do next. */
-    sealed interface Next {}
+    enum Next {
+        PROCEED,
+        /** The handover may have changed the host. */
+        OBSERVE_AGAIN,
+        /** The host must wait for the others of its batch. */
+        WAIT
+    }
 
-    record Proceed() implements Next {}
-
-    /** The handover may have changed the host. */
-    record ObserveAgain() implements Next {}
-
-    record Return(AttemptResult result) implements Next {}
-
-    Next beforeObservation() throws InterruptedException {
+    Next beforeObservation() throws AttemptFailure, InterruptedException {
         return handOver(planned -> planned.certain()
                 && ready.mayChangeHost()
                 && !neverReportsChange()
                 && (isReasonFor(planned) || ready.changedEarlier()));
     }
 
-    Next beforeActs(List<Act> acts) throws InterruptedException {
+    Next beforeActs(List<Act> acts) throws AttemptFailure, InterruptedException {
         boolean isCommand = ready.changesAnything(acts) && acts.stream().noneMatch(Act::disrupts);
         if (acts.stream().noneMatch(act -> act.kind().changes())) {
-            return new Proceed();
+            return Next.PROCEED;
         }
         // Whether a command changes anything is known only afterwards, so the other members' hosts decide.
         return handOver(planned -> !(isCommand && neverReportsChange())
@@ -92,25 +91,22 @@ record EarlyHandover(
         return services.place();
     }
 
-    private Next handOver(Predicate<RewritingMember> due) throws InterruptedException {
+    private Next handOver(Predicate<RewritingMember> due) throws AttemptFailure, InterruptedException {
         try {
             SequencedMap<RewritingMember, AffectedMember> leaders = leaders(due);
             if (leaders.isEmpty()) {
-                return new Proceed();
+                return Next.PROCEED;
             }
             if (mustWait()) {
                 services.batch().holdBack(place().host(), List.copyOf(leaders.values()));
-                return new Return(new AttemptResult.Deferred());
+                return Next.WAIT;
             }
             for (Map.Entry<RewritingMember, AffectedMember> leader : leaders.entrySet()) {
-                Optional<AttemptResult> denied = handOver(leader.getKey(), leader.getValue());
-                if (denied.isPresent()) {
-                    return new Return(denied.get());
-                }
+                handOver(leader.getKey(), leader.getValue());
             }
-            return new ObserveAgain();
+            return Next.OBSERVE_AGAIN;
         } catch (Failure failure) {
-            return new Return(new AttemptResult.Failed(failure, false));
+            throw new AttemptFailure(failure, Recourse.NONE);
         }
     }
 
@@ -141,16 +137,12 @@ record EarlyHandover(
         return leaders;
     }
 
-    private Optional<AttemptResult> handOver(RewritingMember planned, AffectedMember leader)
-            throws Failure, InterruptedException {
+    private void handOver(RewritingMember planned, AffectedMember leader) throws Failure, InterruptedException {
         HostPrecheck.Snapshot before = precheck.beforeHandover(place());
         try (GuardCheck check = new GuardCheck(log, control, services.runGuards(), services, ready)) {
-            Optional<AttemptResult> denied = check.handOver(
+            check.handOver(
                     leader,
                     () -> control.stop().interruptibly(() -> playGuard.verdict(() -> GuardVerdict.UNCONDITIONAL)));
-            if (denied.isPresent()) {
-                return denied;
-            }
         }
         services.runGuards().rewrites().markReady(planned.member(), place().play());
         services.unloadedEdits().afterHandover(place(), leader);
@@ -160,6 +152,5 @@ record EarlyHandover(
                 services.play().plan().rewritingPeers(planned.member()).stream()
                         .map(RewritingMember::host)
                         .toList());
-        return Optional.empty();
     }
 }

@@ -36,6 +36,7 @@ import dev.rappel.engine.run.guard.PlayGuards;
 import dev.rappel.engine.run.guard.RunGuards;
 import dev.rappel.engine.run.guard.TaskGuards;
 import dev.rappel.engine.run.state.AttemptResult;
+import dev.rappel.engine.run.state.AttemptResult.Recourse;
 import dev.rappel.engine.run.state.HostAliases;
 import dev.rappel.engine.run.state.HostResult;
 import dev.rappel.engine.run.state.RunLog;
@@ -338,8 +339,7 @@ public final class HostTaskRun {
     }
 
     /** A deferred iteration has paused before, and one that an earlier run has finished does nothing now. */
-    private void pauseBetweenIterations(
-            Place place, CallResolver.Iteration iteration, CallResolution.Ready<?, ?> ready)
+    private void pauseBetweenIterations(Place place, CallResolver.Iteration iteration, CallResolution.Ready<?, ?> ready)
             throws Failure, InterruptedException {
         if (task.loopPause().isEmpty()
                 || place.iteration() == 0
@@ -412,10 +412,7 @@ public final class HostTaskRun {
     }
 
     private HostResult runAttempts(
-            Place place,
-            CallResolver.Iteration iteration,
-            CallResolution.Ready<?, ?> ready,
-            TimeSource.Stopwatch watch)
+            Place place, CallResolver.Iteration iteration, CallResolution.Ready<?, ?> ready, TimeSource.Stopwatch watch)
             throws InterruptedException {
         lastFailure = Optional.empty();
         try {
@@ -434,10 +431,7 @@ public final class HostTaskRun {
     }
 
     private HostResult repeat(
-            Place place,
-            CallResolver.Iteration iteration,
-            CallResolution.Ready<?, ?> first,
-            TimeSource.Stopwatch watch)
+            Place place, CallResolver.Iteration iteration, CallResolution.Ready<?, ?> first, TimeSource.Stopwatch watch)
             throws InterruptedException {
         CallResolution.Ready<?, ?> ready = first;
         for (int n = 1; ; n++) {
@@ -484,12 +478,12 @@ public final class HostTaskRun {
                     precheck().beforeWait(place);
                     return new HostResult.Deferred();
                 }
-                case AttemptResult.Failed(Failure failure, boolean retry, boolean _) -> {
+                case AttemptResult.Failed(Failure failure, Recourse recourse) -> {
                     outcome.failedResult().ifPresent(result -> reportResult(place, result, ModuleCall.nothing()));
-                    if (!retry || n >= maxAttempts) {
-                        return done instanceof AttemptResult.Failed own && !own.tolerable()
-                                ? failed(place, failure, watch)
-                                : failedRescuably(place, failure, outcome.failedResult(), watch);
+                    if (!recourse.mayRetry() || n >= maxAttempts) {
+                        return recourse.mayTolerate()
+                                ? failedRescuably(place, failure, outcome.failedResult(), watch)
+                                : failed(place, failure, watch);
                     }
                     log.progress(place, "attempt " + n + " of " + maxAttempts + ": " + failure.getMessage());
                 }
@@ -534,7 +528,7 @@ public final class HostTaskRun {
                 var _ = guards.host(place, ready.on(), ready.privileges());
             } catch (Failure failure) {
                 if (failure.kind() == Failure.Kind.UNREACHABLE) {
-                    return new AttemptResult.Failed(failure, false);
+                    return new AttemptResult.Failed(failure, Recourse.NONE);
                 }
             }
         }
@@ -571,7 +565,7 @@ public final class HostTaskRun {
                             .why(String.valueOf(bug))
                             .help("please report this bug and attach the log of this run")
                             .cause(bug),
-                    false);
+                    Recourse.NONE);
         }
     }
 
@@ -594,8 +588,7 @@ public final class HostTaskRun {
                 : failed(place, failed.failure(), result, watch);
     }
 
-    private void reportSuccess(
-            Place place, String on, AttemptResult.Succeeded success, TimeSource.Stopwatch watch) {
+    private void reportSuccess(Place place, String on, AttemptResult.Succeeded success, TimeSource.Stopwatch watch) {
         reportResult(place, success.result(), success.facts());
         results.add(success.result());
 

@@ -22,7 +22,6 @@ import dev.rappel.engine.plan.resolve.CallResolution;
 import dev.rappel.engine.plan.resolve.PrecedingAct;
 import dev.rappel.engine.plan.resolve.RegisteredResultBuilder;
 import dev.rappel.engine.plan.resolve.Resumption;
-import dev.rappel.engine.run.access.GuardVerdictExpiry;
 import dev.rappel.engine.run.access.TaskHostAccess;
 import dev.rappel.engine.run.approval.ApprovalCheck;
 import dev.rappel.engine.run.control.RunControl;
@@ -34,6 +33,7 @@ import dev.rappel.engine.run.guard.RunGuards;
 import dev.rappel.engine.run.guard.StartedProcess;
 import dev.rappel.engine.run.guard.TaskGuards;
 import dev.rappel.engine.run.state.AttemptResult;
+import dev.rappel.engine.run.state.AttemptResult.Recourse;
 import dev.rappel.engine.run.state.RunLog;
 import dev.rappel.engine.run.state.TaskInputs;
 import dev.rappel.engine.text.Failure;
@@ -50,8 +50,8 @@ import java.util.concurrent.locks.Lock;
 import java.util.stream.Stream;
 
 /**
- * Runs one module call on a host. Observes the host and compares the required acts with the plan. For each act,
- * checks the guard, writes the journal and performs the act. Finally, observes the host again to verify the result.
+ * Makes one attempt at a module call on a host. {@link #apply} lists the steps. A step that fails throws an {@link
+ * AttemptFailure}, which says what the task's keywords may still do.
  */
 final class ModuleCallRun<A extends Record, S> {
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
@@ -66,7 +66,6 @@ final class ModuleCallRun<A extends Record, S> {
     private final CallResolution.Ready<A, S> ready;
     private final Module<A, S> module;
     private final ApprovalCheck approval;
-    private final boolean shared;
     private final boolean secretResult;
     private final Optional<String> register;
     private final GuardCheck guardCheck;
@@ -78,9 +77,9 @@ final class ModuleCallRun<A extends Record, S> {
     private final EarlyHandover handover;
     private ModuleCall<A> call;
     private boolean changed;
-    private boolean exclusive;
-    /** The change that this attempt has made, or has found finished by the run being resumed. */
-    private Optional<Entry> change = Optional.empty();
+
+    /** Held from the second observation on, if tasks of other hosts may change the same subject. */
+    private Optional<Lock> subjectLock = Optional.empty();
 
     ModuleCallRun(
             RunLog log,
@@ -105,10 +104,8 @@ final class ModuleCallRun<A extends Record, S> {
         this.ready = ready;
         this.module = ready.module();
         this.approval = approval;
-        this.shared = services.isShared();
         this.secretResult = secretResult;
         this.register = register;
-        this.exclusive = !shared;
         this.guardCheck = new GuardCheck(log, control, runGuards, services, ready);
         this.turn = new CommandTurn(log, control, inputs, runGuards, services, ready);
         this.call = ready.call();
@@ -117,60 +114,98 @@ final class ModuleCallRun<A extends Record, S> {
     }
 
     AttemptResult attempt() throws InterruptedException {
-        if (handover.beforeObservation() instanceof EarlyHandover.Return(AttemptResult result)) {
-            return result;
+        try {
+            return apply();
+        } catch (AttemptFailure failure) {
+            return failure.result();
+        } finally {
+            subjectLock.ifPresent(Lock::unlock);
+        }
+    }
+
+    private AttemptResult apply() throws AttemptFailure, InterruptedException {
+        if (handover.beforeObservation() == EarlyHandover.Next.WAIT) {
+            return new AttemptResult.Deferred();
         }
         log.outcomes().discard(place);
-        S state;
-        Change<S> needed;
-        try {
-            Optional<AttemptResult> recalled = recall();
-            if (recalled.isPresent()) {
-                return recalled.get();
-            }
-            state = observeInterruptibly();
-            needed = ImpliedDisruptions.addTo(
-                    ready.withHiddenContent(module.diff(state, call)),
-                    services.play().finder().guardsOn(ready.on()),
-                    this::host);
-        } catch (Failure failure) {
-            return new AttemptResult.Failed(
-                    failure, failure.kind() != Failure.Kind.UNREACHABLE, failure.kind() == Failure.Kind.FAILED);
+        Optional<AttemptResult> recalled = reading(this::recall);
+        if (recalled.isPresent()) {
+            return recalled.get();
         }
-        return switch (needed) {
-            case Change.None<S>() -> {
-                adopt(ready.resumption().attempts().reversed().stream().findFirst(), state);
-                yield finished(state);
+
+        S before = reading(this::observeInterruptibly);
+        Change<S> difference = reading(() -> diff(before));
+        if (!(difference instanceof Change.Some<S> needed)) {
+            return withoutActs(before, difference);
+        }
+        EarlyHandover.Next next = handover.beforeActs(needed.acts());
+        if (next == EarlyHandover.Next.WAIT) {
+            return new AttemptResult.Deferred();
+        }
+        if (next == EarlyHandover.Next.OBSERVE_AGAIN || lockSubject(needed.acts())) {
+            return apply();
+        }
+
+        try (turn;
+                guardCheck) {
+            allow(needed.acts());
+            Optional<List<Act>> acts = journalUndoOrQueue(before, needed);
+            if (acts.isEmpty()) {
+                return new AttemptResult.Deferred();
             }
-            case Change.Blocked<S>(String why, String help, Change.Lifted lifted) ->
-                new AttemptResult.Failed(
-                        Failure.of(Failure.Kind.REFUSED, ready.title())
-                                .why(why)
-                                .help(runGuards
-                                        .reservations()
-                                        .helpFor(services.play().play(), ready.on(), help))
-                                .cause(new FailedResult(module.blockedResult(state, call))),
-                        lifted != Change.Lifted.NEVER,
-                        true);
-            case Change.Some<S> some ->
-                switch (handover.beforeActs(some.acts())) {
-                    case EarlyHandover.Return(AttemptResult result) -> result;
-                    case EarlyHandover.ObserveAgain _ -> attempt();
-                    case EarlyHandover.Proceed _
-                    when mayConflict(some.acts()) ->
-                        attemptUnderLock(some.acts().getFirst());
-                    case EarlyHandover.Proceed _ -> {
-                        try (turn;
-                                guardCheck) {
-                            yield change(state, some);
-                        }
-                    }
-                };
-        };
+            for (int number = 0; number < acts.get().size(); number++) {
+                control.stop().check();
+                TimeSource.Stopwatch watch = control.time().stopwatch();
+                guardJournalAndAct(number, acts.get().get(number));
+                journalEndAndAwaitMembers(number, acts.get(), watch);
+            }
+            return verify();
+        }
+    }
+
+    /** A step that only reads the host. */
+    @FunctionalInterface
+    private interface Reading<T> {
+        T get() throws Failure, AttemptFailure, InterruptedException;
+    }
+
+    private static <T> T reading(Reading<T> step) throws AttemptFailure, InterruptedException {
+        try {
+            return step.get();
+        } catch (Failure failure) {
+            throw new AttemptFailure(
+                    failure,
+                    switch (failure.kind()) {
+                        case FAILED -> Recourse.RETRY_OR_TOLERATE;
+                        case UNREACHABLE -> Recourse.NONE;
+                        default -> Recourse.RETRY;
+                    });
+        }
+    }
+
+    private Change<S> diff(S state) throws Failure, InterruptedException {
+        return ImpliedDisruptions.addTo(
+                ready.withHiddenContent(module.diff(state, call)),
+                services.play().finder().guardsOn(ready.on()),
+                this::host);
+    }
+
+    private AttemptResult withoutActs(S state, Change<S> difference) throws AttemptFailure, InterruptedException {
+        if (difference instanceof Change.Blocked<S>(String why, String help, Change.Lifted lifted)) {
+            throw new AttemptFailure(
+                    Failure.of(Failure.Kind.REFUSED, ready.title())
+                            .why(why)
+                            .help(runGuards
+                                    .reservations()
+                                    .helpFor(services.play().play(), ready.on(), help))
+                            .cause(new FailedResult(module.blockedResult(state, call))),
+                    lifted == Change.Lifted.NEVER ? Recourse.TOLERATE : Recourse.RETRY_OR_TOLERATE);
+        }
+        return finished(ready.resumption().attempts().reversed().stream().findFirst(), state);
     }
 
     /** Returns the result if the run being resumed has already completed the call. */
-    private Optional<AttemptResult> recall() throws Failure, InterruptedException {
+    private Optional<AttemptResult> recall() throws Failure, AttemptFailure, InterruptedException {
         if (!ready.resumption().isRecallable()) {
             return Optional.empty();
         }
@@ -191,43 +226,33 @@ final class ModuleCallRun<A extends Record, S> {
             case Resumption.Replayed<A, S>(TaskOutcome outcome) -> Optional.of(new AttemptResult.Replayed(outcome));
             case Resumption.Confirmed<A, S>(var confirmed, S state) -> {
                 call = confirmed.call();
-                adopt(ready.resumption().finished(), state);
-                yield Optional.of(finished(state));
+                yield Optional.of(finished(ready.resumption().finished(), state));
             }
         };
     }
 
-    /** Takes over a change, so that its process is watched and a failed condition marks it as failed. */
-    private void adopt(Optional<Entry> entry, S state) {
-        change = entry;
-        entry.ifPresent(found -> runGuards
-                .handles()
-                .expect(found, module.process(state, call).map(name -> new StartedProcess(name, this::running))));
-    }
-
     /**
-     * Whether tasks of other hosts may be changing the same resource. Arbitrary commands can run
-     * for a long time, so they are serialized only if they create, remove or interrupt something.
+     * Locks the subject if tasks of other hosts may be changing it too. Arbitrary commands can run for a long time, so
+     * they are serialized only if they create, remove or interrupt something.
+     *
+     * @return whether it has taken the lock now, so that the observation is out of date
      */
-    private boolean mayConflict(List<Act> acts) {
-        return !exclusive
-                && switch (acts.getFirst().kind()) {
-                    case CREATE, REMOVE, INTERRUPT -> true;
-                    case CHANGE -> !ready.changesAnything(acts);
-                    case CHECK, ASK -> false;
-                };
+    private boolean lockSubject(List<Act> acts) throws InterruptedException {
+        if (subjectLock.isPresent() || !services.isShared() || !mayConflict(acts)) {
+            return false;
+        }
+        Lock lock = runGuards.delegateLocks().of(ready.on(), acts.getFirst());
+        lock.lockInterruptibly();
+        subjectLock = Optional.of(lock);
+        return true;
     }
 
-    /** Takes the resource's lock, then observes again to see what is left to do. */
-    private AttemptResult attemptUnderLock(Act act) throws InterruptedException {
-        Lock lock = runGuards.delegateLocks().of(ready.on(), act);
-        lock.lockInterruptibly();
-        try {
-            exclusive = true;
-            return attempt();
-        } finally {
-            lock.unlock();
-        }
+    private boolean mayConflict(List<Act> acts) {
+        return switch (acts.getFirst().kind()) {
+            case CREATE, REMOVE, INTERRUPT -> true;
+            case CHANGE -> !ready.changesAnything(acts);
+            case CHECK, ASK -> false;
+        };
     }
 
     private TaskHostAccess host() throws Failure, InterruptedException {
@@ -261,24 +286,33 @@ final class ModuleCallRun<A extends Record, S> {
         }
     }
 
-    /** Returns the result of a call that has nothing left to do, unless a unit that it has started did not stay up. */
-    private AttemptResult finished(S state) throws InterruptedException {
+    /**
+     * Returns the result of a call that has nothing left to do, unless a unit that it has started did not stay up.
+     *
+     * @param change what this attempt or a killed run has done for the call; its process is watched from now on
+     */
+    private AttemptResult finished(Optional<Entry> change, S state) throws AttemptFailure, InterruptedException {
+        change.ifPresent(entry -> runGuards
+                .handles()
+                .expect(entry, module.process(state, call).map(name -> new StartedProcess(name, this::running))));
         // A killed run may have made the change without checking it.
         if (change.isPresent() && (changed || ready.resumption().outcome().isEmpty())) {
             try {
                 restartedUnits.verify(change.get(), call, state);
             } catch (Failure failure) {
-                boolean exited = failure.kind() == Failure.Kind.FAILED;
-                if (exited && !changed) {
+                if (failure.kind() != Failure.Kind.FAILED) {
+                    throw new AttemptFailure(failure, Recourse.NONE);
+                }
+                if (!changed) {
                     log.markFailed(change.get());
                 }
-                return new AttemptResult.Failed(failure, exited, exited && !hasInterruptedMember());
+                throw afterOwnFailure(failure);
             }
         }
-        return succeeded(state);
+        return succeeded(change, state);
     }
 
-    private AttemptResult succeeded(S state) {
+    private AttemptResult succeeded(Optional<Entry> change, S state) {
         SequencedMap<String, Value> names =
                 new LinkedHashMap<>(module.facts(state).fields());
         names.putAll(module.variables(state, call).fields());
@@ -290,57 +324,39 @@ final class ModuleCallRun<A extends Record, S> {
                 change);
     }
 
-    private AttemptResult change(S before, Change.Some<S> some) throws InterruptedException {
-        List<Act> unapproved = approval.unapproved(some.acts());
+    private void allow(List<Act> acts) throws AttemptFailure {
+        List<Act> unapproved = approval.unapproved(acts);
         if (!unapproved.isEmpty()) {
-            return new AttemptResult.Failed(approval.refusal(unapproved), false);
+            throw new AttemptFailure(approval.refusal(unapproved), Recourse.NONE);
         }
-        Undo undo = changeId.bind(ImpliedDisruptions.withWaits(module.undo(before, call, some), some.acts()));
-        List<Act> acts;
-        Optional<Value.MapValue> checkpoint;
-        List<Act> journalled;
-        try {
-            acts = turn.prepare(some.acts());
-            if (!guardCheck.requestTurn(acts) || !turn.take(guardedMembers(acts))) {
-                return new AttemptResult.Deferred();
-            }
-            checkpoint = services.checkpoint(ready, undo);
-            journalled = restartedUnits.withProcesses(
-                    acts, before, act -> !guardCheck.membersOf(act).isEmpty());
-        } catch (Failure failure) {
-            return failed(failure);
-        }
-        log.emit(new Event.ChangeStarted(
-                log.now(),
-                place,
-                ready.on(),
-                module.spec().name(),
-                ready.privileges().user(),
-                journalled,
-                undo,
-                ready.changesAnything(acts),
-                checkpoint));
-        for (int i = 0; i < acts.size(); i++) {
-            control.stop().check();
-            Optional<AttemptResult> failed = act(i, acts);
-            if (failed.isPresent()) {
-                return failed.get();
-            }
-        }
-        AttemptResult verified = verify();
-        if (verified instanceof AttemptResult.Failed(Failure failure, boolean _, boolean _)
-                && failure.kind() == Failure.Kind.FAILED) {
-            started().ifPresent(log::markFailed);
-        }
+    }
 
-        if (verified instanceof AttemptResult.Succeeded && change.isPresent()) {
-            try {
-                new RestartedMemberCheck(services).verify(change.get());
-            } catch (Failure notBack) {
-                return new AttemptResult.Failed(notBack, false);
+    /** Returns the acts as they are to be performed; empty if the host must first wait for another member. */
+    private Optional<List<Act>> journalUndoOrQueue(S before, Change.Some<S> needed)
+            throws AttemptFailure, InterruptedException {
+        Undo undo = changeId.bind(ImpliedDisruptions.withWaits(module.undo(before, call, needed), needed.acts()));
+        try {
+            List<Act> acts = turn.prepare(needed.acts());
+            if (!guardCheck.requestTurn(acts) || !turn.take(guardedMembers(acts))) {
+                return Optional.empty();
             }
+            Optional<Value.MapValue> checkpoint = services.checkpoint(ready, undo);
+            List<Act> journalled = restartedUnits.withProcesses(
+                    acts, before, act -> !guardCheck.membersOf(act).isEmpty());
+            log.emit(new Event.ChangeStarted(
+                    log.now(),
+                    place,
+                    ready.on(),
+                    module.spec().name(),
+                    ready.privileges().user(),
+                    journalled,
+                    undo,
+                    ready.changesAnything(acts),
+                    checkpoint));
+            return Optional.of(acts);
+        } catch (Failure failure) {
+            throw intolerable(failure);
         }
-        return verified;
     }
 
     private List<AffectedMember> guardedMembers(List<Act> acts) {
@@ -378,48 +394,61 @@ final class ModuleCallRun<A extends Record, S> {
         return new Event.Receipt(ready.identity().digest().get(), new Value.MapValue(fields));
     }
 
-    /** Performs one act; returns empty on success. */
-    private Optional<AttemptResult> act(int number, List<Act> acts) throws InterruptedException {
-        Act act = acts.get(number);
-        boolean changes = act.kind().changes();
-        TimeSource.Stopwatch watch = control.time().stopwatch();
+    private void guardJournalAndAct(int number, Act act) throws AttemptFailure, InterruptedException {
         try {
-            // Connect before the guard check: a verdict would be stale after waiting for a
-            // reconnect.
+            // Connect before the guard check: a verdict would be stale after waiting for a reconnect.
             TaskHostAccess host = host().applying(changeId);
-            if (act.disrupts()) {
-                Optional<AttemptResult> denied = guarded(host.interrupting(guardCheck.membersOf(act)), number, act);
-                if (denied.isPresent()) {
-                    return denied;
-                }
-                for (Step wait : ImpliedDisruptions.waits(act)) {
-                    StepRunner.run(host(), "cannot tell whether " + act.subject() + " has taken effect", List.of(wait));
-                }
-            } else {
+            if (!act.disrupts()) {
                 begin(number, act);
                 done(
-                        changes
+                        act.kind().changes()
                                 ? module.act(host.interrupting(turn.members()), call, act)
                                 : retryOnce(() -> runCheck(act)));
+                return;
+            }
+            guardCheck.pass(
+                    number,
+                    act,
+                    host,
+                    () -> retryOnce(() -> guardVerdict(act)),
+                    remedy -> module.act(host(), call, remedy),
+                    allowed -> {
+                        begin(number, act);
+                        done(module.act(allowed, call, act));
+                    });
+            for (Step wait : ImpliedDisruptions.waits(act)) {
+                StepRunner.run(host(), "cannot tell whether " + act.subject() + " has taken effect", List.of(wait));
             }
         } catch (Failure failure) {
-            if (failure.kind() == Failure.Kind.FAILED) {
-                started().ifPresent(log::markFailed);
-                if (guardCheck.membersOf(act).isEmpty() && !hasInterruptedMember()) {
-                    return Optional.of(tolerable(failure));
-                }
-            }
-            if (started()
-                            .filter(entry -> changes && entry.progress().started() > number)
-                            .isEmpty()
-                    || failure.kind() != Failure.Kind.UNREACHABLE) {
-                return Optional.of(failed(failure));
-            }
-            Optional<Failure> lost = afterLoss(failure);
-            if (lost.isPresent()) {
-                return Optional.of(new AttemptResult.Failed(lost.get(), false));
+            recover(number, act, failure);
+        }
+    }
+
+    /** Returns only if the connection was lost during the act, and the act turns out to have completed. */
+    private void recover(int number, Act act, Failure failure) throws AttemptFailure, InterruptedException {
+        if (failure.kind() == Failure.Kind.FAILED) {
+            started().ifPresent(log::markFailed);
+            if (guardCheck.membersOf(act).isEmpty() && !hasInterruptedMember()) {
+                throw tolerable(failure);
             }
         }
+        boolean begun = act.kind().changes()
+                && started()
+                        .filter(entry -> entry.progress().started() > number)
+                        .isPresent();
+        if (!begun || failure.kind() != Failure.Kind.UNREACHABLE) {
+            throw intolerable(failure);
+        }
+        Optional<Failure> lost = afterLoss(failure);
+        if (lost.isPresent()) {
+            throw new AttemptFailure(lost.get(), Recourse.NONE);
+        }
+    }
+
+    private void journalEndAndAwaitMembers(int number, List<Act> acts, TimeSource.Stopwatch watch)
+            throws AttemptFailure, InterruptedException {
+        Act act = acts.get(number);
+        boolean changes = act.kind().changes();
         changed |= changes;
         boolean last = changes
                 && acts.stream()
@@ -436,26 +465,25 @@ final class ModuleCallRun<A extends Record, S> {
                 changes ? log.outcomes().take(place) : Optional.empty());
         if (!changes) {
             log.emit(ended);
-            return Optional.empty();
+            return;
         }
         try {
             log.emitDurably(ended);
             guardCheck.awaitMembers();
-            return Optional.empty();
         } catch (Failure failure) {
-            return Optional.of(new AttemptResult.Failed(failure, false));
+            throw new AttemptFailure(failure, Recourse.NONE);
         }
     }
 
     /** Returns an act's failure that the task may retry or rescue, unless a member that it took down does not recover. */
-    private AttemptResult tolerable(Failure failure) throws InterruptedException {
+    private AttemptFailure tolerable(Failure failure) throws InterruptedException {
         try {
             if (!turn.members().isEmpty()) {
                 services.awaitMembers();
             }
-            return new AttemptResult.Failed(failure, true, true);
+            return new AttemptFailure(failure, Recourse.RETRY_OR_TOLERATE);
         } catch (Failure notBack) {
-            return new AttemptResult.Failed(failure.why(failure.why() + "; " + notBack.getMessage()), false);
+            return new AttemptFailure(failure.why(failure.why() + "; " + notBack.getMessage()), Recourse.NONE);
         }
     }
 
@@ -481,34 +509,6 @@ final class ModuleCallRun<A extends Record, S> {
                 .forEach(member -> runGuards.handles().put(entry, member));
     }
 
-    /** Performs a disruptive act while the guard's verdict is valid; returns empty on success. */
-    private Optional<AttemptResult> guarded(TaskHostAccess host, int number, Act act)
-            throws Failure, InterruptedException {
-        for (int attempt = 1; ; attempt++) {
-            guardCheck.reserve(act);
-            GuardVerdictExpiry expiry = GuardVerdictExpiry.from(host, attempt, act.steps());
-            Optional<AttemptResult> denied = guardCheck.check(
-                    number, act, () -> retryOnce(() -> guardVerdict(act)), remedy -> module.act(host(), call, remedy));
-            if (denied.isPresent()) {
-                return denied;
-            }
-            begin(number, act);
-            try {
-                done(module.act(guardCheck.isExclusive() ? host.allowed(expiry) : host.fenced(), call, act));
-                return Optional.empty();
-            } catch (Failure failure) {
-                if (!expiry.isExpired()) {
-                    throw failure;
-                }
-                log.emitDurably(new Event.ActRefused(log.now(), place, number));
-                if (attempt == GuardVerdictExpiry.MAX_ATTEMPTS) {
-                    return Optional.of(new AttemptResult.Failed(expiry.tooSlow(ready.title()), false));
-                }
-                host.reportProgress(expiry.retryMessage());
-            }
-        }
-    }
-
     private GuardVerdict guardVerdict(Act act) throws Failure, InterruptedException {
         return control.stop().interruptibly(() -> guard.verdict(() -> module.guard(host(), call, act)));
     }
@@ -517,9 +517,14 @@ final class ModuleCallRun<A extends Record, S> {
         return control.stop().interruptibly(() -> module.act(host(), call, act));
     }
 
-    private static AttemptResult failed(Failure failure) {
-        return new AttemptResult.Failed(
-                failure, failure.kind() == Failure.Kind.FAILED || failure.kind() == Failure.Kind.REFUSED);
+    private static AttemptFailure intolerable(Failure failure) {
+        boolean mayRetry = failure.kind() == Failure.Kind.FAILED
+                || (failure.kind() == Failure.Kind.REFUSED && !GuardCheck.isRefusal(failure));
+        return new AttemptFailure(failure, mayRetry ? Recourse.RETRY : Recourse.NONE);
+    }
+
+    private AttemptFailure afterOwnFailure(Failure failure) {
+        return new AttemptFailure(failure, hasInterruptedMember() ? Recourse.RETRY : Recourse.RETRY_OR_TOLERATE);
     }
 
     /**
@@ -586,25 +591,43 @@ final class ModuleCallRun<A extends Record, S> {
         call = call.done(new Value.MapValue(all));
     }
 
-    private AttemptResult verify() throws InterruptedException {
+    /** Checks that nothing is left to do, and that the members which the change has restarted are back. */
+    private AttemptResult verify() throws AttemptFailure, InterruptedException {
+        AttemptResult result;
+        try {
+            S after = observeConverged();
+            result = finished(started(), after);
+        } catch (AttemptFailure failure) {
+            if (failure.result().failure().kind() == Failure.Kind.FAILED) {
+                started().ifPresent(log::markFailed);
+            }
+            throw failure;
+        }
+        try {
+            if (started().isPresent()) {
+                new RestartedMemberCheck(services).verify(started().get());
+            }
+            return result;
+        } catch (Failure notBack) {
+            throw new AttemptFailure(notBack, Recourse.NONE);
+        }
+    }
+
+    private S observeConverged() throws AttemptFailure, InterruptedException {
         S after;
         try {
-            // Not interruptible by a stop request, so that a completed change is recorded as
-            // complete.
+            // Not interruptible by a stop request, so that a completed change is recorded as complete.
             after = retryOnce(this::observe);
         } catch (Failure failure) {
-            return new AttemptResult.Failed(failure, failure.kind() == Failure.Kind.FAILED);
+            throw new AttemptFailure(failure, failure.kind() == Failure.Kind.FAILED ? Recourse.RETRY : Recourse.NONE);
         }
         return switch (module.diff(after, call)) {
-            case Change.None<S>() -> {
-                adopt(started(), after);
-                yield finished(after);
-            }
+            case Change.None<S>() -> after;
             case Change.Some<S> some ->
-                notConverged(
+                throw notConverged(
                         "the change did not persist; still pending: " + lines(some.acts()),
                         "check whether another tool (configuration management, a timer) reverts it");
-            case Change.Blocked<S>(String why, String help, var _) -> notConverged(why, help);
+            case Change.Blocked<S>(String why, String help, var _) -> throw notConverged(why, help);
         };
     }
 
@@ -623,12 +646,10 @@ final class ModuleCallRun<A extends Record, S> {
                         : Optional.empty());
     }
 
-    private AttemptResult notConverged(String why, String help) {
-        return new AttemptResult.Failed(
+    private AttemptFailure notConverged(String why, String help) {
+        return afterOwnFailure(
                 Failure.of(Failure.Kind.FAILED, ready.title() + " ran, but the host is not in the desired state")
                         .why(why)
-                        .help(help),
-                true,
-                !hasInterruptedMember());
+                        .help(help));
     }
 }

@@ -100,7 +100,9 @@ final class UnitBlockers {
             String by = state.get("TriggeredBy").replace(" ", " or ");
             return untilChanged(by + " has started " + state.unit() + " again", "stop " + by + " in an earlier task");
         }
-        if (job == UnitAction.RELOAD && !loadsFiles && state.get(UnitReload.CAN_RELOAD).equals("no")) {
+        if (job == UnitAction.RELOAD
+                && !loadsFiles
+                && state.get(UnitReload.CAN_RELOAD).equals("no")) {
             return Optional.of(new Change.Blocked<>(
                     state.unit() + " cannot be reloaded: it has no ExecReload",
                     "use `state: restarted`, or add ExecReload to the unit",

@@ -78,7 +78,8 @@ final class UnitChangePlanner {
     }
 
     /** Decides whether the unit must be restarted, started, reloaded or stopped. */
-    private static Optional<UnitAction> neededJob(UnitState state, ModuleCall<SystemdArguments> call, boolean editsDropIns) {
+    private static Optional<UnitAction> neededJob(
+            UnitState state, ModuleCall<SystemdArguments> call, boolean editsDropIns) {
         SystemdArguments args = call.args();
         if (needsRestart(state, call, editsDropIns)) {
             return Optional.of(UnitAction.RESTART);
@@ -110,7 +111,8 @@ final class UnitChangePlanner {
 
     private static Optional<UnitAction> enablement(UnitState state, SystemdArguments args) {
         return args.enabled()
-                .filter(wanted -> wanted ? !state.enabled() : state.get("UnitFileState").startsWith("enabled"))
+                .filter(wanted ->
+                        wanted ? !state.enabled() : state.get("UnitFileState").startsWith("enabled"))
                 .map(wanted -> wanted ? UnitAction.ENABLE : UnitAction.DISABLE);
     }
 
