@@ -61,6 +61,10 @@ final class EntryTable {
         return List.copyOf(byId.values());
     }
 
+    boolean hasAnyFrom(long id) {
+        return byId.ceilingKey(id) != null;
+    }
+
     boolean hasAny(String host) {
         return byHost.getOrDefault(host, List.of()).stream().anyMatch(byId::containsKey);
     }

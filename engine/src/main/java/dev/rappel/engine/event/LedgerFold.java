@@ -37,8 +37,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Folds events into a {@link Ledger}. A run reads its own history from this fold and from nowhere else, so a run that
- * is resumed from its journal knows exactly what the killed one knew. Thread-safe.
+ * Folds events into a {@link Ledger}, in the same way during a run and from its journal, so a resumed run knows exactly
+ * what the killed one knew. Thread-safe.
  */
 public final class LedgerFold {
     private static final Set<String> STATUS_FIELDS = Set.of(ResultJudge.CHANGED, ResultJudge.FAILED, "skipped");
@@ -75,6 +75,7 @@ public final class LedgerFold {
     private List<PlayPlan> plays = List.of();
     private String origin = "";
     private long firstOwnId;
+    private boolean continuesOpenChange;
 
     /** Whether the run has got past locking its hosts. */
     private boolean begun;
@@ -144,6 +145,7 @@ public final class LedgerFold {
         batches.addAll(carried.batches());
         failures.addAll(carried.failures());
         firstOwnId = entries.nextId();
+        continuesOpenChange = carried.entries().stream().anyMatch(Entry::isOpen);
     }
 
     private Running running(Place place) {
@@ -512,6 +514,16 @@ public final class LedgerFold {
     /** Whether this run made the change, so that its plan could not observe the result. */
     public synchronized boolean isOwn(Entry entry) {
         return entry.id() >= firstOwnId;
+    }
+
+    /** Whether this run has started a change, or continues an unfinished one. A refusal is then no longer harmless. */
+    public synchronized boolean hasChangedHosts() {
+        return continuesOpenChange || entries.hasAnyFrom(firstOwnId);
+    }
+
+    /** Whether this run is an {@code undo}. */
+    public synchronized boolean isUndo() {
+        return !carried.undoing().isEmpty();
     }
 
     /** Returns the change that a running task iteration has started last. */

@@ -27,8 +27,8 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * The state of a run's hosts, derived from its events alone, either live or from the journal.
- * Thread-safe.
+ * The standing of a run's hosts, derived from its events alone, either live or from the journal. It feeds the summary
+ * and the next commands, and tells which hosts need repair and therefore keep their backups. Thread-safe.
  */
 public final class RunState {
     private static final class HostState {

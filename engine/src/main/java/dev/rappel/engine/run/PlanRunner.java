@@ -197,7 +197,7 @@ public final class PlanRunner {
     private List<NextCommand> nextCommands(Plan plan, Failure failure) {
         NextCommands commands = new NextCommands(plan, log.secrets());
         boolean refused = failure.kind() == Failure.Kind.REFUSED || failure.kind() == Failure.Kind.STALE;
-        return refused && !log.state().isChanged()
+        return refused && !log.ledger().hasChangedHosts()
                 ? List.of(commands.plan())
                 : commands.afterStop(control.settings().run(), log.state()).stream()
                         .filter(command -> log.events().journal().file().isPresent() || !command.needsJournal())
@@ -278,7 +278,7 @@ public final class PlanRunner {
         List<String> help = new ArrayList<>();
         help.add(failure.help());
         Optional<String> authorAdvice = Optional.empty();
-        if (!startedPlays.isEmpty() && log.state().isChanged()) {
+        if (!startedPlays.isEmpty() && log.ledger().hasChangedHosts()) {
             authorAdvice = startedPlays.getLast().ifStopped().map(String::strip);
         }
         if (authorAdvice.isPresent()) {
@@ -374,12 +374,12 @@ public final class PlanRunner {
                 .map(HostFailure::failure)
                 .filter(f -> failures.size() == 1 && f.kind() == Failure.Kind.INTERRUPTED)
                 .findFirst()
-                .orElseGet(() -> HostFailure.combine(failures, hasChangedHosts(failures)));
+                .orElseGet(() -> HostFailure.combine(failures, countsAsChanged(failures)));
     }
 
     /** A killed run's changes count, so that the kill does not alter the exit code. A stale plan remains just that. */
-    private boolean hasChangedHosts(List<HostFailure> failures) {
-        return log.state().isChanged()
+    private boolean countsAsChanged(List<HostFailure> failures) {
+        return log.ledger().hasChangedHosts()
                 || (log.state().plan().resumed().hasPinnedChanges()
                         && failures.stream()
                                 .noneMatch(failed -> failed.failure().kind() == Failure.Kind.STALE));

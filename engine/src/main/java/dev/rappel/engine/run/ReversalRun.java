@@ -98,7 +98,7 @@ record ReversalRun(
             if (failure.kind() == Failure.Kind.LOCKED) {
                 throw HostFailure.combine(
                         List.of(new HostFailure(host, failure, Optional.empty(), false)),
-                        log.state().isChanged());
+                        log.ledger().hasChangedHosts());
             }
         }
     }

@@ -47,8 +47,9 @@ public final class RunHosts {
     /** Connects to the host, reconnecting if the connection was lost. */
     public TaskHostAccess open(HostPartitions partitions, Place place, String on, RunAs privileges)
             throws Failure, InterruptedException {
-        HostAccess host =
-                log.state().isChanged() ? reconnector(place, on).hosts(privileges) : connections.to(on, privileges);
+        HostAccess host = log.ledger().hasChangedHosts()
+                ? reconnector(place, on).hosts(privileges)
+                : connections.to(on, privileges);
         if (unlocked.contains(on)) {
             lock(on);
         }

@@ -60,7 +60,7 @@ public record ApprovalCheck(
     /** Returns the failure for acts that were not approved. */
     public Failure refusal(List<Act> unapproved) {
         return new ApprovalRefusal(allowance(), log.secrets())
-                .of(ready.title(), unapproved, log.state().isChanged());
+                .of(ready.title(), unapproved, log.ledger().hasChangedHosts());
     }
 
     /** A host also runs {@code always} after the failure of another host, or of the run being resumed. */

@@ -134,7 +134,7 @@ public record HostPrecheck(
         List<String> replacements = approved.replacements(control.stop().interruptibly(() -> probe.on(host.name())));
         if (!replacements.isEmpty()) {
             throw Failure.of(
-                            log.state().isChanged() ? Failure.Kind.FAILED : Failure.Kind.STALE,
+                            log.ledger().hasChangedHosts() ? Failure.Kind.FAILED : Failure.Kind.STALE,
                             place.title() + " was planned for another cluster")
                     .why(String.join("; ", replacements))
                     .help("check that the inventory lists the correct hosts, then plan again");

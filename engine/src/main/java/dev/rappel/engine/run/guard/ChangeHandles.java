@@ -9,8 +9,8 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Caches the live objects behind ledger entries: their calls, the guards' members and the processes that they started.
- * Nothing is decided from this cache; {@link RecordedChange} looks up again what a kill has lost. Thread-safe.
+ * Holds the live objects behind ledger entries. Calls and members are a cache: {@link RecordedChange} looks up again what
+ * a kill has lost. The started processes are known only here, so a resumed run watches those that it finds. Thread-safe.
  */
 public final class ChangeHandles {
     private record MemberKey(long entry, Interruption.Member member) {}

@@ -67,7 +67,7 @@ public final class RunGuards {
                     plan,
                     new PlannedInterruptions(play, plan, inputs.calls().modules()),
                     HostPartitions.of(play, inputs.inventory(), inputs.values()),
-                    !log.state().plan().resumed().undoing().isEmpty()
+                    log.ledger().isUndo()
                             || play.strategy().isSerial(play.hosts().size()));
         });
     }

@@ -147,8 +147,7 @@ public record HostRollback(RunLog log, RunControl control, RunGuards runGuards, 
     /** The services must stay as they are, but no edit is left waiting for their next restart. */
     private Failure restoreUnloaded(RollbackJournal journal, RollbackScope scope, Failure refusal) {
         List<Entry> edits = scope.unloadedEdits();
-        boolean isUndo = !log.state().plan().resumed().undoing().isEmpty();
-        if (isUndo || edits.isEmpty() || edits.equals(scope.reverted())) {
+        if (log.ledger().isUndo() || edits.isEmpty() || edits.equals(scope.reverted())) {
             return refusal;
         }
         RollbackScope unloaded = new RollbackScope(
