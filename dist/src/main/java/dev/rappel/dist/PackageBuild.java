@@ -1,5 +1,7 @@
 package dev.rappel.dist;
 
+import dev.rappel.engine.module.Parallel;
+import dev.rappel.engine.platform.Threads;
 import dev.rappel.engine.text.Failure;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -8,8 +10,12 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Future;
 import java.util.stream.Stream;
 
 /** Builds the image that {@code ./rappel} runs, and the packages that contain it. */
@@ -68,12 +74,19 @@ public final class PackageBuild {
         FileTree files = FileTree.of(image, time);
         String machine = System.getProperty("os.arch").equals("aarch64") ? "aarch64" : "x86_64";
         String name = String.format(Locale.ROOT, "rappel-%s-linux-%s", version, machine);
-        List<Path> packages = List.of(
-                TarArchive.write(files, name, directory.resolve(name + ".tar.gz")),
-                ContainerImage.write(image, version, machine, time, directory.resolve(name + ".oci.tar")),
-                DebPackage.write(files, version, machine, directory),
-                RpmPackage.write(files, version, machine, directory),
-                Files.copy(project.resolve("cli/target/sbom.json"), directory.resolve(name + ".cdx.json")));
+        List<Callable<Path>> writers = List.of(
+                () -> TarArchive.write(files, name, directory.resolve(name + ".tar.gz")),
+                () -> ContainerImage.write(image, version, machine, time, directory.resolve(name + ".oci.tar")),
+                () -> DebPackage.write(files, version, machine, directory),
+                () -> RpmPackage.write(files, version, machine, directory),
+                () -> Files.copy(project.resolve("cli/target/sbom.json"), directory.resolve(name + ".cdx.json")));
+        List<Path> packages = new ArrayList<>();
+        // Compressing takes most of the time, and each format does it on one core.
+        try (ExecutorService threads = Threads.perTask("package")) {
+            for (Future<Path> written : threads.invokeAll(writers)) {
+                packages.add(Parallel.result(written));
+            }
+        }
         Checksums.write(packages, directory.resolve("SHA256SUMS"));
         packages.forEach(f -> System.out.println("built " + f));
     }
