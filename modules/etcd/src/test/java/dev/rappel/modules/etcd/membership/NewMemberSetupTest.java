@@ -35,6 +35,7 @@ final class NewMemberSetupTest {
 
     @BeforeEach
     void createSourceMember() throws Exception {
+        assumeTrue(System.getProperty("user.name").equals("root"), "the test needs root");
         assumeTrue(
                 host.run(ScriptFactory.reading("setpriv --reuid=nobody true")).ok(), "needs root");
         shell("chmod 755 . && mkdir -m 700 a.etcd && echo a > a.key && echo ca > a.ca && chmod 600 a.key a.ca"

@@ -1,6 +1,7 @@
 package dev.rappel.modules.etcd.host.member;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.rappel.engine.module.Step;
 import dev.rappel.testkit.LocalHost;
@@ -97,6 +98,7 @@ class ActivationTest {
     }
 
     private void turn(Path link, String to) throws Exception {
+        assumeTrue(System.getProperty("user.name").equals("root"), "the test needs root");
         step(MemberScripts.run(
                 "place.sh", SOON, name.toString(), staged.toString(), kept.toString(), link.toString(), to));
         step(MemberScripts.run("link.sh", SOON, link.toString(), to));

@@ -31,6 +31,7 @@ final class StartupFilesCheckTest {
     @Test
     void a_key_that_is_closed_to_the_member_and_a_certificate_that_ran_out_are_told(@TempDir Path temporary)
             throws Exception {
+        assumeTrue(System.getProperty("user.name").equals("root"), "the test needs root");
         Path directory = temporary.toRealPath();
         Files.writeString(directory.resolve("peer.pem"), old().certificate());
         assertThat(findings(directory, " --peer-cert-file=peer.pem --peer-key-file=peer.key"))
