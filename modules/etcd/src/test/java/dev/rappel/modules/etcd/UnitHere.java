@@ -52,6 +52,8 @@ public final class UnitHere extends LocalHost implements AutoCloseable {
     public void reportProgress(String... properties) throws IOException {
         List<String> lines = new ArrayList<>(List.of(properties));
         lines.add("MainPID=" + main);
+        // Without a group of its own, the unit would own the processes of other tests.
+        lines.addFirst("ControlGroup=/../../.." + directory);
         lines.add("ExecMainStartTimestampMonotonic=" + (long) (began * 1e6));
         lines.add("ExecStart={ path=" + start + " ; argv[]=" + start + " }");
         Files.write(directory.resolve("show"), lines);
@@ -65,7 +67,7 @@ public final class UnitHere extends LocalHost implements AutoCloseable {
             all.append(other.pid()).append('\n');
         }
         Files.writeString(directory.resolve("cgroup.procs"), all);
-        reportProgress("LoadState=loaded", "ActiveState=active", "ControlGroup=/../../.." + directory);
+        reportProgress("LoadState=loaded", "ActiveState=active");
     }
 
     /** From now on this is what the unit starts, whatever runs. */
