@@ -25,7 +25,8 @@ describe_holder() {
         # A holder inside a container is visible here, but it has locked a different directory. Only its own user
         # can see that; anyone can see that it has a process ID in one more namespace.
         [ "$(grep ^NSpid "/proc/$pid/status" | wc -w)" = "$(grep ^NSpid /proc/$$/status | wc -w)" ] || continue
-        [ ! -e "/proc/$pid/fd/0" ] || has_open "$pid" || continue
+        # The descriptors of another user are not visible, but such a holder never has a test's directory.
+        if [ -e "/proc/$pid/fd/0" ] || [ -n "${test_lock_directory-}" ]; then has_open "$pid" || continue; fi
         echo "$1 who $pid $(stat -c %U "/proc/$pid")"
         tr '\0\n' '\n ' <"$f" | tail -n 5 | while read -r line; do echo "$1 who $line"; done
         break

@@ -28,7 +28,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.Tag;
@@ -150,9 +149,9 @@ final class LocalConnectionTest {
             first.lock("here", "ann");
             System.setProperty("user.home", directory + "/bob's home");
             try (HostConnections second = open(true)) {
-                // Another user's run may be reported: only root can see which directory that has locked.
-                assertThat(second.lockHolder("here")).isNotEqualTo(Optional.of("ann"));
+                assertThat(second.lockHolder("here")).isEmpty();
                 second.lock("here", "bob");
+                assertThat(second.lockHolder("here")).contains("bob");
             }
         } finally {
             System.setProperty("user.home", home);
