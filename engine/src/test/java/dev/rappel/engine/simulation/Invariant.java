@@ -6,6 +6,8 @@ enum Invariant {
     NO_INTERNAL_ERROR,
     /** A run changes only what its plan allows. */
     PLAN_IS_WHAT_RUNS,
+    /** Batches start, and members are first interrupted, in the planned order unless leadership has moved. */
+    PLANNED_ORDER_IS_KEPT,
     /** Every change is in the journal before it starts. */
     JOURNAL_COMES_FIRST,
     /** No act that declares it interrupts a member unless a majority keeps serving. */

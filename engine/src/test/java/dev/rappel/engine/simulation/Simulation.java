@@ -135,7 +135,10 @@ final class Simulation {
             new StepChecks(trace, reporterFor(trace)).check();
             if (trace.isUndo()) {
                 new UndoChecks(trace, reporterFor(trace)).check();
-            } else if (trace.events(Event.RunEnded.class).count() == 1 && !trace.wasRefused()) {
+                return;
+            }
+            new OrderChecks(trace.lastRun(), reporterFor(trace)).check();
+            if (trace.events(Event.RunEnded.class).count() == 1 && !trace.wasRefused()) {
                 new OutcomeChecks(scenario, trace, reporterFor(trace)).check();
             }
         });

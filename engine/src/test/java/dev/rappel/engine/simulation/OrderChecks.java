@@ -1,0 +1,84 @@
+package dev.rappel.engine.simulation;
+
+import dev.rappel.engine.event.Event;
+import dev.rappel.engine.plan.GuardedCluster;
+import dev.rappel.engine.plan.PlayPlan;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+
+/** Compares the order in which one run takes its hosts with the order in its plan. */
+record OrderChecks(Trace run, Invariant.Reporter reporter) {
+    void check() {
+        for (PlayPlan play : run.events(Event.RunStarted.class)
+                .findFirst()
+                .orElseThrow()
+                .plan()
+                .plays()) {
+            Trace trace = run.prefix(startOf(play.number() + 1)).from(startOf(play.number()));
+            if (play.rolls()) {
+                checkBatches(play, trace);
+            }
+            // The rollback and the `always` tasks after a failure have no planned order.
+            play.clusters().forEach(cluster -> checkInterruptions(cluster, trace.beforeFailure()));
+        }
+    }
+
+    private int startOf(int play) {
+        return run.indexesOf(Event.PlayStarted.class, started -> started.play() >= play)
+                .min()
+                .orElse(run.size());
+    }
+
+    private void checkBatches(PlayPlan play, Trace trace) {
+        List<String> remaining = new ArrayList<>(play.hosts());
+        for (int i = 0; i < trace.size(); i++) {
+            if (trace.entries().get(i) instanceof Trace.Logged(Event.BatchStarted batch)) {
+                if (Collections.indexOfSubList(remaining, batch.hosts()) != 0 && !hasLeadershipMoved(trace.prefix(i))) {
+                    reporter.report(
+                            Invariant.PLANNED_ORDER_IS_KEPT, "batch " + batch.hosts() + "; planned: " + play.hosts());
+                }
+                remaining.removeAll(batch.hosts());
+            }
+        }
+    }
+
+    private void checkInterruptions(GuardedCluster cluster, Trace trace) {
+        List<String> actual = trace.operations()
+                .filter(OrderChecks::isDeclaredInterruption)
+                .map(Operation::host)
+                .distinct()
+                .toList();
+        // A task that the plan could not evaluate may interrupt further members, and a failure may spare some.
+        List<String> remaining = new ArrayList<>(cluster.hosts());
+        remaining.retainAll(actual);
+        for (String host : actual) {
+            if (remaining.indexOf(host) > 0 && !hasLeadershipMoved(beforeInterruption(host, trace))) {
+                reporter.report(
+                        Invariant.PLANNED_ORDER_IS_KEPT, "interrupted " + actual + "; planned: " + cluster.hosts());
+            }
+            remaining.remove(host);
+        }
+    }
+
+    /** Returns what precedes both the first interruption of a member and its own transfer of leadership. */
+    private static Trace beforeInterruption(String host, Trace trace) {
+        return new Trace(
+                trace.initial(),
+                trace.entries().stream()
+                        .takeWhile(entry -> !(entry instanceof Operation operation
+                                && operation.host().equals(host)
+                                && (isDeclaredInterruption(operation)
+                                        || operation.kind() == Operation.Kind.TRANSFER_LEADERSHIP)))
+                        .toList());
+    }
+
+    /** The plan does not know what a command does to the member. */
+    private static boolean isDeclaredInterruption(Operation operation) {
+        return operation.kind() == Operation.Kind.RESTART || operation.kind() == Operation.Kind.STOP;
+    }
+
+    private boolean hasLeadershipMoved(Trace soFar) {
+        return !soFar.state().leader().equals(run.initial().leader());
+    }
+}
