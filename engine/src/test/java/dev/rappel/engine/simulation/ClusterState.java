@@ -8,12 +8,13 @@ import java.util.stream.Stream;
  * The state of all hosts.
  *
  * @param dataUpgraded whether all members have run the new binary at once, after which the old one cannot read their data
+ * @param rewritesConfig whether a change of leader makes the running members rewrite {@link HostState#CONFIG}
  */
-record ClusterState(SortedMap<String, HostState> hosts, String leader, boolean dataUpgraded) {
+record ClusterState(SortedMap<String, HostState> hosts, String leader, boolean dataUpgraded, boolean rewritesConfig) {
     static ClusterState initial(Scenario scenario) {
         SortedMap<String, HostState> hosts = new TreeMap<>();
         scenario.hosts().forEach(host -> hosts.put(host, HostState.initial()));
-        return new ClusterState(hosts, scenario.leader(), false);
+        return new ClusterState(hosts, scenario.leader(), false, scenario.rewritesConfig());
     }
 
     HostState host(String name) {
@@ -41,8 +42,11 @@ record ClusterState(SortedMap<String, HostState> hosts, String leader, boolean d
         if (!next.get(nextLeader).isServing()) {
             nextLeader = servingPeers(nextLeader).findFirst().orElse(nextLeader);
         }
+        if (rewritesConfig && !nextLeader.equals(leader)) {
+            next.replaceAll((_, host) -> host.withRewrittenConfig());
+        }
         boolean allNew = next.values().stream()
                 .allMatch(host -> HostState.NEW_BINARY.equals(host.loaded().get(HostState.BINARY)));
-        return new ClusterState(next, nextLeader, dataUpgraded || allNew);
+        return new ClusterState(next, nextLeader, dataUpgraded || allNew, rewritesConfig);
     }
 }

@@ -50,7 +50,8 @@ final class ConcurrentRunsTest {
         int first = Integer.getInteger("simulation.first", 1);
         for (int seed = first; seed < first + Integer.getInteger("simulation.concurrent", SAMPLE_SEEDS); seed++) {
             SplittableRandom random = new SplittableRandom(seed);
-            Scenario scenario = new Scenario(seed, HOSTS, oneOf(HOSTS, random), true, true, List.of(), List.of());
+            Scenario scenario =
+                    new Scenario(seed, HOSTS, oneOf(HOSTS, random), true, true, false, List.of(), List.of());
             SharedSite site = new SharedSite(ClusterState.initial(scenario), seed % 3 == 1 ? 12 : 0, random.split());
             List<Parallel.Piece<Boolean>> operators = new ArrayList<>();
             for (List<String> hosts : LIMITS.subList(0, 2 + random.nextInt(2))) {

@@ -23,7 +23,11 @@ record HostState(
         Map<String, String> loaded,
         int invocation) {
     static final String BINARY = "bin";
-    static final List<String> SERVICE_FILES = List.of("a", "b", BINARY);
+
+    /** The service file that a {@linkplain ClusterState#rewritesConfig rewriting} member overwrites. */
+    static final String CONFIG = "a";
+
+    static final List<String> SERVICE_FILES = List.of(CONFIG, "b", BINARY);
 
     /** A file that does not exist at first, and that the member does not read. */
     static final String NEW_FILE = "new";
@@ -44,7 +48,7 @@ record HostState(
     static final String EDITED = "by-hand";
 
     static HostState initial() {
-        Map<String, String> files = Map.of("a", "old", "b", "old", BINARY, OLD_BINARY);
+        Map<String, String> files = Map.of(CONFIG, "old", "b", "old", BINARY, OLD_BINARY);
         return new HostState(files, List.of(), List.of(), files, 1);
     }
 
@@ -83,6 +87,11 @@ record HostState(
         changed.put(path, content);
         changed.remove(path, ABSENT);
         return new HostState(Map.copyOf(changed), backups, saved, loaded, invocation);
+    }
+
+    /** Returns the state after the member, if it is running, has overwritten its configuration with what it has loaded. */
+    HostState withRewrittenConfig() {
+        return isRunning() ? withFile(CONFIG, loaded.get(CONFIG)) : this;
     }
 
     HostState withBackup(String change) {

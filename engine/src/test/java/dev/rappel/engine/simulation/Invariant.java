@@ -18,6 +18,8 @@ enum Invariant {
     LEADER_TRANSFERS_FIRST,
     /** A host finishes a play only once the member that it has started or restarted serves, even after a rescue. */
     DONE_IS_VERIFIED,
+    /** No run succeeds after it has started a member without an edit that a task had made before. */
+    RESTART_LOADS_EDITS,
     /** A killed and resumed run has the exit code of the same run without the kill. */
     RESUME_HAS_SAME_EXIT_CODE,
     /** A killed and resumed run leaves the hosts as the same run without the kill does. */

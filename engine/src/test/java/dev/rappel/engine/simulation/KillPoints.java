@@ -77,7 +77,7 @@ final class KillPoints {
         }
     }
 
-    /** Returns the segments in which no member is started or stopped, and no command takes a turn. */
+    /** Returns the segments in which no member is started or stopped or rewrites a file, and no command takes a turn. */
     private static List<Segment> segments(Trace trace) {
         List<Segment> segments = new ArrayList<>();
         int runStart = trace.size() - trace.lastRun().size();
@@ -98,11 +98,12 @@ final class KillPoints {
         }
         segments.removeIf(segment -> !isIndependent(
                 trace.entries().subList(segment.start(), segment.end()),
-                trace.takesTurns(segment.place().play())));
+                trace.takesTurns(segment.place().play()),
+                trace.initial().rewritesConfig()));
         return segments;
     }
 
-    private static boolean isIndependent(List<Trace.Entry> entries, boolean takesTurns) {
+    private static boolean isIndependent(List<Trace.Entry> entries, boolean takesTurns, boolean rewritesConfig) {
         return entries.stream().anyMatch(Operation.class::isInstance)
                 && entries.stream()
                         .noneMatch(entry -> entry instanceof Operation operation
@@ -110,6 +111,7 @@ final class KillPoints {
                                         || operation.kind().isUndo()
                                         || operation.kind().isExternal()
                                         || (takesTurns && operation.kind() == Operation.Kind.COMMAND)
+                                        || (rewritesConfig && operation.kind() == Operation.Kind.TRANSFER_LEADERSHIP)
                                         || operation.kind() == Operation.Kind.STOP));
     }
 }

@@ -33,13 +33,17 @@ record ResumeChecks(Trace reference, Trace killed, Trace resumed, Invariant.Repo
                         < work(reference, host, true).size();
     }
 
-    /** A resumed run observes the hosts again and has a plan of its own. In four cases it may rightly end otherwise. */
+    /** A resumed run observes the hosts again and has a plan of its own. In five cases it may rightly end otherwise. */
     private boolean isComparable() {
         // It repairs what has happened from outside, where its plan allows that; the first run may not have.
         if (externalEvents(killed).findAny().isPresent()
                 || Stream.concat(externalEvents(reference), externalEvents(resumed))
                         .anyMatch(kind -> kind != Operation.Kind.DISCONNECT)
                 || !statesAtDisconnect(reference).equals(statesAtDisconnect(resumed))) {
+            return false;
+        }
+        // It repeats an edit that a change of leader has reverted; the first run fails there, or does not notice.
+        if (killed.initial().hosts().keySet().stream().anyMatch(sinceStart(killed)::hasRevertedEdit)) {
             return false;
         }
         // Its plan shows, and so approves, a command's side effect that the first plan could not foresee.
@@ -86,13 +90,22 @@ record ResumeChecks(Trace reference, Trace killed, Trace resumed, Invariant.Repo
         boolean hasOtherTurns =
                 reference.events(Event.PlayStarted.class).anyMatch(started -> reference.takesTurns(started.play()))
                         && leadersWhenPlanned(sinceStart(resumed)).distinct().count() > 1;
-        if (hasOtherTurns) {
+        // Its plan may be certain of a restart that the first plan was not, and then holds the leader back earlier.
+        if (hasOtherTurns || (holdsLeaderBack(resumed) && !holdsLeaderBack(reference))) {
             return false;
         }
         List<?> expected = batches(reference);
         List<?> actual = batches(resumed);
         int common = Math.min(expected.size(), actual.size());
         return expected.subList(0, common).equals(actual.subList(0, common));
+    }
+
+    private static boolean holdsLeaderBack(Trace trace) {
+        return trace.lastRun()
+                .events(Event.RunStarted.class)
+                .flatMap(started -> started.plan().plays().stream())
+                .flatMap(play -> play.rewritingMembers().stream())
+                .anyMatch(member -> member.leads() && member.certain());
     }
 
     private static Stream<String> leadersWhenPlanned(Trace trace) {

@@ -12,6 +12,7 @@ import java.util.stream.Stream;
  * @param hosts the members of the cluster, in inventory order
  * @param retainsBackups whether the hosts keep backups after a run, which {@code undo} needs
  * @param rollsBack false for {@code --no-rollback}
+ * @param rewritesConfig see {@link ClusterState#rewritesConfig}
  */
 record Scenario(
         long seed,
@@ -19,6 +20,7 @@ record Scenario(
         String leader,
         boolean retainsBackups,
         boolean rollsBack,
+        boolean rewritesConfig,
         List<PlaySpec> plays,
         List<Fault> faults) {
     /** @param serial the batch size; 0 for a play without {@code serial} */
@@ -65,7 +67,7 @@ record Scenario(
     }
 
     private Scenario with(List<PlaySpec> otherPlays, List<Fault> otherFaults) {
-        return new Scenario(seed, hosts, leader, retainsBackups, rollsBack, otherPlays, otherFaults);
+        return new Scenario(seed, hosts, leader, retainsBackups, rollsBack, rewritesConfig, otherPlays, otherFaults);
     }
 
     Stream<TaskSpec.Block> blocks() {
@@ -75,6 +77,7 @@ record Scenario(
     @Override
     public String toString() {
         return "hosts " + hosts + ", leader " + leader + ", faults " + faults + (retainsBackups ? "" : ", no retention")
-                + (rollsBack ? "" : ", --no-rollback") + "\n" + playbook();
+                + (rollsBack ? "" : ", --no-rollback") + (rewritesConfig ? ", rewriting service" : "") + "\n"
+                + playbook();
     }
 }

@@ -16,7 +16,11 @@ final class ScenarioGenerator {
 
     private static final int LARGE_PLAYBOOK = 16;
 
+    /** The seeds from this one on have a service that rewrites its configuration, and edit it more often. */
+    private static final long FIRST_REWRITING_SEED = 1_000_001;
+
     private final long seed;
+    private final boolean rewritesConfig;
     private final SplittableRandom random;
     private int taskCount;
 
@@ -28,6 +32,7 @@ final class ScenarioGenerator {
 
     private ScenarioGenerator(long seed) {
         this.seed = seed;
+        this.rewritesConfig = seed >= FIRST_REWRITING_SEED;
         this.random = new SplittableRandom(seed);
     }
 
@@ -51,7 +56,8 @@ final class ScenarioGenerator {
                 .flatMap(Scenario.PlaySpec::calls)
                 .map(TaskSpec.Call::name)
                 .toList();
-        return new Scenario(seed, List.copyOf(hosts), pick(HOSTS), chance(70), chance(92), plays, faults(tasks));
+        return new Scenario(
+                seed, List.copyOf(hosts), pick(HOSTS), chance(70), chance(92), rewritesConfig, plays, faults(tasks));
     }
 
     private List<Fault> faults(List<String> tasks) {
@@ -71,7 +77,7 @@ final class ScenarioGenerator {
     private Scenario.PlaySpec play() {
         conditions.clear();
         List<TaskSpec> handlers = new ArrayList<>();
-        if (chance(50)) {
+        if (chance(rewritesConfig ? 80 : 50)) {
             handlers.add(service("restarted"));
             if (chance(30)) {
                 handlers.add(command());
@@ -191,7 +197,7 @@ final class ScenarioGenerator {
     }
 
     private String file() {
-        return oneOf("a", "a", "b", "b", HostState.NEW_FILE);
+        return rewritesConfig && chance(50) ? HostState.CONFIG : oneOf("a", "a", "b", "b", HostState.NEW_FILE);
     }
 
     private boolean chance(int percent) {

@@ -41,6 +41,11 @@ record SimulatedGuard(SimulatedCluster cluster, Optional<String> id, ServiceClus
     }
 
     @Override
+    public boolean mayRewriteConfig() {
+        return cluster.state().rewritesConfig();
+    }
+
+    @Override
     public Script detection(String host, List<Disruption.Target> targets, GuardSettings settings) {
         return Script.of(":", Duration.ofMinutes(1));
     }
@@ -101,6 +106,11 @@ record SimulatedGuard(SimulatedCluster cluster, Optional<String> id, ServiceClus
         @Override
         public boolean isLeader(HostAccess host) {
             return cluster.state().leader().equals(host.name());
+        }
+
+        @Override
+        public boolean handoverRewritesConfig() {
+            return mayRewriteConfig();
         }
 
         @Override

@@ -27,7 +27,8 @@ import org.junit.jupiter.api.io.TempDirFactory;
  * resumed runs for each seed.
  */
 final class SimulationTest {
-    private static final String SAMPLE_SEEDS = "1-60";
+    /** In the last seed, a handover reverts the edit of an earlier play, which few seeds bring about. */
+    private static final String SAMPLE_SEEDS = "1-60,1000001-1000006,1005931";
 
     /** Neighbouring kill points behave alike, so a sample finds more with a few of them in each of many scenarios. */
     private static final int SAMPLE_TRIALS = 6;

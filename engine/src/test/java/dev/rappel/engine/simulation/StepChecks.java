@@ -130,7 +130,9 @@ final class StepChecks {
         Place place = started.place();
         List<PlannedOutcome> outcomes =
                 plan.plays().get(place.play()).tasks().get(place.task()).iterations(place.host());
-        if (!isPlanned(operation, outcomes) && !followsUnpredictableChange(operation, before.lastRun())) {
+        if (!isPlanned(operation, outcomes)
+                && !followsUnpredictableChange(operation, before.lastRun())
+                && !editsRewrittenFile(operation, before.lastRun())) {
             reporter.report(Invariant.PLAN_IS_WHAT_RUNS, operation + "; planned: " + outcomes);
         }
         if (operation.kind() == Operation.Kind.COMMAND) {
@@ -158,6 +160,11 @@ final class StepChecks {
                         .anyMatch(earlier -> earlier.kind().isChange() && earlier.kind() != Operation.Kind.WRITE);
     }
 
+    /** A task may edit a file that a change of leader has rewritten since the plan. */
+    private static boolean editsRewrittenFile(Operation operation, Trace run) {
+        return operation.writes(HostState.CONFIG) && run.hasRevertedEdit(operation.host());
+    }
+
     private void checkRepeat(Operation command, List<PlannedOutcome> outcomes, Trace before) {
         // A handler runs at each flush before which it was notified, so a command is identified by its position too.
         Place place = before.events(Event.ActStarted.class)
@@ -170,12 +177,12 @@ final class StepChecks {
                 before.indexesOf(Event.RunEnded.class, _ -> true).max().orElse(0));
         if (sinceFailure
                 .events(Event.ActEnded.class)
-                .anyMatch(ended -> ended.place().equals(place))) {
+                .anyMatch(ended -> !ended.remedy() && ended.place().equals(place))) {
             reporter.report(Invariant.FINISHED_COMMAND_RUNS_ONCE, command.toString());
             return;
         }
         boolean isRepeat = before.events(Event.ActStarted.class)
-                        .filter(started -> started.place().equals(place))
+                        .filter(started -> !started.remedy() && started.place().equals(place))
                         .count()
                 > 1;
         boolean isAnnounced = acts(outcomes)

@@ -56,6 +56,19 @@ record Trace(ClusterState initial, List<Entry> entries) {
         return operations().filter(operation -> operation.host().equals(host));
     }
 
+    /** Whether a change of leader has reverted an edit on a host. */
+    boolean hasRevertedEdit(String host) {
+        ClusterState state = initial;
+        for (Operation operation : operations().toList()) {
+            HostState withoutRewrite = operation.host().equals(host) ? operation.after() : state.host(host);
+            state = state.after(operation);
+            if (!state.host(host).equals(withoutRewrite)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     /** Whether the latest run's plan has the commands of a play take turns. */
     boolean takesTurns(int play) {
         return lastRun()

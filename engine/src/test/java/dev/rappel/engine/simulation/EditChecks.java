@@ -1,0 +1,45 @@
+package dev.rappel.engine.simulation;
+
+import dev.rappel.engine.event.Event;
+import java.util.Optional;
+
+/** Checks that no run succeeds after a change of leader has reverted an edit which a member was then to load. */
+record EditChecks(Scenario scenario, Trace trace, Invariant.Reporter reporter) {
+    void check() {
+        if (trace.failure().isEmpty()) {
+            scenario.hosts().forEach(this::checkStarts);
+        }
+    }
+
+    private void checkStarts(String host) {
+        Optional<Operation> edit = Optional.empty();
+        for (Trace.Entry entry : trace.entries()) {
+            if (entry instanceof Trace.Logged(Event.UndoStepStarted undo)
+                    && undo.place().host().equals(host)) {
+                edit = edit.filter(write -> !write.task().equals(undo.place().title()));
+            } else if (entry instanceof Operation operation && operation.host().equals(host)) {
+                if (operation.writes(HostState.CONFIG)) {
+                    edit = Optional.of(operation).filter(write -> write.kind().isChange() && write.succeeded());
+                } else if (operation.kind().isChange()
+                        && operation.after().invocation() != operation.before().invocation()) {
+                    edit.ifPresent(write -> checkStart(operation, write));
+                }
+            }
+        }
+    }
+
+    private void checkStart(Operation start, Operation edit) {
+        // A documented limit: what a command of an earlier play has written is not checked.
+        boolean isUnchecked = edit.kind() == Operation.Kind.COMMAND && playOf(edit) < playOf(start);
+        if (!isUnchecked
+                && !start.after().file(HostState.CONFIG).equals(edit.after().file(HostState.CONFIG))) {
+            reporter.report(Invariant.RESTART_LOADS_EDITS, start + " after " + edit);
+        }
+    }
+
+    private long playOf(Operation operation) {
+        return scenario.plays().stream()
+                .takeWhile(play -> play.calls().noneMatch(call -> call.name().equals(operation.task())))
+                .count();
+    }
+}
