@@ -6,9 +6,15 @@ import dev.rappel.engine.event.Event.HostSummary;
 import dev.rappel.engine.event.Event.TaskEnd;
 import dev.rappel.engine.ledger.Place;
 import dev.rappel.engine.module.Act;
+import dev.rappel.engine.module.GuardVerdict;
+import dev.rappel.engine.module.Step;
+import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.plan.Plan;
 import dev.rappel.engine.plan.PlayPlan;
+import dev.rappel.engine.plan.saved.ActJson;
+import dev.rappel.engine.plan.saved.Codec;
 import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.value.Value;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -40,23 +46,23 @@ final class FirstJournalFormat {
 
     /** Converts journal lines to events; empty if the run was refused before it started. */
     static List<Event> events(List<JsonNode> lines, Path file) {
-        EventFieldReader first = new EventFieldReader(lines.getFirst());
+        Line first = new Line(lines.getFirst());
         if (!first.text("kind").equals("run")) {
             return List.of();
         }
-        FirstJournalFormat reader = new FirstJournalFormat(first.text("run"), first.plan("plan"));
+        FirstJournalFormat reader = new FirstJournalFormat(first.text("run"), first.read("plan", Plan.class));
         reader.events.add(new Event.RunStarted(
                 first.at(),
                 first.text("run"),
                 reader.plan,
                 file.toString(),
                 first.text("by"),
-                first.number("process")));
-        lines.stream().skip(1).map(EventFieldReader::new).forEach(reader::line);
+                first.read("process", long.class)));
+        lines.stream().skip(1).map(Line::new).forEach(reader::line);
         return reader.events;
     }
 
-    private void line(EventFieldReader line) {
+    private void line(Line line) {
         Instant at = line.at();
         switch (line.text("kind")) {
             case "cleared" -> add(new Event.LeftoversStopped(at, line.text("on"), line.texts("ended")));
@@ -74,48 +80,42 @@ final class FirstJournalFormat {
             }
             case "batch_ended" -> batchEnded(at, line);
             case "change" -> {
-                changes.put(place(line), line.acts("acts"));
+                List<Act> acts = ActJson.FOR_ROLLBACK.list().read(line.node().path("acts"));
+                changes.put(place(line), acts);
                 add(new Event.ChangeStarted(
                         at,
                         place(line),
                         line.text("on"),
                         line.text("module"),
-                        line.optionalText("become"),
-                        line.acts("acts"),
-                        line.undo("undo")));
+                        Codec.TEXT.optional().read(line.node().path("become")),
+                        acts,
+                        line.read("undo", Undo.class)));
             }
             case "begin" -> {
                 actStarts.put(line.text("host"), at);
-                add(new Event.ActStarted(
-                        at,
-                        place(line),
-                        line.count("act"),
-                        act(line),
-                        line.optionalText("remedy").isPresent()));
+                add(new Event.ActStarted(at, place(line), line.count("act"), act(line), line.isRemedy()));
             }
             case "done" ->
                 add(new Event.ActEnded(
-                        at,
-                        place(line),
-                        line.count("act"),
-                        act(line),
-                        line.optionalText("remedy").isPresent(),
-                        since(actStarts, line)));
+                        at, place(line), line.count("act"), act(line), line.isRemedy(), since(actStarts, line)));
             case "refused" -> add(new Event.ActRefused(at, place(line), line.count("act")));
             case "guard" -> {
                 Act about = Act.quiet(Act.Kind.INTERRUPT, line.text("act"), "");
-                add(new Event.GuardAsked(at, place(line), about, line.verdict()));
+                add(new Event.GuardAsked(
+                        at,
+                        place(line),
+                        about,
+                        EventJson.SCHEMA.codec(GuardVerdict.class).read(line.node())));
             }
             case "result" -> add(new Event.ResultKnown(at, place(line), line.fields("result"), line.fields("facts")));
             case "failed" -> add(new Event.TaskFailed(at, place(line), failure("FAILED", line)));
             case "ended" ->
-                add(new Event.TaskEnded(
-                        at, place(line), line.enumValue("end", TaskEnd.class), "", since(idleSince, line)));
+                add(new Event.TaskEnded(at, place(line), line.read("end", TaskEnd.class), "", since(idleSince, line)));
             case "undo" -> {
                 idleSince.put(line.text("host"), at);
                 add(new Event.UndoStarted(at, line.text("host"), line.count("acts")));
             }
-            case "undo_step" -> add(new Event.UndoStepStarted(at, place(line), line.step("step")));
+            case "undo_step" -> add(new Event.UndoStepStarted(at, place(line), line.read("step", Step.class)));
             case "undone" ->
                 add(new Event.UndoEnded(
                         at,
@@ -134,7 +134,7 @@ final class FirstJournalFormat {
     }
 
     /** Returns the time since the host's entry in {@code starts}, and resets that entry. */
-    private static Duration since(Map<String, Instant> starts, EventFieldReader line) {
+    private static Duration since(Map<String, Instant> starts, Line line) {
         Instant start = starts.put(line.text("host"), line.at());
         return start == null ? Duration.ZERO : Duration.between(start, line.at());
     }
@@ -143,7 +143,7 @@ final class FirstJournalFormat {
         events.add(event);
     }
 
-    private void batchEnded(Instant at, EventFieldReader line) {
+    private void batchEnded(Instant at, Line line) {
         List<String> hosts = line.texts("hosts");
         boolean succeeded = line.bool("well");
         if (succeeded) {
@@ -152,7 +152,7 @@ final class FirstJournalFormat {
         add(new Event.BatchEnded(at, play, line.count("batch"), hosts, Duration.ZERO, succeeded));
     }
 
-    private void ended(Instant at, EventFieldReader line) {
+    private void ended(Instant at, Line line) {
         List<HostSummary> hosts = new ArrayList<>();
         line.node().path("hosts").properties().forEach(host -> {
             HostStatus status = HostStatus.valueOf(host.getValue().asText());
@@ -163,7 +163,7 @@ final class FirstJournalFormat {
         add(new Event.RunEnded(at, run, hosts, failure, List.of(), Duration.ZERO));
     }
 
-    private static Failure failure(String kind, EventFieldReader line) {
+    private static Failure failure(String kind, Line line) {
         return Failure.of(Failure.Kind.valueOf(kind), line.text("what"))
                 .why(line.text("why"))
                 .help(line.text("help"));
@@ -173,13 +173,13 @@ final class FirstJournalFormat {
      * Returns the act that a journal line refers to, which is either a numbered act of the change or a guard's
      * remedy.
      */
-    private Act act(EventFieldReader line) {
-        return line.optionalText("remedy").isPresent()
-                ? line.act("remedy")
+    private Act act(Line line) {
+        return line.isRemedy()
+                ? line.read("remedy", Act.class)
                 : changes.getOrDefault(place(line), List.of()).get(line.count("act"));
     }
 
-    private Place place(EventFieldReader line) {
+    private Place place(Line line) {
         int number = line.count("play");
         int task = line.count("task");
         return new Place(
@@ -188,5 +188,39 @@ final class FirstJournalFormat {
                 line.count("turn"),
                 line.text("host"),
                 plan.plays().get(number).tasks().get(task).title());
+    }
+
+    private record Line(JsonNode node) {
+        <T> T read(String field, Class<T> type) {
+            return EventJson.SCHEMA.codec(type).read(node.path(field));
+        }
+
+        Instant at() {
+            return read("at", Instant.class);
+        }
+
+        String text(String field) {
+            return node.path(field).asText();
+        }
+
+        List<String> texts(String field) {
+            return Codec.TEXT.list().read(node.path(field));
+        }
+
+        int count(String field) {
+            return node.path(field).intValue();
+        }
+
+        boolean bool(String field) {
+            return node.path(field).booleanValue();
+        }
+
+        Value.MapValue fields(String field) {
+            return read(field, Value.MapValue.class);
+        }
+
+        boolean isRemedy() {
+            return node.has("remedy");
+        }
     }
 }

@@ -1,8 +1,10 @@
 package dev.rappel.engine.plan.saved;
 
+import static dev.rappel.engine.plan.saved.StoredField.field;
+import static dev.rappel.engine.plan.saved.StoredField.unmasked;
+import static dev.rappel.engine.plan.saved.StoredField.unstored;
+
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.rappel.engine.host.RunAs;
 import dev.rappel.engine.ledger.Entry;
@@ -15,7 +17,6 @@ import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.plan.PlayPlan;
 import dev.rappel.engine.plan.TaskPlan;
-import dev.rappel.engine.plan.ValueJson;
 import dev.rappel.engine.value.Value;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,58 +29,68 @@ import java.util.Optional;
 final class ResumeStateJson {
     private static final Undo UNRECORDED =
             new Undo.Impossible("an older version of rappel did not record its rollback");
+    private static final Schema SCHEMA = ActJson.SCHEMA.extendLeniently();
+
+    private record Summary(List<Finished> finished, List<Ledger.Phase> phases, List<Ledger.Batch> batches) {}
+
+    private record Finished(
+            String host,
+            int play,
+            int task,
+            int turn,
+            int batch,
+            String title,
+            List<Act> acts,
+            Value.MapValue done,
+            Optional<String> digest) {}
+
+    static {
+        SCHEMA.define(Value.MapValue.class, Codec.REQUIRED_MAP);
+        StoredField host = unmasked("host");
+        StoredField batch = field("batch").orElse(_ -> Entry.UNKNOWN_BATCH);
+        SCHEMA.record(Finished.class, host, "play", "task", "turn", batch, "title", "acts", "done", "arguments");
+        SCHEMA.record(Ledger.Phase.class, host, "play", "task", unmasked("module"), "result");
+        SCHEMA.record(
+                Ledger.Batch.class,
+                "play",
+                unmasked("hosts"),
+                unstored("pinned", _ -> false),
+                unstored("ended", _ -> false));
+        SCHEMA.record(Summary.class, "finished", "results", "batches");
+    }
 
     private ResumeStateJson() {}
 
-    static ObjectNode write(Ledger ledger, ValueJson values, ActJson acts) {
-        ObjectNode node = JsonNodeFactory.instance.objectNode();
-        ArrayNode finished = node.putArray("finished");
-        for (Entry entry : ledger.entries()) {
-            if (entry.state() == Entry.State.DONE && !entry.has(Entry.Mark.OUTDATED)) {
-                Place place = entry.place();
-                ObjectNode one = finished.addObject()
-                        .put("host", place.host())
-                        .put("play", place.play())
-                        .put("task", place.task())
-                        .put("turn", place.iteration())
-                        .put("batch", entry.batch());
-                one.set("title", values.text(place.title()));
-                ArrayNode list = one.putArray("acts");
-                entry.acts().forEach(act -> list.add(acts.write(act)));
-                one.set("done", values.write(entry.progress().done().orElseGet(ModuleCall::nothing)));
-            }
-        }
-        ArrayNode results = node.putArray("results");
-        for (Ledger.Phase phase : ledger.phases()) {
-            results.addObject()
-                    .put("host", phase.host())
-                    .put("play", phase.play())
-                    .put("task", phase.task())
-                    .put("module", phase.module())
-                    .set("result", values.write(phase.result()));
-        }
-        ArrayNode batches = node.putArray("batches");
-        for (Ledger.Batch batch : ledger.batches()) {
-            ArrayNode hosts = batches.addObject().put("play", batch.play()).putArray("hosts");
-            batch.hosts().forEach(hosts::add);
-        }
-        return node;
+    static ObjectNode write(Ledger ledger, Encoding encoding) {
+        List<Finished> finished = ledger.entries().stream()
+                .filter(entry -> entry.state() == Entry.State.DONE && !entry.has(Entry.Mark.OUTDATED))
+                .map(ResumeStateJson::finished)
+                .toList();
+        return SCHEMA.write(new Summary(finished, ledger.phases(), ledger.batches()), encoding);
+    }
+
+    private static Finished finished(Entry entry) {
+        Place place = entry.place();
+        return new Finished(
+                place.host(),
+                place.play(),
+                place.task(),
+                place.iteration(),
+                entry.batch(),
+                place.title(),
+                entry.acts(),
+                entry.progress().done().orElseGet(ModuleCall::nothing),
+                Optional.empty());
     }
 
     /** @param plays the plays of the plan, which list the tasks whose handlers are still due */
     static Ledger read(JsonNode node, List<PlayPlan> plays) {
+        Summary summary = SCHEMA.codec(Summary.class).read(node);
         List<Entry> entries = new ArrayList<>();
-        for (JsonNode one : node.path("finished")) {
-            List<Act> acts = one.path("acts").valueStream().map(ActJson::act).toList();
-            Place place = new Place(
-                    one.path("play").asInt(),
-                    one.path("task").asInt(),
-                    one.path("turn").asInt(),
-                    one.path("host").asText(),
-                    one.path("title").asText());
-            Optional<String> digest = Optional.ofNullable(one.path("arguments").textValue());
-            entries.add(entry(entries.size(), place, digest, one.path("batch").asInt(Entry.UNKNOWN_BATCH), acts)
-                    .withDone(fields(one.path("done"))));
+        for (Finished one : summary.finished()) {
+            Place place = new Place(one.play(), one.task(), one.turn(), one.host(), one.title());
+            entries.add(entry(entries.size(), place, one.digest(), one.batch(), one.acts())
+                    .withDone(one.done()));
         }
         for (PlayPlan play : plays) {
             for (TaskPlan task : play.tasks()) {
@@ -90,22 +101,16 @@ final class ResumeStateJson {
                 }
             }
         }
-        List<Ledger.Phase> phases = new ArrayList<>();
-        for (JsonNode one : node.path("results")) {
-            phases.add(new Ledger.Phase(
-                    one.path("host").asText(),
-                    one.path("play").asInt(),
-                    one.path("task").asInt(),
-                    one.path("module").asText(),
-                    fields(one.path("result"))));
-        }
-        List<Ledger.Batch> batches = new ArrayList<>();
-        for (JsonNode one : node.path("batches")) {
-            List<String> hosts = new ArrayList<>();
-            one.path("hosts").forEach(host -> hosts.add(host.asText()));
-            batches.add(new Ledger.Batch(one.path("play").asInt(), hosts, false, false));
-        }
-        return new Ledger("", Outline.NONE, entries, List.of(), phases, batches, List.of(), List.of(), List.of());
+        return new Ledger(
+                "",
+                Outline.NONE,
+                entries,
+                List.of(),
+                summary.phases(),
+                summary.batches(),
+                List.of(),
+                List.of(),
+                List.of());
     }
 
     private static Entry entry(int id, Place place, Optional<String> digest, int batch, List<Act> acts) {
@@ -117,12 +122,5 @@ final class ResumeStateJson {
                         new Entry.Intent(acts, UNRECORDED, false, Optional.empty()),
                         Entry.Progress.NONE)
                 .withStarted(acts.size(), List.of());
-    }
-
-    private static Value.MapValue fields(JsonNode node) {
-        if (ValueJson.read(node) instanceof Value.MapValue fields) {
-            return fields;
-        }
-        throw new IllegalArgumentException("not a mapping: " + node);
     }
 }

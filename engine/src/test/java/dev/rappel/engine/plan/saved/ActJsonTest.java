@@ -86,16 +86,18 @@ final class ActJsonTest {
                 Optional.of(new Act.Difference(new Value.Text("a"), new Value.Text("b"))),
                 true,
                 steps);
-        ActJson json = new ActJson(secrets);
-        assertThat(ActJson.act(again(json.write(act)))).isEqualTo(act);
+        Encoding encoding = new Encoding(secrets, false);
+        Codec<Act> acts = ActJson.SCHEMA.codec(Act.class);
+        Codec<Undo> undos = ActJson.SCHEMA.codec(Undo.class);
+        assertThat(acts.read(again(acts.write(act, encoding)))).isEqualTo(act);
         Act elsewhere = act.at("/opt/app");
-        assertThat(ActJson.act(again(json.write(elsewhere)))).isEqualTo(elsewhere);
+        assertThat(acts.read(again(acts.write(elsewhere, encoding)))).isEqualTo(elsewhere);
         for (Undo undo : List.of(
                 new Undo.Steps(steps, steps.subList(0, 1)),
                 new Undo.Steps(steps, List.of(), steps.subList(1, 2)),
                 new Undo.Nothing(),
                 new Undo.Impossible("gone is gone"))) {
-            assertThat(ActJson.undo(again(json.write(undo)))).isEqualTo(undo);
+            assertThat(undos.read(again(undos.write(undo, encoding)))).isEqualTo(undo);
         }
     }
 
@@ -111,7 +113,7 @@ final class ActJsonTest {
                 false,
                 List.of(new Step.Run(
                         Script.of("cat", Duration.ofSeconds(1), new Value.Secret(new Value.Text("another"))))));
-        String written = JSON.writeValueAsString(new ActJson(secrets).write(act));
+        String written = JSON.writeValueAsString(ActJson.SCHEMA.write(act, new Encoding(secrets, false)));
         assertThat(written).doesNotContain("s3cr3t-word", "old-one", "another");
     }
 }

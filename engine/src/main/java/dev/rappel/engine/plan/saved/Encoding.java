@@ -1,0 +1,24 @@
+package dev.rappel.engine.plan.saved;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.rappel.engine.plan.ValueJson;
+import dev.rappel.engine.text.KnownSecrets;
+import dev.rappel.engine.value.Value;
+import java.util.function.Function;
+
+/**
+ * The settings that a {@link Codec} writes with.
+ *
+ * @param journal whether to include the data needed for rollback
+ * @param content writes the content of a file; by default only restorable secrets are masked, so that a step can be
+ *     executed from its stored form
+ */
+public record Encoding(KnownSecrets secrets, boolean journal, Function<Value, JsonNode> content) {
+    public Encoding(KnownSecrets secrets, boolean journal) {
+        this(secrets, journal, new ValueJson(secrets)::write);
+    }
+
+    ValueJson values() {
+        return new ValueJson(secrets);
+    }
+}

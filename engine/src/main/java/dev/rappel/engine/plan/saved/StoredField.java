@@ -1,0 +1,96 @@
+package dev.rappel.engine.plan.saved;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** Declares a field of a record in a {@link Schema}, where its name alone is not enough. */
+public final class StoredField {
+    final String name;
+    boolean inline;
+    boolean derived;
+    boolean omitEmpty;
+    boolean journalOnly;
+    Codec<String> strings = Codec.TEXT;
+
+    @Nullable
+    Codec<?> codec;
+
+    @Nullable
+    String predecessor;
+
+    @Nullable
+    Function<JsonNode, ?> fallback;
+
+    private StoredField(String name) {
+        this.name = name;
+    }
+
+    public static StoredField field(String name) {
+        return new StoredField(name);
+    }
+
+    /** A field whose strings are digests or names, which masking must not alter. */
+    public static StoredField unmasked(String name) {
+        return field(name).unmasked();
+    }
+
+    /**
+     * A component whose fields are stored in the parent object. The name is only a label, except that an {@code
+     * Optional} is read as present if the parent has a field of that name.
+     */
+    public static StoredField inline(String name) {
+        StoredField field = field(name);
+        field.inline = true;
+        return field;
+    }
+
+    /** A field that is computed from the record and never read. It takes no component's position. */
+    public static <R, T> StoredField derived(String name, Codec<T> codec, Function<R, T> value) {
+        StoredField field = field(name);
+        field.derived = true;
+        return field.using(new Codec<R>((record, to) -> codec.write(value.apply(record), to), _ -> {
+            throw new UnsupportedOperationException(name);
+        }));
+    }
+
+    /** A component that is not stored, and is computed from the parent object when read. */
+    public static StoredField unstored(String name, Function<JsonNode, ?> value) {
+        return inline(name).using(new Codec<>((_, _) -> Codec.JSON.missingNode(), value::apply));
+    }
+
+    /** A field that is omitted if it is false or an empty collection. */
+    public static StoredField omitEmpty(String name) {
+        StoredField field = field(name);
+        field.omitEmpty = true;
+        return field;
+    }
+
+    StoredField unmasked() {
+        strings = Codec.UNMASKED;
+        return this;
+    }
+
+    public StoredField journalOnly() {
+        journalOnly = true;
+        return this;
+    }
+
+    /** Replaces the codec that the schema has for the component's type. */
+    public StoredField using(Codec<?> codec) {
+        this.codec = codec;
+        return this;
+    }
+
+    /** Writes the field after another one, instead of at its component's position. */
+    public StoredField after(String predecessor) {
+        this.predecessor = predecessor;
+        return this;
+    }
+
+    /** Computes the value from the parent object if the field is absent. */
+    public StoredField orElse(Function<JsonNode, ?> fallback) {
+        this.fallback = fallback;
+        return this;
+    }
+}
