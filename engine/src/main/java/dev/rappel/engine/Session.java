@@ -4,6 +4,7 @@ import dev.rappel.engine.event.EventListener;
 import dev.rappel.engine.event.Journal;
 import dev.rappel.engine.host.Hosts;
 import dev.rappel.engine.inventory.Inventory;
+import dev.rappel.engine.ledger.Place;
 import dev.rappel.engine.plan.PlayPlan;
 import dev.rappel.engine.plan.order.HostSorter;
 import dev.rappel.engine.plan.order.StrategyHostSorter;
@@ -18,6 +19,7 @@ import dev.rappel.engine.run.PlanRunner;
 import dev.rappel.engine.run.control.RunSettings;
 import dev.rappel.engine.text.Failure;
 import java.util.List;
+import java.util.Set;
 
 /**
  * The entry point of the engine: plans playbooks and runs plans.
@@ -66,9 +68,15 @@ public record Session(Inventory inventory, CallResolver calls, Hosts hosts, int 
         }
         Planner planner = new Planner(inventory, calls, hosts, order, forks, unreachable);
         List<PlayPlan> plays = planner.plan(playbooks);
-        return calls.reopenReversedChanges(plays)
-                ? plan(playbooks, order, unreachable)
-                : new Planned(plays, planner.learnedValues(), planner.printsMessages(), planner.observedResults());
+        // Whether a resumed run may skip a call can depend on the work after it, which only a plan shows.
+        Set<Place> needed = calls.needed(planner.skipped(), plays);
+        if (!needed.isEmpty()) {
+            planner = new Planner(inventory, calls.needing(needed), hosts, order, forks, unreachable);
+            plays = planner.plan(playbooks).stream()
+                    .map(play -> play.needing(needed))
+                    .toList();
+        }
+        return new Planned(plays, planner.learnedValues(), planner.printsMessages(), planner.observedResults());
     }
 
     /**

@@ -153,6 +153,11 @@ public record Entry(long id, Place place, Invocation invocation, int batch, Inte
                 && !hasUndeclaredInterruption();
     }
 
+    /** Whether its task reports it as a change, and so notifies its handlers. */
+    public boolean reportsChange() {
+        return !has(Mark.REPORTED_UNCHANGED) && !has(Mark.TOLERATED);
+    }
+
     public boolean isIrreversible() {
         return undo() instanceof Undo.Impossible;
     }

@@ -45,4 +45,8 @@ public record Invocation(
     public boolean has(Trait trait) {
         return traits.contains(trait);
     }
+
+    public boolean sharesMachine(Invocation other) {
+        return on.equals(other.on) || machine.equals(other.machine);
+    }
 }

@@ -15,7 +15,7 @@ public record Place(int play, int task, int iteration, String host, String title
     /** The index of a task that the playbook no longer has. */
     public static final int REMOVED = -1;
 
-    private static final Comparator<Place> PLAYBOOK_ORDER =
+    public static final Comparator<Place> PLAYBOOK_ORDER =
             Comparator.comparing(Place::taskIndex).thenComparingInt(Place::iteration);
 
     public TaskIndex taskIndex() {
@@ -29,5 +29,10 @@ public record Place(int play, int task, int iteration, String host, String title
 
     public boolean isInTask(int otherPlay, int otherTask) {
         return play == otherPlay && task == otherTask;
+    }
+
+    /** Whether both are the same iteration on the same host, whatever their titles. */
+    public boolean isSameIteration(Place other) {
+        return host.equals(other.host) && PLAYBOOK_ORDER.compare(this, other) == 0;
     }
 }

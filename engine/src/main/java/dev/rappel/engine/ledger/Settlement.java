@@ -88,11 +88,7 @@ public final class Settlement {
         Place place = lookup.place();
         return !isRepeated(place)
                 && (!hasFailed(place)
-                        || outcomes.stream()
-                                .map(TaskOutcome::place)
-                                .anyMatch(ended -> ended.host().equals(place.host())
-                                        && ended.isInTask(place.play(), place.task())
-                                        && ended.iteration() == place.iteration()));
+                        || outcomes.stream().map(TaskOutcome::place).anyMatch(place::isSameIteration));
     }
 
     private boolean isRepeated(Place place) {

@@ -24,6 +24,11 @@ public record TaskOutcome(
                 && entries.stream().anyMatch(entry -> entry.place().play() > place.play());
     }
 
+    /** Whether the journal has kept all of its values. */
+    public boolean isComplete() {
+        return !StoredValues.isIncomplete(result) && !StoredValues.isIncomplete(facts);
+    }
+
     TaskOutcome at(Place other) {
         return new TaskOutcome(other, invocation, result, facts, failed);
     }

@@ -1,6 +1,7 @@
 package dev.rappel.engine.plan;
 
 import dev.rappel.engine.ledger.Interruption;
+import dev.rappel.engine.ledger.Place;
 import dev.rappel.engine.module.Act;
 import java.util.HashMap;
 import java.util.List;
@@ -24,6 +25,8 @@ import java.util.stream.Stream;
  * @param turns the clusters on whose members its commands take turns
  * @param rewritingMembers the members that hand over before their host is changed, if they lead
  * @param warnings what the operator must know before approving, apart from the warnings of the clusters
+ * @param needed the finished calls that a resumed run cannot skip, because the work after them needs them. They are
+ *     not stored: the plan of a resumed run is never saved
  */
 public record PlayPlan(
         int number,
@@ -36,7 +39,8 @@ public record PlayPlan(
         List<GuardedCluster> clusters,
         List<CommandTurns> turns,
         List<RewritingMember> rewritingMembers,
-        List<String> warnings) {
+        List<String> warnings,
+        Set<Place> needed) {
     public PlayPlan {
         hosts = List.copyOf(hosts);
         tasks = List.copyOf(tasks);
@@ -44,6 +48,7 @@ public record PlayPlan(
         turns = List.copyOf(turns);
         rewritingMembers = List.copyOf(rewritingMembers);
         warnings = List.copyOf(warnings);
+        needed = Set.copyOf(needed);
     }
 
     /** Creates a plan without turns or warnings of its own. */
@@ -56,7 +61,19 @@ public record PlayPlan(
             List<TaskPlan> tasks,
             boolean allowsOutage,
             List<GuardedCluster> clusters) {
-        this(number, title, policy, rolls, hosts, tasks, allowsOutage, clusters, List.of(), List.of(), List.of());
+        this(
+                number,
+                title,
+                policy,
+                rolls,
+                hosts,
+                tasks,
+                allowsOutage,
+                clusters,
+                List.of(),
+                List.of(),
+                List.of(),
+                Set.of());
     }
 
     /** Creates a plan for a play that does not interrupt any cluster member. */
@@ -66,12 +83,23 @@ public record PlayPlan(
 
     public PlayPlan withTasks(List<TaskPlan> others) {
         return new PlayPlan(
-                number, title, policy, rolls, hosts, others, allowsOutage, clusters, turns, rewritingMembers, warnings);
+                number,
+                title,
+                policy,
+                rolls,
+                hosts,
+                others,
+                allowsOutage,
+                clusters,
+                turns,
+                rewritingMembers,
+                warnings,
+                needed);
     }
 
     public PlayPlan withRewritingMembers(List<RewritingMember> members) {
         return new PlayPlan(
-                number, title, policy, rolls, hosts, tasks, allowsOutage, clusters, turns, members, warnings);
+                number, title, policy, rolls, hosts, tasks, allowsOutage, clusters, turns, members, warnings, needed);
     }
 
     public PlayPlan withAddedWarnings(List<String> additional) {
@@ -86,7 +114,26 @@ public record PlayPlan(
                 clusters,
                 turns,
                 rewritingMembers,
-                Stream.concat(warnings.stream(), additional.stream()).toList());
+                Stream.concat(warnings.stream(), additional.stream()).toList(),
+                needed);
+    }
+
+    /** @param calls of any play */
+    public PlayPlan needing(Set<Place> calls) {
+        Set<Place> own = calls.stream().filter(call -> call.play() == number).collect(Collectors.toSet());
+        return new PlayPlan(
+                number,
+                title,
+                policy,
+                rolls,
+                hosts,
+                tasks,
+                allowsOutage,
+                clusters,
+                turns,
+                rewritingMembers,
+                warnings,
+                own);
     }
 
     /** Returns the hosts that the play may change if nothing fails. */

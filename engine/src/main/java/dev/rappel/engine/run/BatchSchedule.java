@@ -7,6 +7,7 @@ import dev.rappel.engine.ledger.Interruption;
 import dev.rappel.engine.ledger.Place;
 import dev.rappel.engine.module.Parallel;
 import dev.rappel.engine.plan.observe.AffectedMember;
+import dev.rappel.engine.plan.order.BlockFlow;
 import dev.rappel.engine.plan.order.Leaders;
 import dev.rappel.engine.plan.resolve.IncludeConditionEvaluator;
 import dev.rappel.engine.playbook.model.Play;

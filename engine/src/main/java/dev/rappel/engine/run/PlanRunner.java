@@ -168,6 +168,7 @@ public final class PlanRunner {
         TimeSource.Stopwatch watch = control.time().stopwatch();
         List<Play> plays = playbooks.stream().flatMap(p -> p.plays().stream()).toList();
         runGuards.setPlays(plays);
+        inputs.follow(plan);
         log.emit(new Event.RunStarted(
                 log.now(),
                 control.settings().run(),

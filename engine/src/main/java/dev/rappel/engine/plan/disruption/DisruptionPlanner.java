@@ -237,7 +237,8 @@ public final class DisruptionPlanner {
                             .toList(),
                     plan.turns(),
                     plan.rewritingMembers(),
-                    plan.warnings());
+                    plan.warnings(),
+                    plan.needed());
         }
 
         /** Whether the host starts a service without interrupting a member, and therefore goes first. */

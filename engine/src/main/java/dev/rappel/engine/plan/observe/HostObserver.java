@@ -1,8 +1,17 @@
 package dev.rappel.engine.plan.observe;
 
+import dev.rappel.engine.module.Act;
+import dev.rappel.engine.module.Change;
 import dev.rappel.engine.module.HostAccess;
+import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.ObservationMethod;
+import dev.rappel.engine.plan.resolve.CallResolution;
+import dev.rappel.engine.plan.resolve.PrecedingAct;
+import dev.rappel.engine.plan.resolve.ResumeDecision;
+import dev.rappel.engine.plan.resolve.ResumeRules;
 import dev.rappel.engine.text.Failure;
+import java.util.List;
+import java.util.Optional;
 
 /** Observes hosts, for both planning and running. */
 public final class HostObserver {
@@ -20,5 +29,35 @@ public final class HostObserver {
             case ObservationMethod.Direct<S>(var observer) -> observer.at(host.get());
             case ObservationMethod.Scripted<S> scripted -> scripted.at(host.get());
         };
+    }
+
+    /** Observes the state that a call manages. */
+    @FunctionalInterface
+    public interface Observer<A extends Record, S> {
+        S observe(ModuleCall<A> call) throws Failure, InterruptedException;
+    }
+
+    /** Observes what the {@link ResumeRules} need to know about a call, and returns their decision. */
+    public static <A extends Record, S> ResumeDecision<S> resume(
+            CallResolution.Ready<A, S> ready, List<PrecedingAct> preceding, Observer<A, S> observer)
+            throws Failure, InterruptedException {
+        if (!ResumeRules.needsObservation(ready, preceding)) {
+            return ResumeRules.decide(ready, preceding, Optional.empty());
+        }
+        ModuleCall<A> finished = ready.withRecordedResult().call();
+        S state = observer.observe(finished);
+        Change<S> remaining = ready.module().diff(state, finished);
+        List<Act> fromScratch = ResumeRules.needsFreshDiff(ready.history(), remaining)
+                ? changingActs(ready.module().diff(observer.observe(ready.call()), ready.call()))
+                : List.of();
+        return ResumeRules.decide(
+                ready, preceding, Optional.of(new ResumeRules.Observation<>(state, remaining, fromScratch)));
+    }
+
+    /** Returns the acts of a difference that modify the host. */
+    public static List<Act> changingActs(Change<?> difference) {
+        return difference instanceof Change.Some<?> some
+                ? some.acts().stream().filter(act -> act.kind().changes()).toList()
+                : List.of();
     }
 }

@@ -1,5 +1,6 @@
 package dev.rappel.engine.plan.planner;
 
+import dev.rappel.engine.ledger.Entry;
 import dev.rappel.engine.ledger.TaskOutcome;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Change;
@@ -12,11 +13,13 @@ import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.plan.PlannedOutcome;
 import dev.rappel.engine.plan.observe.HostObserver;
 import dev.rappel.engine.plan.observe.ImpliedDisruptions;
+import dev.rappel.engine.plan.resolve.CallHistory;
 import dev.rappel.engine.plan.resolve.CallResolution;
 import dev.rappel.engine.plan.resolve.PrecedingAct;
 import dev.rappel.engine.plan.resolve.RegisteredResultBuilder;
 import dev.rappel.engine.plan.resolve.ResultJudge;
-import dev.rappel.engine.plan.resolve.Resumption;
+import dev.rappel.engine.plan.resolve.ResumeDecision;
+import dev.rappel.engine.plan.resolve.ResumeRules;
 import dev.rappel.engine.playbook.model.Task;
 import dev.rappel.engine.text.Diagnostic;
 import dev.rappel.engine.text.Failure;
@@ -28,6 +31,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 
 /**
  * The result of planning one module call, that is, one task iteration on a host.
@@ -123,6 +127,7 @@ record PlannedCallResult(
      * Observes the host and computes the required acts.
      *
      * @param elsewhere whether the call may observe other hosts than its own
+     * @param superseded is told up to which change a resumed run skips the call
      */
     static <A extends Record, S> PlannedCallResult plan(
             CallResolution.Ready<A, S> ready,
@@ -130,31 +135,33 @@ record PlannedCallResult(
             HostObserver.Host host,
             List<ServiceGuard> guards,
             Before planned,
-            boolean elsewhere)
+            boolean elsewhere,
+            Consumer<Entry> superseded)
             throws Failure, InterruptedException {
         Module<A, S> module = ready.module();
         // What an open transaction has done could not be predicted by the first plan either, so a failure must be
         // reached, and rolled back, by the run.
-        Before before = ready.resumption().frontier()
+        Before before = ready.history().has(CallHistory.Fact.FOLLOWS_KILL)
                 ? new Before(planned.preceding(), true, true, planned.usesEarlierResults())
                 : planned;
         List<Act> here = before.preceding().stream().map(PrecedingAct::act).toList();
         boolean changed = (elsewhere && before.changes()) || changes(here);
         S state;
         Change<S> change;
+        ResumeDecision<S> decision;
         try {
-            Optional<Resumption.Recalled<A, S>> recalled = ready.recall(
+            decision = HostObserver.resume(
+                    ready,
                     before.preceding(),
                     call -> module.predict(HostObserver.at(host, module.observe(call)), call, here));
-            switch (recalled.orElse(null)) {
-                case Resumption.Replayed<A, S>(TaskOutcome outcome) -> {
-                    return replayed(outcome, ready);
+            decision.supersededBy().ifPresent(superseded);
+            if (decision instanceof ResumeDecision.Replay<S> replay) {
+                return replayed(replay, ready);
+            } else if (decision instanceof ResumeDecision.Confirm<S> confirm) {
+                if (!(changed && module.seesAnything(ready.call()))) {
+                    return same(module, confirm.state(), ready.withRecordedResult(), judge, before);
                 }
-                case Resumption.Confirmed<A, S>(var confirmed, S seen)
-                when !(changed && module.seesAnything(ready.call())) -> {
-                    return same(module, seen, confirmed, judge, before);
-                }
-                case null, default -> {}
+                decision = ResumeRules.run(ready, ResumeDecision.Reason.FOLLOWS_NEW_CHANGE);
             }
             ObservationMethod<S> observation = module.observe(ready.call());
             state = module.predict(HostObserver.at(host, observation), ready.call(), here);
@@ -177,7 +184,7 @@ record PlannedCallResult(
                 changed && module.seesAnything(ready.call())
                         ? later(EARLIER)
                         : same(module, state, ready, judge, before);
-            case Change.Some<S> some -> acts(module, state, ready, some, judge);
+            case Change.Some<S> some -> acts(state, ready, some, judge, decision);
             case Change.Blocked<S>(String why, String help, Change.Lifted lifted) ->
                 before.lifts(lifted)
                         ? later(EARLIER)
@@ -188,11 +195,12 @@ record PlannedCallResult(
         };
     }
 
-    private static PlannedCallResult replayed(TaskOutcome outcome, CallResolution.Ready<?, ?> ready) {
-        if (outcome.failed().isPresent()) {
+    private static PlannedCallResult replayed(ResumeDecision.Replay<?> replay, CallResolution.Ready<?, ?> ready) {
+        TaskOutcome outcome = replay.outcome();
+        if (replay.reason() == ResumeDecision.Reason.FAILED) {
             return later("its recorded failure, which is not retried");
         }
-        return ready.resumption().history().resultLost()
+        return replay.reason() == ResumeDecision.Reason.RESULT_LOST
                 ? new PlannedCallResult(
                         new PlannedOutcome.Same(),
                         Optional.empty(),
@@ -283,7 +291,12 @@ record PlannedCallResult(
     }
 
     private static <A extends Record, S> PlannedCallResult acts(
-            Module<A, S> module, S state, CallResolution.Ready<A, S> ready, Change.Some<S> some, ResultJudge judge) {
+            S state,
+            CallResolution.Ready<A, S> ready,
+            Change.Some<S> some,
+            ResultJudge judge,
+            ResumeDecision<S> decision) {
+        Module<A, S> module = ready.module();
         Optional<String> cannotUndo = module.undo(state, ready.call(), some) instanceof Undo.Impossible(String why)
                 ? Optional.of(why)
                 : Optional.empty();
@@ -292,10 +305,10 @@ record PlannedCallResult(
             unknown.add(PlannedOutcome.SIDE_EFFECTS);
         }
         List<Act> acts = new ArrayList<>(some.acts());
-        ready.resumption()
-                .whyRepeated(ready)
-                .filter(_ -> cannotUndo.isPresent() || acts.stream().anyMatch(Act::reboots))
-                .ifPresent(why -> acts.addFirst(acts.removeFirst().withNote("runs again: " + why)));
+        if (decision instanceof ResumeDecision.Repeat
+                && (cannotUndo.isPresent() || acts.stream().anyMatch(Act::reboots))) {
+            acts.addFirst(acts.removeFirst().withNote(decision.reason().whyRepeated()));
+        }
         PlannedOutcome outcome = new PlannedOutcome.Acts(acts, cannotUndo, unknown);
         boolean changed = outcome.changes() || ready.changedEarlier();
         if (some.unknown().isEmpty()) {

@@ -4,6 +4,8 @@ import dev.rappel.engine.host.Hosts;
 import dev.rappel.engine.host.RunAs;
 import dev.rappel.engine.inventory.Host;
 import dev.rappel.engine.inventory.Inventory;
+import dev.rappel.engine.ledger.Entry;
+import dev.rappel.engine.ledger.Place;
 import dev.rappel.engine.ledger.TaskOutcome;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.HostAccess;
@@ -30,6 +32,7 @@ import dev.rappel.engine.plan.observe.ReservationOutlook;
 import dev.rappel.engine.plan.order.HostPartitions;
 import dev.rappel.engine.plan.order.HostSorter;
 import dev.rappel.engine.plan.order.StrategyHostSorter;
+import dev.rappel.engine.plan.resolve.CallHistory;
 import dev.rappel.engine.plan.resolve.CallResolution;
 import dev.rappel.engine.plan.resolve.CallResolver;
 import dev.rappel.engine.plan.resolve.FollowUps;
@@ -37,6 +40,7 @@ import dev.rappel.engine.plan.resolve.LearnedValues;
 import dev.rappel.engine.plan.resolve.PrecedingAct;
 import dev.rappel.engine.plan.resolve.ResultJudge;
 import dev.rappel.engine.plan.resolve.SelectedHosts;
+import dev.rappel.engine.plan.resolve.SkippedCall;
 import dev.rappel.engine.plan.resolve.TaskEvaluation;
 import dev.rappel.engine.playbook.model.Play;
 import dev.rappel.engine.playbook.model.Playbook;
@@ -106,6 +110,7 @@ public final class Planner {
     private final Queue<HostCommands.Command> commands = new ConcurrentLinkedQueue<>();
 
     private final List<ObservedResult> observedResults = new ArrayList<>();
+    private final Queue<SkippedCall> skipped = new ConcurrentLinkedQueue<>();
 
     private volatile boolean changes;
     private volatile boolean unpredictable;
@@ -221,7 +226,8 @@ public final class Planner {
                 List.of(),
                 commandTurns.turns(),
                 List.of(),
-                commandTurns.warnings());
+                commandTurns.warnings(),
+                Set.of());
         PlayPlan guarded = disruptions.guard(
                 plan, finder, partitions, paths, disruptingCalls, access, partition -> tiers(play, partition));
         return lockstep.review(guarded, finder, partitions, access);
@@ -454,6 +460,10 @@ public final class Planner {
                     resolved instanceof CallResolution.Ready<?, ?> ready && !deferred && !localWrites.affects(ready)
                             ? ready(ready, evaluation, number, partitions, prefetched, afterChanges, acts)
                             : unobserved(resolved, evaluation, deferred, afterChanges);
+            if (resolved instanceof CallResolution.Ready<?, ?> ready
+                    && ready.history().has(CallHistory.Fact.RESULT_LOST)) {
+                skip(ready, number, name, Optional.empty());
+            }
             if (call.outcome() instanceof PlannedOutcome.Blocked failure && isRescued(evaluation, resolved)) {
                 call = deferred ? PlannedCallResult.later(deferredBy(task)) : PlannedCallResult.rescued(failure);
                 fails |= !deferred;
@@ -561,7 +571,7 @@ public final class Planner {
     /** Whether the call has failed in the run being resumed, which then continues with a rescue. */
     private static boolean hasFailedEarlier(CallResolution call) {
         return call instanceof CallResolution.Ready<?, ?> ready
-                && ready.resumption()
+                && ready.history()
                         .outcome()
                         .flatMap(TaskOutcome::failed)
                         .filter(TaskOutcome.Failed::rescuable)
@@ -654,7 +664,8 @@ public final class Planner {
                     on,
                     calls.guards(evaluation.play(), ready.on()),
                     before,
-                    task.runOnce() || !ready.on().equals(host.name()));
+                    task.runOnce() || !ready.on().equals(host.name()),
+                    later -> skip(ready, number, host.name(), Optional.of(later)));
         } catch (Failure lost) {
             return PlannedCallResult.unreachable(judge, lost, afterChanges);
         }
@@ -710,5 +721,15 @@ public final class Planner {
     /** Returns the values on each host after planning, for display. */
     public LearnedValues learnedValues() {
         return values;
+    }
+
+    private void skip(CallResolution.Ready<?, ?> call, int task, String host, Optional<Entry> supersededBy) {
+        skipped.add(new SkippedCall(
+                new Place(plays.size() - 1, task, call.identity().iteration(), host, ""), supersededBy));
+    }
+
+    /** Returns the calls that the plan skips although the hosts do not show their results. */
+    public List<SkippedCall> skipped() {
+        return List.copyOf(skipped);
     }
 }

@@ -331,7 +331,7 @@ public final class CallBuilder<A extends Record> {
     private <S> CallResolution ready(
             Module<A, S> module, ModuleCall<A> call, String title, String on, RunAs privileges, boolean hidesDiff) {
         CallIdentity identity = new CallIdentity(0, "", this::digest, () -> legacyDigest(on));
-        return new CallResolution.Ready<>(module, call, title, on, privileges, hidesDiff, identity, Resumption.NONE);
+        return new CallResolution.Ready<>(module, call, title, on, privileges, hidesDiff, identity, CallHistory.NONE);
     }
 
     /** Returns a keyed digest of the arguments, which does not depend on what is masked. */

@@ -28,7 +28,7 @@ public sealed interface CallResolution {
      * @param title the task's name on this host
      * @param on the host to run on, which is the delegate for a delegated task
      * @param hidesDiff whether the task has {@code diff: false}
-     * @param resumption what the run being resumed knows about this call
+     * @param history what the run being resumed knows about this call
      */
     record Ready<A extends Record, S>(
             Module<A, S> module,
@@ -38,32 +38,29 @@ public sealed interface CallResolution {
             RunAs privileges,
             boolean hidesDiff,
             CallIdentity identity,
-            Resumption resumption)
+            CallHistory history)
             implements CallResolution {
 
         /** Whether the call changed something in the run being resumed. */
         public boolean changedEarlier() {
-            return resumption.hasChanged();
+            return history.hasChanged();
         }
 
-        /**
-         * Checks whether the run being resumed has already completed this call.
-         *
-         * @param preceding the acts of this run on the host so far
-         * @return empty if the call must be observed and run normally
-         */
-        public Optional<Resumption.Recalled<A, S>> recall(
-                List<PrecedingAct> preceding, Resumption.Observer<A, S> observer) throws Failure, InterruptedException {
-            return resumption.recall(this, preceding, observer);
+        /** Returns this call with what its acts returned, if a change has finished it. */
+        public Ready<A, S> withRecordedResult() {
+            return with(history.finished()
+                    .flatMap(entry -> entry.progress().done())
+                    .map(call::done)
+                    .orElse(call));
         }
 
         /** Returns a copy that is executed again, whatever the run being resumed has recorded. */
         public Ready<A, S> forRetry() {
-            return resuming(Optional.empty(), resumption.forRetry());
+            return resuming(Optional.empty(), history.forRetry());
         }
 
         /** Returns this call with the phase and the history that the run being resumed has recorded. */
-        Ready<A, S> resuming(Optional<Value.MapValue> phase, Resumption recorded) {
+        Ready<A, S> resuming(Optional<Value.MapValue> phase, CallHistory recorded) {
             return new Ready<>(
                     module,
                     phase.map(call::resuming).orElse(call),
@@ -77,11 +74,11 @@ public sealed interface CallResolution {
 
         Ready<A, S> inLoop(int iteration, String item) {
             return new Ready<>(
-                    module, call, title, on, privileges, hidesDiff, identity.inLoop(iteration, item), resumption);
+                    module, call, title, on, privileges, hidesDiff, identity.inLoop(iteration, item), history);
         }
 
-        Ready<A, S> with(ModuleCall<A> other) {
-            return new Ready<>(module, other, title, on, privileges, hidesDiff, identity, resumption);
+        public Ready<A, S> with(ModuleCall<A> other) {
+            return new Ready<>(module, other, title, on, privileges, hidesDiff, identity, history);
         }
 
         /** Returns the change with its content marked as hidden, if the task asks for that. */

@@ -15,6 +15,7 @@ import dev.rappel.engine.module.ServiceClient;
 import dev.rappel.engine.module.ServiceGuard;
 import dev.rappel.engine.plan.PlannedOutcome;
 import dev.rappel.engine.plan.PlayPlan;
+import dev.rappel.engine.plan.TaskPlan;
 import dev.rappel.engine.playbook.model.BecomeSettings;
 import dev.rappel.engine.playbook.model.BuiltInNames;
 import dev.rappel.engine.playbook.model.Play;
@@ -30,6 +31,7 @@ import dev.rappel.engine.value.EvaluationResult;
 import dev.rappel.engine.value.NameBindings;
 import dev.rappel.engine.value.NamedSecrets;
 import dev.rappel.engine.value.Value;
+import java.util.Collection;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -44,6 +46,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -56,16 +59,18 @@ public final class CallResolver {
     private final Map<String, ConnectionSettings> connections;
     private final boolean becomeByDefault;
     private final KnownSecrets secrets;
-    private final List<Playbook> playbooks;
+
     private final List<Play> plays;
     private final IdentityHashMap<Task, String> playbookNames = new IdentityHashMap<>();
-    private final ResumedTasks resumed;
+
     private final Optional<Confinement> confinement;
     private final Optional<AnsibleSkips> ansibleSkips;
 
     private final LocalFileDigestCache contents = new LocalFileDigestCache();
     private final Map<String, Module<?, ?>> instances = new ConcurrentHashMap<>();
     private final Map<SourceSpan, CallBuilder.Decoded> decoded = new ConcurrentHashMap<>();
+
+    private final ResumedTasks resumed;
 
     /**
      * @param connections the connection settings of every participating host, by name
@@ -92,20 +97,9 @@ public final class CallResolver {
             KnownSecrets secrets,
             List<Playbook> playbooks,
             Optional<Confinement> confinement) {
-        this(modules, connections, becomeByDefault, secrets, playbooks, Ledger.EMPTY, confinement);
-    }
-
-    private CallResolver(
-            Modules modules,
-            Map<String, ConnectionSettings> connections,
-            boolean becomeByDefault,
-            KnownSecrets secrets,
-            List<Playbook> playbooks,
-            Ledger ledger,
-            Optional<Confinement> confinement) {
         this.confinement = confinement;
         this.ansibleSkips = confinement.map(AnsibleSkips::new);
-        this.playbooks = List.copyOf(playbooks);
+
         this.plays = playbooks.stream()
                 .flatMap(playbook -> playbook.plays().stream())
                 .toList();
@@ -117,7 +111,19 @@ public final class CallResolver {
         this.connections = Map.copyOf(connections);
         this.becomeByDefault = becomeByDefault;
         this.secrets = secrets;
-        this.resumed = new ResumedTasks(plays, ledger);
+        this.resumed = new ResumedTasks(plays, Ledger.EMPTY, Set.of());
+    }
+
+    private CallResolver(CallResolver other, Ledger ledger, Set<Place> needed) {
+        this.modules = other.modules;
+        this.connections = other.connections;
+        this.becomeByDefault = other.becomeByDefault;
+        this.secrets = other.secrets;
+        this.plays = other.plays;
+        this.playbookNames.putAll(other.playbookNames);
+        this.confinement = other.confinement;
+        this.ansibleSkips = other.ansibleSkips;
+        this.resumed = new ResumedTasks(plays, ledger, needed);
     }
 
     /**
@@ -130,15 +136,7 @@ public final class CallResolver {
         Ledger aligned = Alignment.align(ledger, Outlines.of(plays, secrets.key()));
         RecordedGuards.requireEnabled(aligned, plays, this);
         return new CallResolver(
-                modules,
-                connections,
-                becomeByDefault,
-                secrets,
-                playbooks,
-                aligned.withPhases(phase -> modules.find(phase.module())
-                        .filter(spec -> module(spec).choosesPhase())
-                        .isPresent()),
-                confinement);
+                this, aligned.withPhases(phase -> hasModule(phase.module(), Module::choosesPhase)), Set.of());
     }
 
     /** Whether this is a rehearsal, which cannot be resumed or repeated. */
@@ -193,18 +191,31 @@ public final class CallResolver {
                 .toList();
     }
 
-    /**
-     * Stops skipping the reversed changes of the resumed run that enclose work in this plan.
-     *
-     * @return whether there were any, in which case the playbooks must be planned again
-     */
-    public boolean reopenReversedChanges(List<PlayPlan> plan) {
-        return resumed.reversed()
-                .reopen(
-                        plan,
-                        task -> modules.find(task.module())
-                                .filter(spec -> module(spec).repeatsOnResume())
-                                .isPresent());
+    /** Returns those of the skipped calls that a plan {@linkplain SkippedCall#needed needs} after all. */
+    public Set<Place> needed(Collection<SkippedCall> skipped, List<PlayPlan> plan) {
+        Set<String> repeating = plan.stream()
+                .flatMap(play -> play.tasks().stream())
+                .map(TaskPlan::module)
+                .filter(name -> !skipped.isEmpty() && hasModule(name, Module::repeatsOnResume))
+                .collect(Collectors.toSet());
+        return skipped.isEmpty() ? Set.of() : SkippedCall.needed(skipped, plan, repeating);
+    }
+
+    /** Returns a resolver that does not skip these calls. */
+    public CallResolver needing(Set<Place> needed) {
+        return needed.isEmpty() ? this : new CallResolver(this, resumed.ledger(), needed);
+    }
+
+    /** See {@link ResumeRules#beforeEvaluation}. */
+    public Optional<ResumeDecision.Replay<?>> beforeEvaluation(Place place, String item, List<Entry> changes) {
+        return ResumeRules.beforeEvaluation(resumed.ledger(), place, item, changes);
+    }
+
+    private boolean hasModule(String name, Predicate<Module<?, ?>> property) {
+        return modules.find(name)
+                .<Module<?, ?>>map(this::module)
+                .filter(property)
+                .isPresent();
     }
 
     private Module<?, ?> module(ModuleSpec<?> spec) {
@@ -247,8 +258,8 @@ public final class CallResolver {
         return resumed.entries(task, host).reversed().stream()
                 .findFirst()
                 .filter(entry -> entry.isIrreversible() && !entry.onlyRead())
-                .map(last -> Resumption.whyUnfinished(last)
-                        .map(why -> "runs again: " + why)
+                .map(last -> ResumeRules.whyUnfinished(last)
+                        .map(ResumeDecision.Reason::whyRepeated)
                         .orElseGet(() -> "runs again only if its arguments have changed"
                                 + (resumed.follows(task).isEmpty()
                                         ? ""
@@ -436,7 +447,7 @@ public final class CallResolver {
 
     private static boolean isFinished(CallResolution resolution) {
         return resolution instanceof CallResolution.Ready<?, ?> ready
-                && ready.resumption().finished().isPresent();
+                && ready.history().finished().isPresent();
     }
 
     private CallResolution resolveResuming(

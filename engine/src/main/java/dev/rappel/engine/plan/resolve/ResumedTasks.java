@@ -7,15 +7,18 @@ import dev.rappel.engine.ledger.Place;
 import dev.rappel.engine.ledger.StoredValues;
 import dev.rappel.engine.ledger.TaskIndex;
 import dev.rappel.engine.ledger.TaskOutcome;
+import dev.rappel.engine.plan.resolve.CallHistory.Fact;
 import dev.rappel.engine.playbook.model.Play;
 import dev.rappel.engine.playbook.model.Task;
 import dev.rappel.engine.value.NameBindings;
 import dev.rappel.engine.value.Value;
 import java.util.Comparator;
+import java.util.EnumSet;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -30,7 +33,7 @@ final class ResumedTasks {
 
     private final IdentityHashMap<Task, TaskIndex> positions = new IdentityHashMap<>();
     private final Map<TaskIndex, List<TaskIndex>> followed = new ConcurrentHashMap<>();
-    private final ReversedChanges reversed = new ReversedChanges();
+    private final Set<Place> needed;
     private final List<Play> plays;
     private final Ledger ledger;
     private final Map<String, List<Entry>> entriesByHost;
@@ -44,8 +47,12 @@ final class ResumedTasks {
     /** The last play that has run a command or interrupted a service, or -1. */
     private final int lastPlayWithSideEffects;
 
-    /** @param ledger aligned with the plays */
-    ResumedTasks(List<Play> plays, Ledger ledger) {
+    /**
+     * @param ledger aligned with the plays
+     * @param needed the result of {@link SkippedCall#needed}
+     */
+    ResumedTasks(List<Play> plays, Ledger ledger, Set<Place> needed) {
+        this.needed = Set.copyOf(needed);
         this.plays = List.copyOf(plays);
         this.ledger = ledger;
         List<Entry> inEffect =
@@ -80,10 +87,6 @@ final class ResumedTasks {
         return ledger;
     }
 
-    ReversedChanges reversed() {
-        return reversed;
-    }
-
     private List<Entry> entries(TaskIndex position, String host) {
         return entriesByHost.getOrDefault(host, List.of()).stream()
                 .filter(entry -> entry.place().isInTask(position.play(), position.task()))
@@ -92,7 +95,7 @@ final class ResumedTasks {
 
     /** Whether a task has changed a host, so that its handlers are notified even if it is skipped now. */
     boolean hasChanged(Task task, String host) {
-        return entries(task, host).stream().anyMatch(Resumption::reportsChange);
+        return entries(task, host).stream().anyMatch(Entry::reportsChange);
     }
 
     List<Entry> entries(Task task, String host) {
@@ -109,65 +112,70 @@ final class ResumedTasks {
                         position, _ -> FollowUps.followedBy(plays.subList(0, position.play() + 1), position.task()));
     }
 
-    Resumption of(Task task, String host, CallResolution.Ready<?, ?> call) {
+    CallHistory of(Task task, String host, CallResolution.Ready<?, ?> call) {
         TaskIndex position = positions.get(task);
         if (position == null) {
-            return Resumption.NONE;
+            return CallHistory.NONE;
         }
         Place place =
-                new Place(position.play(), position.task(), call.identity().iteration(), host, call.title());
-        List<Entry> all = entriesByHost.getOrDefault(host, List.of());
+                new Place(position.play(), position.task(), call.identity().iteration(), host, "");
         List<Entry> attempts = ofItem(entries(position, host), call, Entry::place, Entry::invocation);
         Optional<Entry> finished = attempts.reversed().stream()
                 .findFirst()
                 .filter(entry -> isFinished(entry, task, call) && !call.module().repeatsOnResume());
-        Optional<TaskOutcome> ended = ofItem(
-                        outcomes.getOrDefault(HostTask.of(place), List.of()),
-                        call,
-                        TaskOutcome::place,
-                        TaskOutcome::invocation)
-                .stream()
+        List<TaskOutcome> ofTask = outcomes.getOrDefault(HostTask.of(place), List.of());
+        Optional<TaskOutcome> ended = ofItem(ofTask, call, TaskOutcome::place, TaskOutcome::invocation).stream()
                 .filter(found -> call.identity().hasSameArguments(found.invocation(), call.on()))
                 .findFirst();
-        boolean resultLost = task.register().isPresent()
-                && finished.flatMap(entry -> entry.progress().done())
-                        .filter(StoredValues::isIncomplete)
-                        .isPresent();
-        // If the task has not ended, its own conditions still need the result.
-        boolean resultNeeded = resultLost && (ended.isEmpty() || reversed.isResultNeeded(place));
-        Optional<TaskOutcome> outcome = ended.filter(found ->
-                found.failed().isPresent() || (resultLost ? !resultNeeded : isReplayable(found, attempts, call)));
-        List<Entry> later = all.stream()
-                .filter(entry -> !reversed.isReopened(place) && place.isBefore(entry.place()))
-                .filter(entry ->
-                        entry.on().equals(call.on()) && !entry.has(Entry.Mark.OUTDATED) && !attempts.contains(entry))
+        Set<Fact> facts =
+                facts(place, ended, finished.filter(_ -> task.register().isPresent()));
+        boolean resultNeeded = facts.contains(Fact.RESULT_NEEDED);
+        List<Entry> later = entriesByHost.getOrDefault(host, List.of()).stream()
+                .filter(entry -> place.isBefore(entry.place()) && entry.on().equals(call.on()))
+                .filter(entry -> !entry.has(Entry.Mark.OUTDATED) && !attempts.contains(entry))
                 .toList();
-        List<Entry> open = all.stream().filter(Entry::isOpen).toList();
-        boolean playFinished = open.stream().noneMatch(entry -> entry.place().play() == place.play());
-        return new Resumption(
+        return new CallHistory(
                 attempts,
                 finished.filter(_ -> !resultNeeded),
-                outcome,
-                later,
-                isAtEndOf(open, place) || (ended.isEmpty() && followsKilledChange(place)),
-                new Resumption.History(
-                        other -> finished.filter(entry -> hadStarted(other, entry))
-                                .isPresent(),
-                        finished.isEmpty() ? List.of() : follows(task),
-                        playFinished,
-                        playFinished && isOvertaken(place, all),
-                        resultLost,
-                        resultNeeded,
-                        until -> reversed.skip(place, until)));
+                ended.filter(found -> found.failed().isPresent()
+                        || (facts.contains(Fact.RESULT_LOST) ? !resultNeeded : isReplayable(found, attempts, call))),
+                needed.contains(place) ? List.of() : later,
+                finished.isEmpty() ? List.of() : follows(task),
+                ledger.batches()
+                        .subList(0, finished.map(entry -> entry.batch() + 1).orElse(0)),
+                facts);
     }
 
-    /** @param own the changes of the call's host */
-    private boolean isOvertaken(Place place, List<Entry> own) {
-        return place.play() < lastPlayWithSideEffects
-                && own.stream()
-                        .anyMatch(entry -> !entry.onlyRead()
-                                && entry.place().play() == place.play()
-                                && entry.place().isBefore(place));
+    /** @param registered the finished change, if its task registers the result */
+    private Set<Fact> facts(Place place, Optional<TaskOutcome> ended, Optional<Entry> registered) {
+        List<Entry> own = entriesByHost.getOrDefault(place.host(), List.of());
+        List<Entry> inPlay = own.stream()
+                .filter(entry -> entry.place().play() == place.play())
+                .toList();
+        Set<Fact> facts = EnumSet.noneOf(Fact.class);
+        if (isAtEndOf(own.stream().filter(Entry::isOpen).toList(), place)
+                || (ended.isEmpty() && followsKilledChange(place))) {
+            facts.add(Fact.FOLLOWS_KILL);
+        }
+        if (inPlay.stream().noneMatch(Entry::isOpen)) {
+            facts.add(Fact.PLAY_FINISHED);
+            if (place.play() < lastPlayWithSideEffects
+                    && inPlay.stream()
+                            .anyMatch(
+                                    entry -> !entry.onlyRead() && entry.place().isBefore(place))) {
+                facts.add(Fact.PLAY_SUPERSEDED);
+            }
+        }
+        if (registered
+                .flatMap(entry -> entry.progress().done())
+                .filter(StoredValues::isIncomplete)
+                .isPresent()) {
+            facts.add(Fact.RESULT_LOST);
+            if (ended.isEmpty() || needed.contains(place)) {
+                facts.add(Fact.RESULT_NEEDED);
+            }
+        }
+        return facts;
     }
 
     private boolean isAtEndOf(List<Entry> open, Place place) {
@@ -219,16 +227,8 @@ final class ResumedTasks {
 
     private static boolean isReplayable(TaskOutcome outcome, List<Entry> attempts, CallResolution.Ready<?, ?> call) {
         return !call.module().repeatsOnResume()
-                && !StoredValues.isIncomplete(outcome.result())
-                && !StoredValues.isIncomplete(outcome.facts())
+                && outcome.isComplete()
                 && attempts.reversed().stream().limit(1).noneMatch(entry -> entry.has(Entry.Mark.OUTDATED));
-    }
-
-    private boolean hadStarted(String host, Entry entry) {
-        return ledger.batches().stream()
-                .limit(entry.batch() + 1L)
-                .anyMatch(batch ->
-                        batch.play() == entry.place().play() && batch.hosts().contains(host));
     }
 
     /**

@@ -31,6 +31,7 @@ import dev.rappel.engine.text.KnownSecrets;
 import java.time.format.DateTimeParseException;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** Serializes a plan as JSON, for both plan files and machine-readable output. */
@@ -123,7 +124,8 @@ public final class PlanJson {
                 omitEmpty("clusters"),
                 omitEmpty("command_turns"),
                 omitEmpty("rewriting_members"),
-                omitEmpty("warnings"));
+                omitEmpty("warnings"),
+                unstored("needed", _ -> Set.of()));
     }
 
     private static void declareRequest() {

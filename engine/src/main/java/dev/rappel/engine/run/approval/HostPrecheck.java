@@ -97,7 +97,7 @@ public record HostPrecheck(
     public Snapshot beforeHandover(Place place) throws Failure, InterruptedException {
         List<TaskLookahead.Observed> calls = lookahead().observeAll(place);
         requireApproved(calls.stream()
-                .filter(call -> !call.ready().resumption().isRecallable())
+                .filter(call -> !call.ready().history().hasEnded())
                 .toList());
         return new Snapshot(calls.stream().flatMap(call -> call.acts().stream()).toList());
     }

@@ -49,7 +49,7 @@ record TaskLookahead(
      * delegated, depend on pending results, were not predicted by the plan, or cannot be observed yet.
      */
     List<Observed> observe(Place from, IntPredicate selected) throws InterruptedException {
-        return observe(from, selected, ready -> !ready.resumption().isRecallable());
+        return observe(from, selected, ready -> !ready.history().hasEnded());
     }
 
     /** Observes all tasks from {@code from} on, including those that the run being resumed has finished. */

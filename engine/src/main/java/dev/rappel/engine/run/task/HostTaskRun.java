@@ -4,9 +4,7 @@ import dev.rappel.engine.event.Event;
 import dev.rappel.engine.inventory.Host;
 import dev.rappel.engine.ledger.Entry;
 import dev.rappel.engine.ledger.Invocation;
-import dev.rappel.engine.ledger.Ledger;
 import dev.rappel.engine.ledger.Place;
-import dev.rappel.engine.ledger.StoredValues;
 import dev.rappel.engine.ledger.TaskOutcome;
 import dev.rappel.engine.module.FailedResult;
 import dev.rappel.engine.module.Module;
@@ -21,6 +19,7 @@ import dev.rappel.engine.plan.resolve.CallResolver;
 import dev.rappel.engine.plan.resolve.FollowUps;
 import dev.rappel.engine.plan.resolve.RegisteredResultBuilder;
 import dev.rappel.engine.plan.resolve.ResultJudge;
+import dev.rappel.engine.plan.resolve.ResumeDecision;
 import dev.rappel.engine.plan.resolve.TaskEvaluation;
 import dev.rappel.engine.plan.resolve.TaskLookups;
 import dev.rappel.engine.playbook.model.Play;
@@ -59,7 +58,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
-import java.util.function.Predicate;
 
 /** Runs one task on one host: each loop iteration in order, with retries. */
 public final class HostTaskRun {
@@ -256,20 +254,9 @@ public final class HostTaskRun {
         if (!lookups.hasLostResult()) {
             return Optional.empty();
         }
-        Ledger resumed = log.state().plan().resumed();
-        Predicate<Place> isHere = place ->
-                place.host().equals(host.name()) && place.isInTask(plan.number(), number) && place.iteration() == index;
-        return resumed.outcomes().stream()
-                .filter(outcome ->
-                        isHere.test(outcome.place()) && outcome.failed().isEmpty())
-                .filter(outcome ->
-                        !StoredValues.isIncomplete(outcome.result()) && !StoredValues.isIncomplete(outcome.facts()))
-                .filter(outcome -> log.ownChangesOn(outcome.invocation().on()).isEmpty())
-                .filter(_ -> resumed.entries().stream()
-                        .noneMatch(entry ->
-                                isHere.test(entry.place()) && (entry.has(Entry.Mark.OUTDATED) || !entry.isInEffect())))
-                .filter(outcome -> outcome.invocation().item().equals(Optional.of(item)))
-                .findFirst();
+        List<Entry> changes =
+                log.ledger().all().stream().filter(log.ledger()::isOwn).toList();
+        return inputs.calls().beforeEvaluation(place(index, ""), item, changes).map(ResumeDecision.Replay::outcome);
     }
 
     private HostResult runIteration(int index, CallResolver.Iteration iteration) throws InterruptedException {
@@ -344,7 +331,7 @@ public final class HostTaskRun {
         if (task.loopPause().isEmpty()
                 || place.iteration() == 0
                 || queued
-                || ready.resumption().finished().isPresent()) {
+                || ready.history().finished().isPresent()) {
             return;
         }
         TaskEvaluation evaluation = new TaskEvaluation(play, task, host, iteration.bind(seenByIteration()));
@@ -522,7 +509,7 @@ public final class HostTaskRun {
             Place place, CallResolution.Ready<A, S> ready, ResultJudge judge) throws InterruptedException {
         if (!task.results().ignoreUnreachable().isEmpty()
                 && ready.mayChangeHost()
-                && !ready.resumption().isRecallable()) {
+                && !ready.history().hasEnded()) {
             try {
                 // A command has no observation, so its act would be compared with the plan before any connection.
                 var _ = guards.host(place, ready.on(), ready.privileges());

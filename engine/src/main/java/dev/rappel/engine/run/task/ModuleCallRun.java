@@ -4,7 +4,6 @@ import dev.rappel.engine.event.Event;
 import dev.rappel.engine.host.ChangeId;
 import dev.rappel.engine.ledger.Entry;
 import dev.rappel.engine.ledger.Place;
-import dev.rappel.engine.ledger.TaskOutcome;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Change;
 import dev.rappel.engine.module.FailedResult;
@@ -21,7 +20,7 @@ import dev.rappel.engine.plan.observe.ImpliedDisruptions;
 import dev.rappel.engine.plan.resolve.CallResolution;
 import dev.rappel.engine.plan.resolve.PrecedingAct;
 import dev.rappel.engine.plan.resolve.RegisteredResultBuilder;
-import dev.rappel.engine.plan.resolve.Resumption;
+import dev.rappel.engine.plan.resolve.ResumeDecision;
 import dev.rappel.engine.run.access.TaskHostAccess;
 import dev.rappel.engine.run.approval.ApprovalCheck;
 import dev.rappel.engine.run.control.RunControl;
@@ -201,12 +200,12 @@ final class ModuleCallRun<A extends Record, S> {
                             .cause(new FailedResult(module.blockedResult(state, call))),
                     lifted == Change.Lifted.NEVER ? Recourse.TOLERATE : Recourse.RETRY_OR_TOLERATE);
         }
-        return finished(ready.resumption().attempts().reversed().stream().findFirst(), state);
+        return finished(ready.history().attempts().reversed().stream().findFirst(), state);
     }
 
     /** Returns the result if the run being resumed has already completed the call. */
     private Optional<AttemptResult> recall() throws Failure, AttemptFailure, InterruptedException {
-        if (!ready.resumption().isRecallable()) {
+        if (!ready.history().hasEnded()) {
             return Optional.empty();
         }
         List<PrecedingAct> preceding = log.ownChangesOn(ready.on()).stream()
@@ -217,16 +216,17 @@ final class ModuleCallRun<A extends Record, S> {
                                 entry.place().task(),
                                 act)))
                 .toList();
-        Optional<Resumption.Recalled<A, S>> recalled = ready.recall(
+        ResumeDecision<S> decision = HostObserver.resume(
+                ready,
                 preceding,
                 done -> retryOnce(
                         () -> control.stop().interruptibly(() -> HostObserver.at(this::host, module.observe(done)))));
-        return switch (recalled.orElse(null)) {
-            case null -> Optional.empty();
-            case Resumption.Replayed<A, S>(TaskOutcome outcome) -> Optional.of(new AttemptResult.Replayed(outcome));
-            case Resumption.Confirmed<A, S>(var confirmed, S state) -> {
-                call = confirmed.call();
-                yield Optional.of(finished(ready.resumption().finished(), state));
+        return switch (decision) {
+            case ResumeDecision.Run<S> _, ResumeDecision.Repeat<S> _ -> Optional.empty();
+            case ResumeDecision.Replay<S> replay -> Optional.of(new AttemptResult.Replayed(replay.outcome()));
+            case ResumeDecision.Confirm<S> confirm -> {
+                call = ready.withRecordedResult().call();
+                yield Optional.of(finished(ready.history().finished(), confirm.state()));
             }
         };
     }
@@ -296,7 +296,7 @@ final class ModuleCallRun<A extends Record, S> {
                 .handles()
                 .expect(entry, module.process(state, call).map(name -> new StartedProcess(name, this::running))));
         // A killed run may have made the change without checking it.
-        if (change.isPresent() && (changed || ready.resumption().outcome().isEmpty())) {
+        if (change.isPresent() && (changed || ready.history().outcome().isEmpty())) {
             try {
                 restartedUnits.verify(change.get(), call, state);
             } catch (Failure failure) {
@@ -369,8 +369,7 @@ final class ModuleCallRun<A extends Record, S> {
      */
     private boolean hasInterruptedMember() {
         return Stream.concat(
-                        started().stream(),
-                        ready.resumption().attempts().stream().filter(Entry::leavesMemberDown))
+                        started().stream(), ready.history().attempts().stream().filter(Entry::leavesMemberDown))
                 .flatMap(entry -> entry.interruptions().stream())
                 .anyMatch(interruption -> !interruption.undeclared());
     }

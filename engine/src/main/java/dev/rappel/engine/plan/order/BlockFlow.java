@@ -1,4 +1,4 @@
-package dev.rappel.engine.run;
+package dev.rappel.engine.plan.order;
 
 import dev.rappel.engine.ledger.BatchFailure;
 import dev.rappel.engine.playbook.model.BlockSection;
@@ -15,7 +15,7 @@ import java.util.stream.IntStream;
  * Decides which task of a play's flat list one host runs next, given the blocks with {@code rescue} and {@code always}.
  * The host only ever moves forward.
  */
-final class BlockFlow {
+public final class BlockFlow {
     private final List<Task> tasks;
     private final int start;
 
@@ -26,7 +26,7 @@ final class BlockFlow {
     private boolean rescued;
 
     /** @param start the first task; blocks that begin before it do not rescue anything */
-    BlockFlow(List<Task> tasks, int start) {
+    public BlockFlow(List<Task> tasks, int start) {
         this.tasks = tasks;
         this.start = start;
         this.next =
@@ -34,16 +34,16 @@ final class BlockFlow {
     }
 
     /** Returns the index of the next task, or the number of tasks at the end. */
-    int next() {
+    public int next() {
         return next;
     }
 
     /** Whether a failure has been rescued. */
-    boolean hasRescued() {
+    public boolean hasRescued() {
         return rescued;
     }
 
-    void succeeded() {
+    public void succeeded() {
         List<BlockSection> sections = tasks.get(next).sections();
         int following = skipRescues(next + 1, sections);
         if (unwinding.isEmpty() || isIn(following, unwinding.element())) {
@@ -57,12 +57,12 @@ final class BlockFlow {
     }
 
     /** Whether a {@code rescue} would handle a failure of the next task. */
-    boolean canRescue() {
+    public boolean canRescue() {
         return tasks.get(next).sections().stream().anyMatch(this::rescues);
     }
 
     /** Continues after a failure for which {@link #canRescue} is true. */
-    void rescue() {
+    public void rescue() {
         rescued = true;
         propagate(tasks.get(next).sections());
     }
@@ -95,7 +95,7 @@ final class BlockFlow {
      * @param began whether that task has started or failed
      * @param failed whether it has failed, which ends an {@code always} that it belongs to
      */
-    List<BatchFailure.OpenBlock> openBlocks(boolean began, boolean failed) {
+    public List<BatchFailure.OpenBlock> openBlocks(boolean began, boolean failed) {
         List<BatchFailure.OpenBlock> open = new ArrayList<>();
         int covered = next;
         for (BlockSection section :

@@ -1,0 +1,260 @@
+package dev.rappel.engine.plan.resolve;
+
+import dev.rappel.engine.ledger.Entry;
+import dev.rappel.engine.ledger.Ledger;
+import dev.rappel.engine.ledger.Place;
+import dev.rappel.engine.ledger.TaskIndex;
+import dev.rappel.engine.ledger.TaskOutcome;
+import dev.rappel.engine.module.Act;
+import dev.rappel.engine.module.Change;
+import dev.rappel.engine.module.ObservationMethod;
+import dev.rappel.engine.module.ServiceClient;
+import dev.rappel.engine.plan.resolve.CallHistory.Fact;
+import dev.rappel.engine.plan.resolve.ResumeDecision.Reason;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Decides what a resumed run does with a call. The rules are pure, and the plan and the run follow the same ones.
+ *
+ * <p>A finished call is observed again, so that a resumed run repairs drift. But if it only seems to need work because
+ * later tasks have changed the host, its recorded outcome stands.
+ */
+public final class ResumeRules {
+    private ResumeRules() {}
+
+    /**
+     * What a host shows of a call that has ended.
+     *
+     * @param state as observed with what the call's acts returned
+     * @param remaining the difference from that state
+     * @param fromScratch the changing acts that the call would need had it never run; see {@link #needsFreshDiff}
+     */
+    public record Observation<S>(S state, Change<S> remaining, List<Act> fromScratch) {}
+
+    /**
+     * @param preceding the acts of this run on the call's machine so far
+     * @param observation must be present if {@link #needsObservation}
+     */
+    public static <S> ResumeDecision<S> decide(
+            CallResolution.Ready<?, S> call, List<PrecedingAct> preceding, Optional<Observation<S>> observation) {
+        return fromLedger(call, preceding).orElseGet(() -> fromHost(call, observation.orElseThrow()));
+    }
+
+    public static boolean needsObservation(CallResolution.Ready<?, ?> call, List<PrecedingAct> preceding) {
+        return fromLedger(call, preceding).isEmpty();
+    }
+
+    /** Whether the decision depends on {@link Observation#fromScratch}. */
+    public static boolean needsFreshDiff(CallHistory history, Change<?> remaining) {
+        return lacksDigest(history)
+                || (remaining instanceof Change.Blocked && !history.later().isEmpty());
+    }
+
+    private static <S> Optional<ResumeDecision<S>> fromLedger(
+            CallResolution.Ready<?, S> call, List<PrecedingAct> preceding) {
+        CallHistory history = call.history();
+        if (history.outcome().flatMap(TaskOutcome::failed).isPresent()) {
+            return Optional.of(replay(call, Reason.FAILED));
+        } else if (history.has(Fact.RESULT_LOST)) {
+            return Optional.of(replay(call, Reason.RESULT_LOST));
+        } else if (!history.hasEnded()) {
+            return Optional.of(run(call, Reason.NOT_FINISHED));
+        } else if (followsNewChange(call, preceding)) {
+            return Optional.of(run(call, Reason.FOLLOWS_NEW_CHANGE));
+        } else if (!call.mayChangeHost()) {
+            boolean superseded = !history.later().isEmpty() || history.has(Fact.PLAY_SUPERSEDED);
+            return Optional.of(
+                    superseded && isReplayable(call)
+                            ? replay(call, Reason.SUPERSEDED)
+                            : run(call, Reason.NOTHING_CHANGED));
+        } else if (history.finished().isPresent()) {
+            return Optional.empty();
+        } else if (!history.attempts().isEmpty() && history.attempts().getLast().has(Entry.Mark.TOLERATED)) {
+            return Optional.of(replay(call, Reason.TOLERATED));
+        }
+        return history.later().isEmpty() ? Optional.of(run(call, Reason.NOTHING_CHANGED)) : Optional.empty();
+    }
+
+    private static <S> ResumeDecision<S> fromHost(CallResolution.Ready<?, S> call, Observation<S> seen) {
+        CallHistory history = call.history();
+        // Without a digest of the arguments, the subjects are the only evidence that this is the same call.
+        if (lacksDigest(history)
+                && !seen.fromScratch().isEmpty()
+                && seen.fromScratch().stream()
+                        .noneMatch(act -> touches(history.finished().orElseThrow(), act))) {
+            return run(call, Reason.ARGUMENTS_CHANGED);
+        }
+        if (seen.remaining() instanceof Change.None) {
+            return new ResumeDecision.Confirm<>(Reason.IN_PLACE, seen.state(), Optional.empty());
+        }
+        // A module may reject its own finished work, as a command does whose `creates` path was removed.
+        List<Act> needed = seen.remaining() instanceof Change.Some<S> some ? some.acts() : seen.fromScratch();
+        Optional<Entry> cause = supersededBy(needed, history);
+        if (cause.isEmpty()) {
+            return run(call, Reason.DRIFTED);
+        }
+        return history.outcome().isPresent()
+                ? new ResumeDecision.Replay<>(
+                        Reason.SUPERSEDED, history.outcome().get(), cause)
+                : new ResumeDecision.Confirm<>(Reason.SUPERSEDED, seen.state(), cause);
+    }
+
+    /**
+     * Decides before a call is evaluated, for a task with a lookup whose result is lost. Its outcome stands unless that
+     * lacks a secret for later tasks, or this run has changed the machine since.
+     *
+     * @param item identifies the loop item
+     * @param changes those of this run so far
+     */
+    static Optional<ResumeDecision.Replay<?>> beforeEvaluation(
+            Ledger ledger, Place place, String item, List<Entry> changes) {
+        if (ledger.entries().stream()
+                .filter(entry -> entry.place().isSameIteration(place))
+                .anyMatch(entry -> entry.has(Entry.Mark.OUTDATED) || !entry.isInEffect())) {
+            return Optional.empty();
+        }
+        return ledger.outcomes().stream()
+                .filter(outcome -> outcome.place().isSameIteration(place)
+                        && outcome.failed().isEmpty())
+                .filter(outcome ->
+                        outcome.isComplete() && outcome.invocation().item().equals(Optional.of(item)))
+                .filter(outcome ->
+                        changes.stream().noneMatch(change -> change.invocation().sharesMachine(outcome.invocation())))
+                .findFirst()
+                .map(outcome -> new ResumeDecision.Replay<>(Reason.LOOKUP_LOST, outcome, Optional.empty()));
+    }
+
+    private static <S> ResumeDecision<S> replay(CallResolution.Ready<?, S> call, Reason reason) {
+        return call.history()
+                .outcome()
+                .<ResumeDecision<S>>map(outcome -> new ResumeDecision.Replay<>(reason, outcome, Optional.empty()))
+                .orElseGet(() -> run(call, Reason.NOT_FINISHED));
+    }
+
+    /** Decides to execute a call, for this reason unless its last attempt shows a better one. */
+    public static <S> ResumeDecision<S> run(CallResolution.Ready<?, S> call, Reason reason) {
+        CallHistory history = call.history();
+        if (history.attempts().isEmpty()) {
+            return new ResumeDecision.Run<>(reason);
+        }
+        Entry last = history.attempts().getLast();
+        if (!call.identity().hasSameArguments(last.invocation(), call.on())) {
+            return new ResumeDecision.Repeat<>(whyUnfinished(last).orElse(Reason.ARGUMENTS_CHANGED));
+        }
+        return new ResumeDecision.Repeat<>(
+                whyUnfinished(last).orElse(history.has(Fact.RESULT_NEEDED) ? Reason.RESULT_NEEDED : reason));
+    }
+
+    static Optional<Reason> whyUnfinished(Entry change) {
+        return switch (change.state()) {
+            case STARTED -> Optional.of(Reason.END_NOT_RECORDED);
+            case FAILED -> Optional.of(Reason.FAILED);
+            default -> Optional.of(Reason.OUTDATED).filter(_ -> change.has(Entry.Mark.OUTDATED));
+        };
+    }
+
+    private static boolean lacksDigest(CallHistory history) {
+        return history.finished()
+                .filter(entry -> entry.invocation().arguments().isEmpty())
+                .isPresent();
+    }
+
+    /** Calls that know a service, or publish the facts that order the hosts, always report the live state. */
+    private static <A extends Record, S> boolean isReplayable(CallResolution.Ready<A, S> ready) {
+        return ready.module().spec().facts().isEmpty()
+                && !ready.module().choosesPhase()
+                && !ServiceClient.isIn(ready.call().args().getClass())
+                && !isPure(ready);
+    }
+
+    /** Whether the call neither observes nor checks the host, so that its result follows from its arguments. */
+    private static <A extends Record, S> boolean isPure(CallResolution.Ready<A, S> ready) {
+        return ready.module().observe(ready.call()) instanceof ObservationMethod.Known<S>(S state)
+                && !(ready.module().diff(state, ready.call()) instanceof Change.Some<S>);
+    }
+
+    /**
+     * Whether this run modifies the host before the call. An earlier restart, for example, cannot have picked that up.
+     * A command, such as a migration, may not be safe to repeat, so only the tasks that it follows count for it. Nor do
+     * acts delegated by hosts that had not started the play: they would have followed the call without a kill too.
+     */
+    private static boolean followsNewChange(CallResolution.Ready<?, ?> call, List<PrecedingAct> preceding) {
+        CallHistory history = call.history();
+        Place place = history.finished()
+                .map(Entry::place)
+                .orElseGet(() -> history.outcome().orElseThrow().place());
+        boolean ranCommand = history.finished()
+                .filter(entry -> call.changesAnything(entry.acts()) && !entry.interrupts())
+                .isPresent();
+        return preceding.stream()
+                .filter(act -> !ranCommand
+                        || (act.host().equals(place.host())
+                                && history.follows().contains(new TaskIndex(act.play(), act.task()))))
+                .filter(act -> act.host().equals(place.host())
+                        || act.play() < place.play()
+                        || history.batches().stream()
+                                .anyMatch(batch -> batch.play() == place.play()
+                                        && batch.hosts().contains(act.host())))
+                .map(PrecedingAct::act)
+                .anyMatch(Entry::requiresRestart);
+    }
+
+    /** Returns the last of the later changes that explain the needed acts; empty unless all of them are explained. */
+    private static Optional<Entry> supersededBy(List<Act> needed, CallHistory history) {
+        List<Optional<Entry>> causes = needed.stream()
+                .filter(act -> act.kind().changes())
+                .map(act -> causeOf(act, history))
+                .toList();
+        return causes.contains(Optional.empty())
+                ? Optional.empty()
+                : causes.stream()
+                        .flatMap(Optional::stream)
+                        .max(Comparator.comparing(Entry::place, Place.PLAYBOOK_ORDER));
+    }
+
+    /** Returns the later change that has made the act necessary again. */
+    private static Optional<Entry> causeOf(Act act, CallHistory history) {
+        List<Entry> later = history.later();
+        if (Entry.loadsService(act)) {
+            return causeOfLoad(act, later);
+        }
+        Optional<Entry> sameSubject = later.stream()
+                .filter(entry -> touches(entry, act) || (Entry.stopsService(act) && hasStartedMember(entry)))
+                .findFirst();
+        // What is missing or running again may be needed by the remaining tasks, whatever caused that.
+        boolean neededLater =
+                act.kind() == Act.Kind.INTERRUPT || (act.kind() == Act.Kind.CREATE && !history.has(Fact.PLAY_FINISHED));
+        return sameSubject.or(() -> neededLater || act.followsRole()
+                ? Optional.empty()
+                : later.reversed().stream()
+                        .filter(entry -> entry.ranProgram() && !entry.onlyRead())
+                        .findFirst());
+    }
+
+    /**
+     * Returns the later change that has stopped a service, or has modified the files that it runs with. If there is none
+     * since the service was last started, it has crashed or somebody has edited them.
+     */
+    private static Optional<Entry> causeOfLoad(Act act, List<Entry> later) {
+        List<Entry> sinceLoad = later.reversed().stream()
+                .takeWhile(entry -> !(touches(entry, act) && entry.loadsService() && entry.state() == Entry.State.DONE))
+                .toList()
+                .reversed();
+        return sinceLoad.stream()
+                .filter(entry -> act.startsService()
+                        ? (touches(entry, act) && entry.controlsService()) || entry.hasUndeclaredInterruption()
+                        : entry.acts().stream().anyMatch(Entry::requiresRestart))
+                .findFirst();
+    }
+
+    /** Whether a member came back with a program, which does not declare what it starts. */
+    private static boolean hasStartedMember(Entry entry) {
+        return entry.ranProgram() && entry.has(Entry.Mark.MEMBER_RETURNED);
+    }
+
+    private static boolean touches(Entry entry, Act act) {
+        return entry.acts().stream().anyMatch(own -> own.subject().equals(act.subject()));
+    }
+}
