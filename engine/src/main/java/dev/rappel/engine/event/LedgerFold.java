@@ -12,6 +12,7 @@ import dev.rappel.engine.ledger.Invocation.Trait;
 import dev.rappel.engine.ledger.Ledger;
 import dev.rappel.engine.ledger.Place;
 import dev.rappel.engine.ledger.Settlement;
+import dev.rappel.engine.ledger.TaskIndex;
 import dev.rappel.engine.ledger.TaskOutcome;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.ModuleCall;
@@ -23,6 +24,7 @@ import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -71,11 +73,18 @@ public final class LedgerFold {
     /** The calls that found nothing to do for each host in its current play, perhaps thanks to another host's task. */
     private final Map<String, List<Invocation>> satisfied = new HashMap<>();
 
+    private final Map<String, Event.TaskFailed> lastFailures = new HashMap<>();
+
+    /** The hosts that are lost, or whose rollback has failed. */
+    private final Set<String> needingRepair = new HashSet<>();
+
     private Ledger carried = Ledger.EMPTY;
     private List<PlayPlan> plays = List.of();
     private String origin = "";
     private long firstOwnId;
-    private boolean continuesOpenChange;
+
+    /** The changes that a killed run has left open. */
+    private Set<Long> carriedOpen = Set.of();
 
     /** Whether the run has got past locking its hosts. */
     private boolean begun;
@@ -121,14 +130,17 @@ public final class LedgerFold {
             case Event.UndoStepStarted step -> undoStepStarted(step);
             case Event.UndoProgressed progressed ->
                 progressed.entries().forEach(id -> entries.update(id, entry -> entry.with(progressed.reached())));
-            case Event.UndoEnded ended
-            when ended.stuck().isEmpty() ->
+            case Event.HostLost lost -> needingRepair.add(lost.host());
+            case Event.UndoEnded ended when ended.stuck().isPresent() -> needingRepair.add(ended.host());
+            case Event.UndoEnded ended -> {
+                needingRepair.remove(ended.host());
                 // Journals of formats 1 and 2 have no finer record.
                 entries.updateHost(
                         ended.host(),
                         entry -> entry.invocation().isLegacy() && entry.reversal() == Reversal.STARTED
                                 ? entry.with(Reversal.VERIFIED)
                                 : entry);
+            }
             case Event.RunEnded ended -> end(ended);
             default -> {}
         }
@@ -145,7 +157,8 @@ public final class LedgerFold {
         batches.addAll(carried.batches());
         failures.addAll(carried.failures());
         firstOwnId = entries.nextId();
-        continuesOpenChange = carried.entries().stream().anyMatch(Entry::isOpen);
+        carriedOpen =
+                carried.entries().stream().filter(Entry::isOpen).map(Entry::id).collect(Collectors.toSet());
     }
 
     private Running running(Place place) {
@@ -281,6 +294,7 @@ public final class LedgerFold {
     }
 
     private void fail(Event.TaskFailed failed) {
+        lastFailures.put(failed.place().host(), failed);
         Optional<Running> task = Optional.ofNullable(running.get(failed.place()));
         if (task.flatMap(found -> found.invocation).isPresent()) {
             putUnlessPinned(outcome(
@@ -420,7 +434,7 @@ public final class LedgerFold {
     private void fail(BatchFailure failure) {
         failures.add(failure);
         for (BatchFailure.HostState host : failure.hosts()) {
-            if (host.reopened()) {
+            if (host.crashed()) {
                 entries.updateHost(
                         host.host(),
                         entry -> entry.place().play() == failure.play() ? entry.without(Mark.COMMITTED) : entry);
@@ -511,14 +525,76 @@ public final class LedgerFold {
         return entries.all();
     }
 
-    /** Whether this run made the change, so that its plan could not observe the result. */
-    public synchronized boolean isOwn(Entry entry) {
+    /** Whether a change was made after the run's plan, which therefore has not observed its result. */
+    public synchronized boolean isSincePlan(Entry entry) {
         return entry.id() >= firstOwnId;
+    }
+
+    /** Returns the changes that were made after the run's plan, oldest first. */
+    public synchronized List<Entry> sincePlan() {
+        return entries.all().stream().filter(this::isSincePlan).toList();
+    }
+
+    /** Whether this run has made or finished a change for a host in a play. */
+    public synchronized boolean hasChanged(String host, int play) {
+        return entries.ofHost(host).stream()
+                .anyMatch(entry ->
+                        entry.place().play() == play && (isSincePlan(entry) || carriedOpen.contains(entry.id())));
+    }
+
+    /** Whether a killed run has made a change. */
+    public synchronized boolean followsKilledChange() {
+        return carried.hasPinnedChanges();
+    }
+
+    public synchronized Optional<Event.TaskFailed> lastFailure(String host) {
+        return Optional.ofNullable(lastFailures.get(host));
+    }
+
+    /** Whether a person has to look at a host, because it is lost or its rollback has failed. */
+    public synchronized boolean needsRepair(String host) {
+        return needingRepair.contains(host);
+    }
+
+    /** Whether another host is known to fail at a later task of this play, as it has before a kill. */
+    public synchronized boolean hasFailureAhead(Place place) {
+        return carried.outcomes().stream()
+                .filter(outcome -> outcome.failed().isPresent())
+                .map(TaskOutcome::place)
+                .anyMatch(failed -> failed.play() == place.play()
+                        && failed.task() > place.task()
+                        && !failed.host().equals(place.host()));
+    }
+
+    /** Returns the change at which a kill has left a host, if it belongs to this task and nothing has followed it. */
+    public synchronized Optional<Entry> cutOffAt(Place task) {
+        return (carriedOpen.isEmpty() ? List.<Entry>of() : open(task.host()))
+                .reversed().stream()
+                        .findFirst()
+                        .filter(last -> !isSincePlan(last) && last.place().isInTask(task.play(), task.task()));
+    }
+
+    /** Whether a killed run has left a change's host in the middle of its play, with a member down. */
+    public synchronized boolean isLeftDown(Entry entry) {
+        return !isSincePlan(entry) && awaited(entry.place().host()).contains(entry);
+    }
+
+    /** Whether a task up to this one has taken down a member that was not back when this one ended. */
+    public synchronized boolean hasMemberDownAfter(String host, TaskIndex task) {
+        Predicate<Entry> upToTask =
+                entry -> entry.place().play() == task.play() && entry.place().task() <= task.task();
+        // A resumed run already has the later task that brought the member back.
+        return awaited(host).stream().anyMatch(upToTask)
+                || entries.ofHost(host).reversed().stream()
+                        .filter(upToTask.and(entry -> !entry.has(Mark.OUTDATED)))
+                        .takeWhile(entry -> !entry.has(Mark.MEMBER_RETURNED))
+                        .anyMatch(entry ->
+                                !isSincePlan(entry) && !entry.interruptions().isEmpty());
     }
 
     /** Whether this run has started a change, or continues an unfinished one. A refusal is then no longer harmless. */
     public synchronized boolean hasChangedHosts() {
-        return continuesOpenChange || entries.hasAnyFrom(firstOwnId);
+        return !carriedOpen.isEmpty() || entries.hasAnyFrom(firstOwnId);
     }
 
     /** Whether this run is an {@code undo}. */

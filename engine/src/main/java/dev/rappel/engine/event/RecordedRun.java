@@ -146,7 +146,7 @@ public record RecordedRun(Event.RunStarted start, List<Event> events) {
         }
         Path journal = Path.of(secrets.unseal(start.journal()));
         new SecretsFile(journal, secrets).load();
-        Ledger restored = unseal(ledger, secrets);
+        Ledger restored = LedgerJson.unseal(ledger, secrets);
         // Without its result or its undo, a finished command would run again, or a change could not be reverted.
         if (LedgerJson.lacksKept(restored, secrets)) {
             throw SecretsFile.missing(journal)
@@ -164,9 +164,9 @@ public record RecordedRun(Event.RunStarted start, List<Event> events) {
         return new RecordedRun((Event.RunStarted) restored.getFirst(), restored);
     }
 
-    /** Restores the secrets in a stored ledger that have become known since it was read. */
-    public static Ledger unseal(Ledger ledger, KnownSecrets secrets) {
-        return LedgerJson.unseal(ledger, secrets);
+    /** Restores the secrets in the ledger of a plan, of which planning has come to know more. */
+    public static Plan unseal(Plan plan, KnownSecrets secrets) {
+        return plan.resumed().isResumed() ? plan.resuming(LedgerJson.unseal(plan.resumed(), secrets)) : plan;
     }
 
     /** Returns the attempts to change a host, including those of the runs that it continues. */

@@ -259,11 +259,6 @@ public final class RunState {
         return List.copyOf(changingHosts);
     }
 
-    /** Whether the host is in a play of this run. */
-    public synchronized boolean takesPart(String host) {
-        return hosts.containsKey(host);
-    }
-
     /** Returns the hosts with the given status. */
     public synchronized List<String> hosts(HostStatus status) {
         return hosts.entrySet().stream()

@@ -202,7 +202,7 @@ public final class Alignment {
                         bounds.get(1).task(),
                         bounds.get(2).task() + 1));
             }
-            hosts.add(new BatchFailure.HostState(host.host(), host.failure(), host.reopened(), blocks));
+            hosts.add(new BatchFailure.HostState(host.host(), host.failure(), host.crashed(), blocks));
         }
         return new BatchFailure(failed.play(), failed.task(), hosts);
     }

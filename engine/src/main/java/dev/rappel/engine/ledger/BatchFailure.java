@@ -18,10 +18,10 @@ public record BatchFailure(int play, int task, List<HostState> hosts) {
 
     /**
      * @param failure empty for a host that was stopped by the failure of another
-     * @param reopened whether the host had finished the play, and a service has crashed since
+     * @param crashed whether the host had finished the play, and a service has crashed since
      * @param blocks the blocks with {@code always} that the host has not left, innermost first
      */
-    public record HostState(String host, Optional<Failure> failure, boolean reopened, List<OpenBlock> blocks) {
+    public record HostState(String host, Optional<Failure> failure, boolean crashed, List<OpenBlock> blocks) {
         public HostState {
             blocks = List.copyOf(blocks);
         }

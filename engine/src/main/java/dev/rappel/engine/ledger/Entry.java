@@ -167,13 +167,13 @@ public record Entry(long id, Place place, Invocation invocation, int batch, Inte
         return isIrreversible() && state() == State.DONE && !onlyRead();
     }
 
-    public boolean changesAnything() {
+    public boolean hasSideEffects() {
         return intent.sideEffects();
     }
 
     /** Whether it ran a program that may have written any file, such as a command or a package script. */
     public boolean ranProgram() {
-        return changesAnything() && acts().stream().noneMatch(Entry::isServiceControl);
+        return hasSideEffects() && acts().stream().noneMatch(Entry::isServiceControl);
     }
 
     public boolean disrupts() {
@@ -242,7 +242,7 @@ public record Entry(long id, Place place, Invocation invocation, int batch, Inte
     }
 
     /** Returns the steps that follow the restoration of the host's files, such as restarting a service. */
-    public List<Step> followUpSteps() {
+    public List<Step> restartSteps() {
         return undo() instanceof Undo.Steps steps ? steps.then() : List.of();
     }
 

@@ -134,7 +134,7 @@ public record RollbackScope(
 
     /** Returns why one of these changes cannot be reverted from what the journal holds; empty if it can. */
     public static Optional<String> whyUnrecorded(Entry entry, List<Entry> changes) {
-        if (Stream.concat(entry.undoSteps().stream(), entry.followUpSteps().stream())
+        if (Stream.concat(entry.undoSteps().stream(), entry.restartSteps().stream())
                 .anyMatch(StoredValues::isIncomplete)) {
             return Optional.of("its rollback needs a secret, which the journal does not hold");
         }

@@ -28,7 +28,7 @@ import java.util.stream.IntStream;
  * <ol>
  *   <li>perform its planned acts, with other content only where the play itself has changed their subject;
  *   <li>do anything where it is known later or runs only on failure;
- *   <li>act on whichever host has a role;
+ *   <li>act on whichever host has a role, and edit a file that a planned handover has rewritten;
  *   <li>after a side effect, do whatever that has made necessary, except that only a command explains an overwrite,
  *       and that a removal must be named in the plan.
  * </ol>
@@ -63,6 +63,9 @@ public final class AllowancePlanner {
     private final UnaryOperator<String> machines;
     private final SideEffects sideEffects;
 
+    /** The hosts whose configuration a handover in this or an earlier play may rewrite. */
+    private final Set<String> rewritten = new HashSet<>();
+
     /** @param machines identifies a host's machine */
     public AllowancePlanner(UnaryOperator<String> machines) {
         this.machines = machines;
@@ -92,6 +95,7 @@ public final class AllowancePlanner {
      * @param traits one for each task
      */
     public PlayPlan plan(PlayPlan play, List<TaskTraits> traits) {
+        play.rewritingMembers().forEach(member -> rewritten.add(member.host()));
         List<TaskPlan> tasks = play.tasks();
         // Hosts that take turns can be at any task when another host is at its first.
         if (play.rolls() || !play.clusters().isEmpty()) {
@@ -162,6 +166,9 @@ public final class AllowancePlanner {
         }
         if (alias && !anything) {
             permits.addAll(moreWork(ALL_BUT_REMOVE, removals, Cause.ALIAS_CHANGE));
+        }
+        if (!anything && (traits.elsewhere() ? !rewritten.isEmpty() : rewritten.contains(host.host()))) {
+            permits.addAll(moreWork(Set.of(Operation.CHANGE, Operation.OVERWRITE), List.of(), Cause.HANDOVER));
         }
         return new Allowance(permits);
     }

@@ -1,6 +1,8 @@
 package dev.rappel.engine.plan;
 
 import dev.rappel.engine.ledger.Interruption;
+import dev.rappel.engine.module.Act;
+import dev.rappel.engine.module.Disruption;
 import java.util.List;
 
 /**
@@ -23,5 +25,11 @@ public record RewritingMember(Interruption.Member member, List<Integer> tasks, b
     /** Whether a change by this task may be the reason for one of its interruptions. */
     public boolean mayBeInterruptedFor(PlayPlan play, int task) {
         return tasks.stream().anyMatch(interrupting -> play.mayRunBecauseOf(interrupting, task));
+    }
+
+    /** Stands for an interruption by a task that has not been reached. */
+    public static Act restartOf(String unit) {
+        return Act.quiet(Act.Kind.INTERRUPT, unit, "handover before the first change")
+                .withAddedEffects(List.of(new Disruption(new Disruption.Unit(unit), Disruption.Extent.TEMPORARY)));
     }
 }

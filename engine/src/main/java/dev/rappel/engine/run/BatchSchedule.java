@@ -5,22 +5,20 @@ import dev.rappel.engine.ledger.BatchFailure;
 import dev.rappel.engine.ledger.Entry;
 import dev.rappel.engine.ledger.Interruption;
 import dev.rappel.engine.ledger.Place;
+import dev.rappel.engine.ledger.TaskIndex;
 import dev.rappel.engine.module.Parallel;
-import dev.rappel.engine.plan.observe.AffectedMember;
+import dev.rappel.engine.plan.PlayPlan;
 import dev.rappel.engine.plan.order.BlockFlow;
-import dev.rappel.engine.plan.order.Leaders;
 import dev.rappel.engine.plan.resolve.IncludeConditionEvaluator;
 import dev.rappel.engine.playbook.model.Play;
 import dev.rappel.engine.playbook.model.Task;
 import dev.rappel.engine.run.control.RunControl;
-import dev.rappel.engine.run.guard.BatchInterruptions;
-import dev.rappel.engine.run.guard.PlayGuards;
-import dev.rappel.engine.run.state.HostResult;
+import dev.rappel.engine.run.guard.BatchQueue;
 import dev.rappel.engine.run.state.RunLog;
-import dev.rappel.engine.run.state.TaskInputs;
+import dev.rappel.engine.run.state.RunPlaybook;
 import dev.rappel.engine.run.task.HostTaskRun;
+import dev.rappel.engine.run.task.TaskResult;
 import dev.rappel.engine.text.Failure;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -31,8 +29,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Predicate;
-import java.util.stream.IntStream;
+import java.util.function.Function;
 
 /**
  * Runs the tasks of a play on the hosts of one batch, so that no two members of a cluster are interrupted together.
@@ -52,21 +49,27 @@ final class BatchSchedule {
     /** Hosts that failed at a task; the batch stops there. */
     record Failures(int task, Map<String, Failure> byHost) {}
 
-    interface Factory {
-        BatchSchedule create(PlayGuards guards, List<String> hosts);
+    private record Ended(HostTaskRun run, TaskResult result) {
+        boolean isRescuable() {
+            return result instanceof TaskResult.Failed failed
+                    && failed.recourse().mayTolerate();
+        }
     }
 
-    private final PlayGuards guards;
+    interface Factory {
+        BatchSchedule create(int play, List<String> hosts);
+    }
+
     private final RunLog log;
     private final RunControl control;
-    private final TaskInputs inputs;
-    private final HostTaskRun.Factory tasks;
+    private final RunPlaybook playbook;
+    private final Function<Place, HostTaskRun> tasks;
+    private final EarlyHandover handover;
+    private final BatchQueue queue;
     private final Play play;
+    private final PlayPlan plan;
     private final List<String> hosts;
-    private final BatchInterruptions interruptions;
-
     private final Map<String, BlockFlow> flows = new HashMap<>();
-
     private final Set<Integer> doneOnce = new HashSet<>();
     private final Set<String> ranAhead = new HashSet<>();
     private final Map<String, HostTaskRun> deferred = new ConcurrentHashMap<>();
@@ -74,18 +77,19 @@ final class BatchSchedule {
     BatchSchedule(
             RunLog log,
             RunControl control,
-            TaskInputs inputs,
-            HostTaskRun.Factory tasks,
-            PlayGuards guards,
-            List<String> hosts) {
-        this.guards = guards;
+            RunPlaybook playbook,
+            Function<Place, HostTaskRun> tasks,
+            EarlyHandover handover,
+            BatchQueue queue) {
         this.log = log;
         this.control = control;
-        this.inputs = inputs;
+        this.playbook = playbook;
         this.tasks = tasks;
-        this.play = guards.play();
-        this.hosts = hosts;
-        this.interruptions = new BatchInterruptions(guards.plan().turns());
+        this.handover = handover;
+        this.queue = queue;
+        this.play = playbook.play(queue.play());
+        this.plan = playbook.plan(queue.play());
+        this.hosts = queue.hosts();
         hosts.forEach(host -> flows.put(host, new BlockFlow(play.tasks(), 0)));
     }
 
@@ -94,9 +98,7 @@ final class BatchSchedule {
     }
 
     Optional<Failures> run() throws InterruptedException {
-        if (hosts.size() == 1) {
-            interruptions.release(hosts);
-        }
+
         for (int task = 0; task < play.tasks().size(); task++) {
             Optional<Failures> failures = advance(hosts, task);
             while (failures.isEmpty() && !heldBack().isEmpty() && !hasInterruptionAfter(task)) {
@@ -112,7 +114,7 @@ final class BatchSchedule {
     /** Runs a task on those of the hosts that have reached it: together, and then in waves where it interrupts a member. */
     private Optional<Failures> advance(List<String> group, int task) throws InterruptedException {
         List<String> due = at(task, group);
-        interruptions.admit(List.of());
+        queue.admit(List.of());
         Optional<Failures> failures = due.size() == 1 ? runWave(due, task) : runInLockstep(due, task);
         if (failures.isEmpty() && !queuedAt(task).isEmpty()) {
             failures = startStoppedMembers();
@@ -125,7 +127,7 @@ final class BatchSchedule {
 
     private List<String> at(int task, List<String> group) {
         return group.stream()
-                .filter(host -> flow(host).next() == task && !interruptions.isHeldBack(host))
+                .filter(host -> flow(host).next() == task && !queue.isHeldBack(host))
                 .toList();
     }
 
@@ -134,21 +136,21 @@ final class BatchSchedule {
     }
 
     private List<String> heldBack() {
-        return hosts.stream().filter(interruptions::isHeldBack).toList();
+        return hosts.stream().filter(queue::isHeldBack).toList();
     }
 
     /** Whether a host that is not held back may have an edit that waits for a later restart. */
     private boolean hasInterruptionAfter(int task) {
-        return guards.plan().rewritingMembers().stream()
+        return plan.rewritingMembers().stream()
                 .anyMatch(member -> flows.containsKey(member.host())
-                        && !interruptions.isHeldBack(member.host())
+                        && !queue.isHeldBack(member.host())
                         && member.tasks().getLast() > task);
     }
 
     /** Releases the hosts of leaders, and runs their tasks up to and including the given one. */
     private Optional<Failures> catchUp(List<String> leaders, int lastTask) throws InterruptedException {
         Optional<Failures> failures = startStoppedMembers();
-        interruptions.release(leaders);
+        queue.release(leaders);
         for (int task = 0; task <= lastTask && failures.isEmpty(); task++) {
             failures = advance(leaders, task);
         }
@@ -165,7 +167,7 @@ final class BatchSchedule {
         int next = flow(host).next();
         boolean began = failed
                 || log.ledger().open(host).stream()
-                        .anyMatch(entry -> entry.place().isInTask(guards.plan().number(), next));
+                        .anyMatch(entry -> entry.place().isInTask(plan.number(), next));
         return flow(host).openBlocks(began, failed);
     }
 
@@ -173,8 +175,8 @@ final class BatchSchedule {
     Optional<Failure> runAlways(String host, BatchFailure.OpenBlock block) throws InterruptedException {
         List<String> alone = List.of(host);
         flows.put(host, new BlockFlow(play.tasks(), block.always()));
-        interruptions.admit(alone);
-        control.prompts().beginBatch(alone);
+        queue.admit(alone);
+
         while (flow(host).next() < block.end()) {
             Optional<Failures> failures = runTask(alone, flow(host).next());
             if (failures.isPresent()) {
@@ -186,8 +188,8 @@ final class BatchSchedule {
 
     private Optional<Failures> runInLockstep(List<String> due, int task) throws InterruptedException {
         Optional<Failures> failures = runTask(due, task);
-        // Only a recorded change or a command can have taken a member down here; any other act would have been
-        // deferred.
+        // Only a recorded change or a command can have taken a member down here; any other act was deferred.
+
         List<String> ahead = due.stream()
                 .filter(host -> flow(host).next() > task && !isDone(host) && hasMemberDown(host, task))
                 .sorted(Comparator.comparing(this::isStillDown))
@@ -210,7 +212,8 @@ final class BatchSchedule {
         for (String host : hosts) {
             while (!ranAhead.contains(host)
                     && !deferred.containsKey(host)
-                    && flow(host).next() <= guards.planned().lastStart(host)) {
+                    && flow(host).next()
+                            <= playbook.interruptions(plan.number()).lastStart(host)) {
                 Optional<Failures> failures = runWave(List.of(host), flow(host).next());
                 if (failures.isPresent()) {
                     return failures;
@@ -220,25 +223,12 @@ final class BatchSchedule {
         return Optional.empty();
     }
 
-    private List<String> nextWave(List<String> waiting) throws InterruptedException {
-        boolean keepsOrder = waiting.size() == 1 || play.strategy().keepsOrder();
-        Leaders leaders = guards.leaders(keepsOrder ? List.of() : waiting, interruptions::requestedBy);
-        List<String> followersFirst =
-                waiting.stream().sorted(Comparator.comparingInt(leaders::rank)).toList();
-        List<String> wave = new ArrayList<>();
-        List<AffectedMember> taken = new ArrayList<>();
-        for (String host : followersFirst) {
-            List<AffectedMember> members = interruptions.requestedBy(host);
-            if (members.stream().noneMatch(member -> taken.stream().anyMatch(member::mayShareClusterWith))) {
-                wave.add(host);
-                taken.addAll(members);
-            }
-        }
-        return wave;
+    private List<String> nextWave(List<String> queued) throws InterruptedException {
+        return queue.nextWave(queued, play.strategy().keepsOrder());
     }
 
     private Optional<Failures> runWave(List<String> wave, int firstTask) throws InterruptedException {
-        interruptions.admit(wave);
+        queue.admit(wave);
         List<String> running = wave;
         for (int task = firstTask; task < play.tasks().size() && !running.isEmpty(); task++) {
             int number = task;
@@ -253,83 +243,60 @@ final class BatchSchedule {
         return Optional.empty();
     }
 
-    /** Whether a task up to this one has taken down a member that was not back when this one ended. */
     private boolean hasMemberDown(String host, int task) {
-        Predicate<Entry> upToTask = entry ->
-                entry.place().play() == guards.plan().number() && entry.place().task() <= task;
-        if (log.ledger().awaited(host).stream().anyMatch(upToTask)) {
-            return true;
-        }
-        // The ledger of a resumed run already has the later task that brought the member back.
-        return log.ledger().entries(host).reversed().stream()
-                .filter(upToTask.and(entry -> !entry.has(Entry.Mark.OUTDATED)))
-                .takeWhile(entry -> !entry.has(Entry.Mark.MEMBER_RETURNED))
-                .anyMatch(entry ->
-                        !log.ledger().isOwn(entry) && !entry.interruptions().isEmpty());
+        return log.ledger().hasMemberDownAfter(host, new TaskIndex(plan.number(), task));
     }
 
     private Optional<Failures> runTask(List<String> due, int number) throws InterruptedException {
-        control.stop().check();
+        control.checkStop();
         Task task = play.tasks().get(number);
         due.stream()
                 .filter(host -> !deferred.containsKey(host))
-                .forEach(host -> IncludeConditionEvaluator.enter(play, number, inputs.host(host), inputs.values()));
+                .forEach(host -> IncludeConditionEvaluator.enter(play, number, playbook.host(host), playbook.values()));
         List<String> executors = task.runOnce() ? once(task, number, due) : inTurnOrder(task, due);
-        Parallel parallel = task.throttle().isPresent()
-                ? new Parallel(
-                        Math.min(task.throttle().getAsInt(), control.settings().forks()))
-                : control.parallel();
-        List<HostResult> results = parallel.each(executors, host -> runOn(host, task, number));
-        Map<String, HostResult> resultByHost = new HashMap<>();
-        IntStream.range(0, executors.size()).forEach(i -> resultByHost.put(executors.get(i), results.get(i)));
+        Map<String, Ended> ended = new ConcurrentHashMap<>();
+        Parallel.SteadyWork<String, Boolean> work = host -> runOn(host, number, ended);
+        List<Boolean> completed = task.throttle().isPresent()
+                ? new Parallel(Math.min(
+                                task.throttle().getAsInt(), control.settings().forks()))
+                        .each(executors, work)
+                : control.each(executors, work);
         Map<String, Failure> failed = new LinkedHashMap<>();
-        boolean stopped = false;
+        // All hosts share the outcome of a `run_once` task if it is rescued.
+        Optional<Ended> shared = ended.values().stream()
+                .filter(one -> task.runOnce() && one.isRescuable())
+                .findFirst();
         for (String host : due) {
-            // All hosts share the outcome of a `run_once` task if it is rescued.
-            HostResult shared = results.stream()
-                    .filter(result -> task.runOnce()
-                            && result instanceof HostResult.Rescuable
-                            && flow(host).canRescue())
-                    .findFirst()
-                    .orElseGet(HostResult.Succeeded::new);
-            switch (resultByHost.getOrDefault(host, shared)) {
-                case HostResult.Succeeded _ -> {
-                    flow(host).succeeded();
-                    checkMembers(host).ifPresent(failure -> failed.put(host, failure));
-                }
-                case HostResult.Rescuable(var _, var values)
-                when flow(host).canRescue() -> {
-                    values.forEach((name, value) -> inputs.values().put(host, name, value));
-                    flow(host).rescue();
-                    reportRescue(host, number);
-                }
-                case HostResult.Rescuable(Failure failure, var _) -> failed.put(host, failure);
-                case HostResult.Failed result -> failed.put(host, result.failure());
-                case HostResult.Deferred _ -> {}
-                case HostResult.Stopped _ -> stopped = true;
+            Optional<Ended> own = Optional.ofNullable(ended.get(host));
+            if (own.or(() -> shared).filter(Ended::isRescuable).isPresent()
+                    && flow(host).canRescue()) {
+                rescue(host, number, own.or(() -> shared).orElseThrow().run());
+            } else if (own.isPresent() && own.get().result() instanceof TaskResult.Failed result) {
+                failed.put(host, result.failure());
+            } else if (own.isPresent() || (task.runOnce() && !executors.contains(host))) {
+                flow(host).succeeded();
+                checkMembers(host).ifPresent(failure -> failed.put(host, failure));
             }
         }
-        if (failed.isEmpty() && stopped) {
+        if (failed.isEmpty() && completed.contains(false)) {
             throw new InterruptedException();
         }
         return failed.isEmpty() ? Optional.empty() : Optional.of(new Failures(number, failed));
     }
 
     private List<String> inTurnOrder(Task task, List<String> due) {
-        boolean takesTurns = !guards.plan().turns().isEmpty()
+        boolean takesTurns = !plan.turns().isEmpty()
                 && task.delegateTo().isEmpty()
-                && inputs.calls().modules().module(task.module()).mayDisruptAnything(task.argumentSources());
-        return takesTurns ? interruptions.turns().begin(due) : due;
+                && playbook.module(task).mayDisruptAnything(task.argumentSources());
+        return takesTurns ? queue.beginTurns(due) : due;
     }
 
-    private void reportRescue(String host, int task) {
-        Place place = new Place(
-                guards.plan().number(),
-                task,
-                0,
-                host,
-                guards.plan().tasks().get(task).title());
-        log.progress(place, "the failure is handled by `rescue`");
+    private void rescue(String host, int task, HostTaskRun failed) {
+        failed.failureVariables().forEach((name, value) -> playbook.values().put(host, name, value));
+        flow(host).rescue();
+        log.progress(
+                new Place(plan.number(), task, 0, host, plan.tasks().get(task).title()),
+                "the failure is handled by `rescue`");
     }
 
     /**
@@ -340,9 +307,7 @@ final class BatchSchedule {
         if (due.isEmpty() || doneOnce.contains(number)) {
             return List.of();
         }
-        return List.of(inputs.calls()
-                .runOnceHost(play, task, due.stream().map(inputs::host).toList(), inputs.values())
-                .name());
+        return List.of(playbook.runOnceHost(plan.number(), task, due));
     }
 
     /**
@@ -355,7 +320,7 @@ final class BatchSchedule {
         }
         for (Entry entry : log.ledger().awaited(host)) {
             for (Interruption interruption : entry.interruptions()) {
-                if (entry.place().play() <= guards.plan().number()
+                if (entry.place().play() <= plan.number()
                         && interruption.down()
                         && (interruption.temporary() || flow(host).hasRescued())) {
                     Interruption.Member member = interruption.member();
@@ -373,31 +338,41 @@ final class BatchSchedule {
     }
 
     /**
-     * Runs a task on one host. Errors are returned rather than thrown, so that one host cannot abort the others in
-     * the middle of a task.
+     * Runs a task on one host, and any handover that it may perform at once.
+     *
+     * @param ended receives the task unless it is deferred
+     * @return false after a stop request, which is not thrown so that it cannot abort the other hosts' acts
      */
-    private HostResult runOn(String host, Task task, int number) {
+    private boolean runOn(String host, int number, Map<String, Ended> ended) {
         HostTaskRun run = Objects.requireNonNullElseGet(
-                deferred.remove(host), () -> tasks.create(guards, interruptions, task, number, host));
+                deferred.remove(host), () -> tasks.apply(new Place(plan.number(), number, 0, host, "")));
         try {
-            HostResult result = run.run();
-            if (result instanceof HostResult.Deferred) {
-                deferred.put(host, run);
-            } else if (!(result instanceof HostResult.Stopped)) {
-                if (task.runOnce() && result instanceof HostResult.Succeeded) {
-                    doneOnce.add(number);
-                }
-                for (String recipient : task.runOnce() ? hosts : List.of(host)) {
-                    run.learnedValues().forEach((name, value) -> inputs.values().put(recipient, name, value));
+            TaskResult result = run.run(queue);
+            while (queue.mayHandOver(host)) {
+                try {
+                    handover.perform(queue.takeHandovers(host));
+                    result = run.run(queue);
+                } catch (Failure failure) {
+                    result = run.fail(failure);
                 }
             }
-            return result instanceof HostResult.Failed failed && run.isRescuable()
-                    ? new HostResult.Rescuable(failed.failure(), run.failureVariables())
-                    : result;
+            if (result instanceof TaskResult.Deferred) {
+                deferred.put(host, run);
+                return true;
+            }
+            boolean once = play.tasks().get(number).runOnce();
+            if (once && result instanceof TaskResult.Succeeded) {
+                doneOnce.add(number);
+            }
+            for (String recipient : once ? hosts : List.of(host)) {
+                run.learnedValues().forEach((name, value) -> playbook.values().put(recipient, name, value));
+            }
+            ended.put(host, new Ended(run, result));
+            return true;
         } catch (InterruptedException stopped) {
-            return new HostResult.Stopped();
+            return false;
         } finally {
-            interruptions.turns().pass(host);
+            queue.passTurn(host);
         }
     }
 }

@@ -1,8 +1,6 @@
 package dev.rappel.engine.run;
 
-import dev.rappel.engine.event.Event;
 import dev.rappel.engine.host.HostFileDigest;
-import dev.rappel.engine.host.Hosts;
 import dev.rappel.engine.host.RunAs;
 import dev.rappel.engine.ledger.Place;
 import dev.rappel.engine.module.FileContent;
@@ -13,10 +11,10 @@ import dev.rappel.engine.module.Upload;
 import dev.rappel.engine.plan.PlannedOutcome;
 import dev.rappel.engine.plan.PlayPlan;
 import dev.rappel.engine.platform.Threads;
-import dev.rappel.engine.playbook.model.Play;
+import dev.rappel.engine.run.access.RunHosts;
 import dev.rappel.engine.run.control.RunControl;
 import dev.rappel.engine.run.state.RunLog;
-import dev.rappel.engine.run.state.TaskInputs;
+import dev.rappel.engine.run.state.RunPlaybook;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
 import java.time.Duration;
@@ -60,19 +58,18 @@ final class EarlyUpload implements AutoCloseable {
 
     private final RunLog log;
     private final RunControl control;
-    private final TaskInputs inputs;
-    private final Hosts connections;
-    private final Play play;
+    private final RunPlaybook playbook;
+    private final RunHosts connections;
+
     private final PlayPlan plan;
     private final Map<String, Thread> uploads = new LinkedHashMap<>();
 
-    EarlyUpload(RunLog log, RunControl control, TaskInputs inputs, Hosts connections, Play play, PlayPlan plan) {
+    EarlyUpload(RunLog log, RunControl control, RunPlaybook playbook, RunHosts connections, int play) {
         this.log = log;
         this.control = control;
-        this.inputs = inputs;
+        this.playbook = playbook;
         this.connections = connections;
-        this.play = play;
-        this.plan = plan;
+        this.plan = playbook.plan(play);
     }
 
     /** Starts the planned uploads for these hosts, at most once per host. */
@@ -88,9 +85,12 @@ final class EarlyUpload implements AutoCloseable {
     private List<Upload> largeFiles(String host) {
         return plan.tasks().stream()
                 // Delegated tasks send their files to another host.
-                .filter(task -> play.tasks().get(task.number()).delegateTo().isEmpty())
-                .flatMap(task -> task.on(host).stream())
-                .flatMap(on -> on.iterations().stream())
+                .filter(task -> playbook.play(plan.number())
+                        .tasks()
+                        .get(task.number())
+                        .delegateTo()
+                        .isEmpty())
+                .flatMap(task -> task.iterations(host).stream())
                 .flatMap(outcome ->
                         outcome instanceof PlannedOutcome.Acts(var acts, var _, var _) ? acts.stream() : Stream.empty())
                 .flatMap(act -> act.steps().stream())
@@ -126,18 +126,16 @@ final class EarlyUpload implements AutoCloseable {
      */
     private HostAccess connect(String host) throws Failure, InterruptedException {
         RunAs root = RunAs.of("root");
-        boolean becomes = inputs.calls().privileges(play, inputs.host(host)).contains(root);
-        return connections.to(host, becomes ? root : RunAs.LOGIN);
+        return connections.connect(host, playbook.runsAs(plan.number(), host, root) ? root : RunAs.LOGIN);
     }
 
     /** Waits for the uploads to these hosts, and reports a long wait. */
     void await(List<String> hosts) throws InterruptedException {
         for (String host : hosts) {
             Thread one = uploads.get(host);
-            if (one != null && !control.stop().interruptibly(() -> one.join(REPORT_AFTER))) {
-                Place place = new Place(plan.number(), 0, 0, host, "large files");
-                log.emit(new Event.Message(log.now(), place, "are still being uploaded", 0));
-                boolean _ = control.stop().interruptibly(() -> one.join(Duration.ofDays(1)));
+            if (one != null && !control.interruptibly(() -> one.join(REPORT_AFTER))) {
+                log.report(new Place(plan.number(), 0, 0, host, "large files"), "are still being uploaded");
+                boolean _ = control.interruptibly(() -> one.join(Duration.ofDays(1)));
             }
         }
     }

@@ -1,25 +1,26 @@
 package dev.rappel.engine.run;
 
 import dev.rappel.engine.event.Event;
-import dev.rappel.engine.host.Hosts;
 import dev.rappel.engine.host.RunAs;
 import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.ScriptResult;
+import dev.rappel.engine.run.access.RunHosts;
 import dev.rappel.engine.run.control.RunControl;
 import dev.rappel.engine.run.rollback.HostFailure;
 import dev.rappel.engine.run.state.RunLog;
 import dev.rappel.engine.text.Failure;
 import java.time.Duration;
-import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
-import java.util.Optional;
+import java.util.Map;
+import java.util.function.Function;
 
 /**
  * Monitors a batch during the soak time, the waiting period before the next batch. Its hosts are probed periodically,
  * and the run stops if one becomes unreachable. The first probe also opens a new connection, because an existing
  * connection would survive a change that breaks logins.
  */
-record SoakTime(RunLog log, RunControl control, Hosts connections, int play) {
+record SoakTime(RunLog log, RunControl control, RunHosts hosts, int play) {
     private static final Duration PROBE_INTERVAL = Duration.ofSeconds(10);
     private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(15);
 
@@ -30,71 +31,52 @@ record SoakTime(RunLog log, RunControl control, Hosts connections, int play) {
     private static final String LOGIN_HELP =
             "login succeeded before the change; check the sshd and PAM logs on the host from an open session or the console";
 
-    /** Returns the hosts that became unreachable; empty if all still respond. */
+    /**
+     * Returns the hosts that became unreachable. The last batch is monitored too, because it may be the only one. An
+     * unchanged one is not, so that a repeated run quickly reaches the point where the previous run stopped.
+     */
     List<HostFailure> watch(List<String> batch, Duration time) throws InterruptedException {
+        if (time.isZero() || batch.stream().noneMatch(host -> log.ledger().hasChanged(host, play))) {
+            return List.of();
+        }
         log.emit(new Event.SoakStarted(log.now(), play, time));
         for (Duration remaining = time; remaining.isPositive(); remaining = remaining.minus(PROBE_INTERVAL)) {
             boolean first = remaining.equals(time);
-            Duration next = remaining.compareTo(PROBE_INTERVAL) < 0 ? remaining : PROBE_INTERVAL;
-            List<HostFailure> lost = control.stop().interruptibly(() -> {
-                control.time().pause(next);
-                return lost(batch, first);
+            Duration next = Collections.min(List.of(remaining, PROBE_INTERVAL));
+            control.runInterruptibly(() -> control.pause(next));
+            Map<String, Failure> lost = control.failuresOf(batch, host -> {
+                probe(host, this::ping, "then the connection was lost", Failure::help);
+                if (first) {
+                    probe(host, hosts::logIn, "it now refuses SSH logins", _ -> LOGIN_HELP);
+                }
             });
             if (!lost.isEmpty()) {
-                lost.forEach(this::reportFailure);
-                return lost;
+                lost.forEach((host, failure) -> log.emit(new Event.HostLost(log.now(), host, failure)));
+                return HostFailure.of(lost);
             }
         }
         return List.of();
     }
 
-    private List<HostFailure> lost(List<String> batch, boolean newLogin) throws InterruptedException {
-        List<HostFailure> lost = new ArrayList<>();
-        for (Optional<HostFailure> one : control.parallel().each(batch, host -> lost(host, newLogin))) {
-            one.ifPresent(lost::add);
-        }
-        return lost;
-    }
-
-    private Optional<HostFailure> lost(String host, boolean newLogin) throws InterruptedException {
-        Optional<HostFailure> error = lost(host, "then the connection was lost", Optional.empty(), this::ping);
-        return error.isPresent() || !newLogin
-                ? error
-                : lost(host, "it now refuses SSH logins", Optional.of(LOGIN_HELP), connections::logIn);
-    }
-
-    /** A liveness probe. */
-    private interface Probe {
-        void of(String host) throws Failure, InterruptedException;
-    }
-
-    private static Optional<HostFailure> lost(String host, String symptom, Optional<String> help, Probe probe)
-            throws InterruptedException {
+    private static void probe(String host, RunControl.HostCheck probe, String symptom, Function<Failure, String> help)
+            throws Failure, InterruptedException {
         try {
             try {
-                probe.of(host);
+                probe.on(host);
             } catch (Failure first) {
                 // Retry once: a broken connection does not mean that the host is down.
-                probe.of(host);
+                probe.on(host);
             }
-            return Optional.empty();
         } catch (Failure error) {
-            Failure failure = Failure.of(
-                            Failure.Kind.UNREACHABLE, "%s was changed successfully, but %s".formatted(host, symptom))
+            throw Failure.of(Failure.Kind.UNREACHABLE, "%s was changed successfully, but %s".formatted(host, symptom))
                     .why(error.getMessage())
-                    .help(help.orElse(error.help()))
+                    .help(help.apply(error))
                     .evidence(error.evidence())
                     .cause(error);
-            return Optional.of(new HostFailure(host, failure, Optional.empty(), false));
         }
     }
 
     private void ping(String host) throws Failure, InterruptedException {
-        ScriptResult _ = connections.to(host, RunAs.LOGIN).run(Script.of(":", PROBE_TIMEOUT));
-    }
-
-    private void reportFailure(HostFailure lost) {
-
-        log.emit(new Event.HostLost(log.now(), lost.host(), lost.failure()));
+        ScriptResult _ = hosts.connect(host, RunAs.LOGIN).run(Script.of(":", PROBE_TIMEOUT));
     }
 }

@@ -143,12 +143,14 @@ final class GuardedTest {
     void a_waiting_host_reports_the_lock_holder() throws Exception {
         DisruptionMutex locks = new DisruptionMutex();
         CountDownLatch said = new CountDownLatch(1);
-        DisruptionMutex.Held first = locks.acquire(List.of("h1", "h2"), "h1", _ -> {});
+        DisruptionMutex.Locks first = locks.locks(_ -> {});
+        first.lock(List.of("h1", "h2"), "h1");
         Thread other = Thread.ofPlatform().daemon().start(() -> {
-            try (DisruptionMutex.Held _ = locks.acquire(List.of("h1", "h2"), "h2", what -> {
+            try (DisruptionMutex.Locks second = locks.locks(what -> {
                 assertThat(what).startsWith("waiting for h1");
                 said.countDown();
             })) {
+                second.lock(List.of("h1", "h2"), "h2");
                 assertThat(said.getCount()).isZero();
             } catch (InterruptedException e) {
                 throw new IllegalStateException(e);

@@ -17,5 +17,7 @@ public enum Cause {
     /** The run has done something that may write any file: a command or a package change. A failed task counts too. */
     COMMAND,
     /** As {@link #COMMAND}, in this play. */
-    COMMAND_IN_PLAY
+    COMMAND_IN_PLAY,
+    /** A handover of this run has rewritten the act's subject, so that no plan could show its content. */
+    HANDOVER
 }

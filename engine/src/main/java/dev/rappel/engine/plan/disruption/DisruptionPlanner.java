@@ -17,8 +17,9 @@ import dev.rappel.engine.plan.TaskPlan;
 import dev.rappel.engine.plan.observe.AffectedMember;
 import dev.rappel.engine.plan.observe.MemberFinder;
 import dev.rappel.engine.plan.observe.ReservationOutlook;
+import dev.rappel.engine.plan.order.HostOrder;
 import dev.rappel.engine.plan.order.HostPartitions;
-import dev.rappel.engine.plan.order.Leaders;
+import dev.rappel.engine.plan.order.StrategyHostSorter;
 import dev.rappel.engine.plan.resolve.CallResolution;
 import dev.rappel.engine.playbook.model.Play;
 import dev.rappel.engine.playbook.model.Task;
@@ -67,10 +68,10 @@ public final class DisruptionPlanner {
         HostAccess to(String host, RunAs privileges) throws Failure, InterruptedException;
     }
 
-    /** Splits a partition's hosts into ordered groups. Hosts may be reordered only within a group. */
+    /** Sorts a partition's hosts by the play's strategy. */
     @FunctionalInterface
     public interface Order {
-        List<List<String>> tiers(List<String> hosts);
+        StrategyHostSorter.Decided sort(List<String> hosts);
     }
 
     private record HostIteration(String host, int task, int iteration) {}
@@ -193,34 +194,30 @@ public final class DisruptionPlanner {
 
         PlayPlan run(Order order) throws Failure, InterruptedException {
             var _ = parallel.map(List.copyOf(calls.keySet()), this::findMembers);
-            boolean keepsOrder = play.strategy().keepsOrder();
-            Leaders leaders = new Leaders(keepsOrder ? Map.of() : handovers);
-            Set<String> repairedFirst = plan.repairedFirst();
-            Comparator<String> byRole = Comparator.comparingInt(
-                    host -> startsFirst(host) || repairedFirst.contains(host) ? -1 : leaders.rank(host));
+            Set<String> first = new HashSet<>(plan.repairedFirst());
+            boolean hasRoles = !firstInterruption.isEmpty() || !first.isEmpty();
+            if (hasRoles) {
+                calls.keySet().stream().filter(this::startsFirst).forEach(first::add);
+            }
             List<String> hosts = new ArrayList<>();
-            List<String> pinned = plan.rolls() ? finder.calls().pinnedHosts(plan.number()) : List.of();
             for (String name : partitions.names()) {
-                Set<String> members = Set.copyOf(partitions.hosts(name));
-                List<String> partition =
-                        plan.hosts().stream().filter(members::contains).toList();
-                if (plan.rolls() && !keepsOrder && !(firstInterruption.isEmpty() && repairedFirst.isEmpty())) {
-                    partition = leaders.tiers(order.tiers(partition)).stream()
-                            .flatMap(tier -> tier.stream().sorted(byRole))
-                            .toList();
-                }
-                partition = Stream.concat(pinned.stream().filter(members::contains), partition.stream())
-                        .distinct()
+                List<String> members = plan.hosts().stream()
+                        .filter(Set.copyOf(partitions.hosts(name))::contains)
                         .toList();
+                HostOrder rules = HostOrder.of(
+                                play.strategy(), members, finder.calls().pinnedBatches(plan.number()))
+                        .with(first, handovers);
+                List<String> partition =
+                        hasRoles && plan.rolls() && !play.strategy().keepsOrder()
+                                ? rules.sort(order.sort(members))
+                                : members;
                 hosts.addAll(partition);
-                boolean serial = play.strategy().isSerial(partition.size());
-                for (List<String> batch : play.strategy().batches(partition)) {
-                    for (String host : batch.stream()
-                            .sorted(Comparator.<String, Boolean>comparing(heldBack::contains)
-                                    .thenComparingInt(host -> firstInterruption.getOrDefault(host, -1))
-                                    .thenComparing(byRole))
-                            .toList()) {
-                        simulate(host, serial);
+                Comparator<String> inBatch = Comparator.<String, Boolean>comparing(heldBack::contains)
+                        .thenComparingInt(host -> firstInterruption.getOrDefault(host, -1))
+                        .thenComparing(HostOrder.byRole(first, rules.leaders()));
+                for (List<String> batch : rules.batches(partition)) {
+                    for (String host : batch.stream().sorted(inBatch).toList()) {
+                        simulate(host, play.strategy().isSerial(partition.size()));
                     }
                 }
             }

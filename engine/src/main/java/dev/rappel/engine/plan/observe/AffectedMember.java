@@ -2,8 +2,10 @@ package dev.rappel.engine.plan.observe;
 
 import dev.rappel.engine.host.HostClaim;
 import dev.rappel.engine.host.RunAs;
+import dev.rappel.engine.ledger.Entry;
 import dev.rappel.engine.ledger.Interruption;
 import dev.rappel.engine.module.ServiceMember;
+import dev.rappel.engine.module.ServiceStart;
 import java.util.List;
 import java.util.Optional;
 
@@ -53,5 +55,12 @@ public record AffectedMember(String service, ServiceMember member, String host, 
                         member.clusterId().isPresent() && cluster().equals(other.cluster()) && !isSameMember(other))
                 .map(AffectedMember::member)
                 .toList();
+    }
+
+    /** Whether a change declares that it starts this member. */
+    public boolean isStartedBy(Entry change) {
+        return change.acts().stream()
+                .flatMap(act -> act.effects(ServiceStart.class))
+                .anyMatch(start -> member.isStartedBy(start.target()));
     }
 }

@@ -1,5 +1,6 @@
 package dev.rappel.engine.plan.observe;
 
+import dev.rappel.engine.ledger.Entry;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Change;
 import dev.rappel.engine.module.HostAccess;
@@ -59,5 +60,12 @@ public final class HostObserver {
         return difference instanceof Change.Some<?> some
                 ? some.acts().stream().filter(act -> act.kind().changes()).toList()
                 : List.of();
+    }
+
+    /** Returns the changing acts that a call needs although a change has finished it. */
+    public static <A extends Record, S> List<Act> stillNeeded(CallResolution.Ready<A, S> ready, Entry change, Host host)
+            throws Failure, InterruptedException {
+        ModuleCall<A> call = ready.call().done(change.progress().done().orElseGet(ModuleCall::nothing));
+        return changingActs(ready.module().diff(at(host, ready.module().observe(call)), call));
     }
 }

@@ -38,11 +38,6 @@ public record StrategyHostSorter(Inventory inventory) implements HostSorter {
             hosts = List.copyOf(hosts);
             last = List.copyOf(last);
         }
-
-        /** Returns two groups of hosts, with those that match the strategy's {@code last} condition in the second. */
-        public List<List<String>> tiers() {
-            return List.of(hosts.subList(0, hosts.size() - last.size()), last);
-        }
     }
 
     private record Ranked(String host, boolean last, Optional<Value> rank) {}

@@ -29,6 +29,7 @@ import dev.rappel.engine.plan.observe.HostObserver;
 import dev.rappel.engine.plan.observe.InterruptedServices;
 import dev.rappel.engine.plan.observe.MemberFinder;
 import dev.rappel.engine.plan.observe.ReservationOutlook;
+import dev.rappel.engine.plan.order.HostOrder;
 import dev.rappel.engine.plan.order.HostPartitions;
 import dev.rappel.engine.plan.order.HostSorter;
 import dev.rappel.engine.plan.order.StrategyHostSorter;
@@ -186,9 +187,8 @@ public final class Planner {
             order = new ArrayList<>();
             for (String part : partitions.names()) {
                 List<String> sorted = order(play, partitions.hosts(part));
-                Stream.concat(calls.pinnedHosts(number).stream().filter(Set.copyOf(sorted)::contains), sorted.stream())
-                        .distinct()
-                        .forEach(order::add);
+                order.addAll(HostOrder.of(play.strategy(), sorted, calls.pinnedBatches(number))
+                        .sort(new StrategyHostSorter.Decided(sorted, List.of())));
             }
         }
         List<TaskPlan> tasks = new ArrayList<>();
@@ -253,17 +253,12 @@ public final class Planner {
         }
     }
 
-    /**
-     * Splits the ordered hosts into two groups, with the hosts that match the strategy's {@code last} condition in
-     * the second.
-     */
-    private List<List<String>> tiers(Play play, List<String> ordered) {
+    /** Finds the hosts that match the strategy's {@code last} condition, if that is known. */
+    private StrategyHostSorter.Decided tiers(Play play, List<String> ordered) {
         try {
-            return new StrategyHostSorter(inventory)
-                    .decide(play, ordered, values)
-                    .tiers();
+            return new StrategyHostSorter(inventory).decide(play, ordered, values);
         } catch (Failure unknownYet) {
-            return List.of(ordered);
+            return new StrategyHostSorter.Decided(ordered, List.of());
         }
     }
 
@@ -549,7 +544,7 @@ public final class Planner {
         String host = step.evaluation().host().name();
         if (outcome instanceof PlannedOutcome.Later && (fails || makesLaterTasksUnknown(task, step.resolution()))) {
             acts.computeIfAbsent(host, _ -> new ArrayList<>())
-                    .add(new PrecedingAct(host, plays.size() - 1, step.task(), UNKNOWN_CHANGE));
+                    .add(new PrecedingAct(new Place(plays.size() - 1, step.task(), 0, host, ""), UNKNOWN_CHANGE));
         }
         recordLocalWrites(step.evaluation(), step.resolution(), outcome);
         if (outcome.mayChange() && mayChangeHost(task, step.resolution())) {
@@ -680,7 +675,8 @@ public final class Planner {
                             evaluation.play(), ready.on(), calls.ledger().origin(), help)));
         }
         if (call.outcome() instanceof PlannedOutcome.Acts(var acts, var _, var _)) {
-            acts.forEach(act -> here.add(new PrecedingAct(host.name(), plays.size() - 1, number, act)));
+            acts.forEach(act ->
+                    here.add(new PrecedingAct(new Place(plays.size() - 1, number, 0, host.name(), ""), act)));
         }
         if (task.results().delegateFacts()) {
             recordFacts(task, ready.on(), call.facts());

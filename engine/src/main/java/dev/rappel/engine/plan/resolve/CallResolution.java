@@ -2,6 +2,7 @@ package dev.rappel.engine.plan.resolve;
 
 import dev.rappel.engine.host.RunAs;
 import dev.rappel.engine.ledger.HiddenContent;
+import dev.rappel.engine.ledger.Invocation;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Change;
 import dev.rappel.engine.module.GuardVerdict;
@@ -9,14 +10,19 @@ import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.Module;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.ObservationMethod;
+import dev.rappel.engine.module.Probe;
 import dev.rappel.engine.module.Remover;
 import dev.rappel.engine.module.ScriptResult;
+import dev.rappel.engine.module.ServiceClient;
+import dev.rappel.engine.playbook.model.Task;
 import dev.rappel.engine.text.Diagnostic;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.SequencedSet;
+import java.util.Set;
 
 /** The result of resolving one task iteration on a host with the values known so far. */
 public sealed interface CallResolution {
@@ -79,6 +85,42 @@ public sealed interface CallResolution {
 
         public Ready<A, S> with(ModuleCall<A> other) {
             return new Ready<>(module, other, title, on, privileges, hidesDiff, identity, history);
+        }
+
+        /** Describes this call of a task for the ledger. */
+        public Invocation invocation(Task task, String machine) {
+            Set<Invocation.Trait> traits = EnumSet.noneOf(Invocation.Trait.class);
+            if (!mayChangeHost()) {
+                traits.add(Invocation.Trait.READ_ONLY);
+            }
+            if (isProbe(task)) {
+                traits.add(Invocation.Trait.PROBE);
+            }
+            if (task.register().isPresent()) {
+                traits.add(Invocation.Trait.REGISTERS);
+            }
+            if (task.results().format().selectsHosts()) {
+                traits.add(Invocation.Trait.SELECTS_HOSTS);
+            }
+            if (module.choosesPhase()) {
+                traits.add(Invocation.Trait.CHOOSES_PHASE);
+            }
+            return new Invocation(
+                    Optional.of(identity.item()),
+                    Optional.of(identity.digest().get()),
+                    on,
+                    machine,
+                    privileges,
+                    traits);
+        }
+
+        /** See {@link Invocation.Trait#PROBE}. */
+        public boolean isProbe(Task task) {
+            return call.args() instanceof Probe probe
+                    ? probe.checksService()
+                    : task.retry().isPresent()
+                            || (!mayChangeHost()
+                                    && ServiceClient.isIn(call.args().getClass()));
         }
 
         /** Returns the change with its content marked as hidden, if the task asks for that. */

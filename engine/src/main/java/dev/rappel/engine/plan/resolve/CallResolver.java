@@ -184,11 +184,9 @@ public final class CallResolver {
         return resumed.ledger().restartingMembers(entry -> entry.place().play() <= play);
     }
 
-    /** Returns the hosts that a killed run has begun a rolling play on, in the order in which the resumed run takes them. */
-    public List<String> pinnedHosts(int play) {
-        return resumed.ledger().pinnedBatches(play).stream()
-                .flatMap(List::stream)
-                .toList();
+    /** See {@link Ledger#pinnedBatches}. */
+    public List<List<String>> pinnedBatches(int play) {
+        return resumed.ledger().pinnedBatches(play);
     }
 
     /** Returns those of the skipped calls that a plan {@linkplain SkippedCall#needed needs} after all. */

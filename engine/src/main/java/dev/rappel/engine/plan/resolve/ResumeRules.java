@@ -3,7 +3,6 @@ package dev.rappel.engine.plan.resolve;
 import dev.rappel.engine.ledger.Entry;
 import dev.rappel.engine.ledger.Ledger;
 import dev.rappel.engine.ledger.Place;
-import dev.rappel.engine.ledger.TaskIndex;
 import dev.rappel.engine.ledger.TaskOutcome;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Change;
@@ -189,16 +188,16 @@ public final class ResumeRules {
                 .filter(entry -> call.changesAnything(entry.acts()) && !entry.interrupts())
                 .isPresent();
         return preceding.stream()
-                .filter(act -> !ranCommand
-                        || (act.host().equals(place.host())
-                                && history.follows().contains(new TaskIndex(act.play(), act.task()))))
-                .filter(act -> act.host().equals(place.host())
-                        || act.play() < place.play()
+                .filter(act -> Entry.requiresRestart(act.act()))
+                .map(PrecedingAct::place)
+                .filter(other -> !ranCommand
+                        || (other.host().equals(place.host())
+                                && history.follows().contains(other.taskIndex())))
+                .anyMatch(other -> other.host().equals(place.host())
+                        || other.play() < place.play()
                         || history.batches().stream()
                                 .anyMatch(batch -> batch.play() == place.play()
-                                        && batch.hosts().contains(act.host())))
-                .map(PrecedingAct::act)
-                .anyMatch(Entry::requiresRestart);
+                                        && batch.hosts().contains(other.host())));
     }
 
     /** Returns the last of the later changes that explain the needed acts; empty unless all of them are explained. */

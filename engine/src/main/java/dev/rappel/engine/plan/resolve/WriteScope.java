@@ -69,7 +69,7 @@ public enum WriteScope {
                 && task >= 0
                 && task < plays.get(play).tasks().size();
         return known
-                        && !earlier.changesAnything()
+                        && !earlier.hasSideEffects()
                         && !earlier.disrupts()
                         && earlier.undoSteps().isEmpty()
                 ? ofWriter(modules.module(plays.get(play).tasks().get(task).module()))

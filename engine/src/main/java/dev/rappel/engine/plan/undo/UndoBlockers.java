@@ -3,9 +3,7 @@ package dev.rappel.engine.plan.undo;
 import dev.rappel.engine.ledger.Entry;
 import dev.rappel.engine.ledger.RollbackScope;
 import dev.rappel.engine.module.Act;
-import dev.rappel.engine.module.Change;
 import dev.rappel.engine.module.HostAccess;
-import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.ScriptResult;
 import dev.rappel.engine.module.Step;
 import dev.rappel.engine.module.StepRunner;
@@ -125,15 +123,9 @@ public final class UndoBlockers {
             return false;
         }
         Optional<CallResolution.Ready<?, ?>> call = calls.apply(entry);
-        return call.isPresent() && hasDrifted(call.get(), entry);
-    }
-
-    private <A extends Record, S> boolean hasDrifted(CallResolution.Ready<A, S> ready, Entry entry)
-            throws Failure, InterruptedException {
-        ModuleCall<A> call = ready.call().done(entry.progress().done().orElseGet(ModuleCall::nothing));
-        S state = HostObserver.at(() -> access.to(entry), ready.module().observe(call));
-        return ready.module().diff(state, call) instanceof Change.Some<S> some
-                && some.acts().stream().anyMatch(act -> act.kind().changes());
+        return call.isPresent()
+                && !HostObserver.stillNeeded(call.get(), entry, () -> access.to(entry))
+                        .isEmpty();
     }
 
     private static Optional<PlannedOutcome.Blocked> blocked(Entry entry, String why, String help) {

@@ -13,7 +13,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
 /**
@@ -26,13 +25,8 @@ import java.util.function.LongSupplier;
  * too, as both readings come from the same source.
  */
 public final class GuardVerdictExpiry {
-    /** How long the first verdict is valid, in seconds. */
+    /** How long the first verdict is valid. The period doubles with each check, to allow for slow clusters. */
     private static final int BASE_VALIDITY_SECONDS = 3;
-
-    /**
-     * The maximum number of guard checks. The validity period doubles with each check, to allow for slow clusters.
-     */
-    private static final int MAX_ATTEMPTS = 4;
 
     private static final Duration UPTIME_TIMEOUT = Duration.ofSeconds(30);
 
@@ -52,23 +46,6 @@ public final class GuardVerdictExpiry {
         if [ "$rappel_up" -lt 0 ] || [ "$rappel_up" -gt "$rappel_good" ]; then REJECT; fi
         unset rappel_up rappel_rest rappel_asked rappel_good
         """.replace("REJECT", REJECT);
-
-    /** Why a guarded act was not performed, although no guard has denied it. */
-    public enum Reason implements Failure.Reason {
-        EVERY_VERDICT_EXPIRED
-    }
-
-    /** Asks the guards, and throws their refusal. Attempts are numbered from 1. */
-    @FunctionalInterface
-    public interface Request {
-        GuardVerdictExpiry allow(int attempt) throws Failure, InterruptedException;
-    }
-
-    /** Interrupts a service, through a host that enforces the expiry. */
-    @FunctionalInterface
-    public interface Covered {
-        void run(GuardVerdictExpiry expiry) throws Failure, InterruptedException;
-    }
 
     private final String uptimeAtCheck;
     private final int validitySeconds;
@@ -112,49 +89,19 @@ public final class GuardVerdictExpiry {
         return expired;
     }
 
-    /**
-     * Runs an interruption right after the guards have allowed it, and asks them again if the verdict expires first.
-     *
-     * @param title names the interruption in a failure
-     */
-    public static void runWhenAllowed(String title, Consumer<String> progress, Request request, Covered interruption)
-            throws Failure, InterruptedException {
-        for (int attempt = 1; ; attempt++) {
-            GuardVerdictExpiry expiry = request.allow(attempt);
-            try {
-                interruption.run(expiry);
-                return;
-            } catch (Failure failure) {
-                if (!expiry.expired) {
-                    throw failure;
-                }
-            }
-            if (attempt == MAX_ATTEMPTS) {
-                throw expiry.tooSlow(title);
-            }
-            progress.accept("the guard check expired after " + expiry.validitySeconds
-                    + "s, before the interruption began; checking again");
-        }
-    }
-
-    private Failure tooSlow(String title) {
-        return Failure.of(Failure.Kind.REFUSED, title + " is not safe now")
-                .reason(Reason.EVERY_VERDICT_EXPIRED)
-                .why("the hosts responded too slowly: every guard check expired, the last one after "
-                        + validitySeconds
-                        + "s")
-                .help("find out why the hosts are responding slowly");
+    public int validitySeconds() {
+        return validitySeconds;
     }
 
     /** Runs scripts on the host that is to be interrupted. */
     @FunctionalInterface
-    interface Shell {
+    public interface Shell {
         /** @param onExpiry for the disruptive script, the shell code that rejects it */
         ScriptResult run(Script script, Optional<String> onExpiry) throws Failure, InterruptedException;
     }
 
     /** Runs a script. The disruptive script is run only if the verdict is still valid. */
-    ScriptResult run(Shell shell, Script script) throws Failure, InterruptedException {
+    public ScriptResult run(Shell shell, Script script) throws Failure, InterruptedException {
         if (checked || !interrupts(script)) {
             return shell.run(script, Optional.empty());
         }

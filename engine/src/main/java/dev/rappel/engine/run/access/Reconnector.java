@@ -5,98 +5,96 @@ import dev.rappel.engine.host.RunAs;
 import dev.rappel.engine.ledger.Place;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.run.control.RunControl;
+import dev.rappel.engine.run.control.TimeSource;
 import dev.rappel.engine.run.state.RunLog;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.DurationText;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Connects to a host, with retries, once the run has changed something. The host may only be
- * rebooting or its sshd busy, and giving up would leave the host or its cluster partially changed.
+ * Connects to a host, with retries, once the run has changed something. The host may only be rebooting or its sshd
+ * busy, and giving up would leave the host or its cluster partially changed. Thread-safe.
  */
-record Reconnector(
-        RunLog log, RunControl control, Hosts connections, UnreachableHosts unreachable, Place place, String on) {
+final class Reconnector {
     private static final Duration RETRY_INTERVAL = Duration.ofSeconds(2);
 
-    /**
-     * The minimum timeout of a connection attempt, which applies even after the deadline. It is long enough for a
-     * healthy host to accept a login.
-     */
+    /** Applies even after the deadline. It is long enough for a healthy host to accept a login. */
     private static final Duration MIN_CONNECT_TIMEOUT = Duration.ofSeconds(3);
 
-    HostAccess hosts(RunAs runAs) throws Failure, InterruptedException {
-        try {
-            return connect(runAs);
-        } catch (Failure error) {
-            if (shouldGiveUp(error)) {
-                throw error;
-            }
-        }
-        // Retry as the login user: a denied privilege escalation is not worth waiting for.
-        await();
-        return connect(runAs);
+    private final RunLog log;
+    private final RunControl control;
+    private final Hosts connections;
+
+    /** The time since each connection was lost or first attempted, so that the timeout applies once. */
+    private final Map<String, TimeSource.Stopwatch> unreachable = new ConcurrentHashMap<>();
+
+    Reconnector(RunLog log, RunControl control, Hosts connections) {
+        this.log = log;
+        this.control = control;
+        this.connections = connections;
     }
 
-    private HostAccess connect(RunAs runAs) throws Failure, InterruptedException {
-        // Bound the attempt, so that a hung host cannot outlast the deadline.
-        Duration remaining = remainingTime();
+    HostAccess connect(Place place, String on, RunAs user) throws Failure, InterruptedException {
         try {
-            HostAccess host = connections.to(
-                    on, runAs, remaining.compareTo(MIN_CONNECT_TIMEOUT) < 0 ? MIN_CONNECT_TIMEOUT : remaining);
-            unreachable.markReachable(on);
+            return connectOnce(on, user);
+        } catch (Failure error) {
+            requireRetry(on, error);
+        }
+        while (true) {
+            try {
+                // Retry as the login user: a denied privilege escalation is not worth waiting for.
+                HostAccess _ = connectOnce(on, RunAs.LOGIN);
+                break;
+            } catch (Failure error) {
+                requireRetry(on, error);
+                reportRetry(place, error);
+                control.pause(RETRY_INTERVAL);
+            }
+        }
+        return connectOnce(on, user);
+    }
+
+    private HostAccess connectOnce(String on, RunAs user) throws Failure, InterruptedException {
+        // Bound the attempt, so that a hung host cannot outlast the deadline.
+        Duration timeout = Collections.max(List.of(remainingTime(on), MIN_CONNECT_TIMEOUT));
+        try {
+            HostAccess host = connections.to(on, user, timeout);
+            unreachable.remove(on);
             return host;
         } catch (Failure failure) {
             if (failure.kind() != Failure.Kind.UNREACHABLE) {
-                // The host responded, if only with a refusal.
-                unreachable.markReachable(on);
+                unreachable.remove(on); // The host responded, if only with a refusal.
             }
             throw failure;
         }
     }
 
-    /**
-     * Returns the time left for retries, counted from the connection loss or else from the start of
-     * the first failed attempt.
-     */
-    private Duration remainingTime() {
-        Duration now = control.time().monotonic();
-        return unreachable.since(on, now).plus(control.settings().reconnect()).minus(now);
+    private Duration remainingTime(String on) {
+        return control.settings()
+                .reconnect()
+                .minus(unreachable.computeIfAbsent(on, _ -> control.stopwatch()).elapsed());
     }
 
-    /** Whether the failure is not retryable or the deadline has passed. */
-    private boolean shouldGiveUp(Failure error) {
-        return error.kind() != Failure.Kind.UNREACHABLE || !remainingTime().isPositive();
-    }
-
-    private void await() throws Failure, InterruptedException {
-        while (true) {
-            try {
-                HostAccess _ = connect(RunAs.LOGIN);
-                return;
-            } catch (Failure error) {
-                if (shouldGiveUp(error)) {
-                    throw error;
-                }
-                reportRetry(error);
-                control.time().pause(RETRY_INTERVAL);
-            }
+    private void requireRetry(String on, Failure error) throws Failure {
+        if (error.kind() != Failure.Kind.UNREACHABLE || !remainingTime(on).isPositive()) {
+            throw error;
         }
     }
 
-    /** Records a connection loss, which starts the reconnect timeout. */
-    void markLost(Failure loss) {
-        unreachable.markLost(on, control.time().monotonic());
-        reportRetry(loss);
+    void markLost(Place place, String on, Failure loss) {
+        unreachable.put(on, control.stopwatch());
+        reportRetry(place, loss);
     }
 
-    /**
-     * @param error the connection error, which may name a jump host instead of the target
-     */
-    private void reportRetry(Failure error) {
+    /** @param error the connection error, which may name a jump host instead of the target */
+    private void reportRetry(Place place, Failure error) {
         log.progress(
                 place,
-                error.what()
-                        + "; retrying for "
+                error.what() + "; retrying for "
                         + DurationText.print(control.settings().reconnect()));
     }
 }

@@ -3,70 +3,75 @@ package dev.rappel.engine.run.access;
 import dev.rappel.engine.event.Event;
 import dev.rappel.engine.host.Hosts;
 import dev.rappel.engine.host.RunAs;
+import dev.rappel.engine.ledger.Entry;
 import dev.rappel.engine.ledger.Place;
+import dev.rappel.engine.module.BackgroundTask;
+import dev.rappel.engine.module.Change;
 import dev.rappel.engine.module.HostAccess;
-import dev.rappel.engine.module.Script;
+import dev.rappel.engine.module.ModuleCall;
+import dev.rappel.engine.plan.PlannedOutcome;
 import dev.rappel.engine.plan.observe.HostAccessWithPeers;
+import dev.rappel.engine.plan.observe.HostObserver;
+import dev.rappel.engine.plan.observe.ImpliedDisruptions;
 import dev.rappel.engine.plan.order.HostPartitions;
+import dev.rappel.engine.plan.resolve.PrecedingAct;
+import dev.rappel.engine.plan.resolve.ResumeDecision;
 import dev.rappel.engine.run.control.RunControl;
+import dev.rappel.engine.run.state.Attempt;
+import dev.rappel.engine.run.state.BackgroundTasks;
+import dev.rappel.engine.run.state.HostAliases;
 import dev.rappel.engine.run.state.RunLog;
+import dev.rappel.engine.run.state.RunPlaybook;
 import dev.rappel.engine.text.Failure;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 
-/** Opens the hosts for the tasks of a run. Thread-safe. */
+/** Locks, opens and observes the hosts of a run, and holds what its modules share. Thread-safe. */
 public final class RunHosts {
-    /** Binds an interrupting script to the reservations that a task's host holds. */
-    public interface Fence {
-        Script apply(Place place, String on, Script script, Optional<String> onLapse);
-    }
-
     private final RunLog log;
     private final RunControl control;
+    private final RunPlaybook playbook;
     private final Hosts connections;
-    private final Fence fence;
-    private final UnreachableHosts unreachable = new UnreachableHosts();
+    private final HostAliases machines;
+    private final BackgroundTasks background;
+    private final Reconnector reconnector;
+
     private final Set<String> unlocked = ConcurrentHashMap.newKeySet();
     private final Map<Object, Object> moduleObjects = new ConcurrentHashMap<>();
 
-    public RunHosts(RunLog log, RunControl control, Hosts connections, Fence fence) {
+    public RunHosts(
+            RunLog log,
+            RunControl control,
+            RunPlaybook playbook,
+            Hosts connections,
+            HostAliases machines,
+            BackgroundTasks background) {
         this.log = log;
         this.control = control;
+        this.playbook = playbook;
         this.connections = connections;
-        this.fence = fence;
+        this.machines = machines;
+        this.background = background;
+        this.reconnector = new Reconnector(log, control, connections);
     }
 
-    public Hosts connections() {
-        return connections;
-    }
-
-    /** Connects to the host, reconnecting if the connection was lost. */
-    public TaskHostAccess open(HostPartitions partitions, Place place, String on, RunAs privileges)
-            throws Failure, InterruptedException {
-        HostAccess host = log.ledger().hasChangedHosts()
-                ? reconnector(place, on).hosts(privileges)
-                : connections.to(on, privileges);
-        if (unlocked.contains(on)) {
-            lock(on);
+    /** @param optional whether the host may be unreachable; it is then locked if a task reaches it after all */
+    public void lock(String host, boolean optional) throws Failure, InterruptedException {
+        try {
+            connections.lock(host, control.settings().holder());
+        } catch (Failure failure) {
+            if (failure.kind() != Failure.Kind.UNREACHABLE || !optional) {
+                throw failure;
+            }
+            unlocked.add(host);
         }
-        return new TaskHostAccess(
-                host,
-                () -> HostAccessWithPeers.partitionHosts(connections, partitions.partitionOf(on), privileges),
-                log,
-                control,
-                this,
-                place,
-                Optional.empty(),
-                List.of());
     }
 
-    /** Notes a host that was down when the run locked its hosts. */
-    public void lockOnFirstUse(String host) {
-        unlocked.add(host);
+    public boolean isLocked(String host) {
+        return !unlocked.contains(host);
     }
 
     /** Kills processes left behind by a dead run, because they would race with this run's tasks. */
@@ -77,25 +82,112 @@ public final class RunHosts {
         }
     }
 
-    private synchronized void lock(String host) throws Failure, InterruptedException {
-        if (unlocked.contains(host)) {
+    private synchronized void lockLate(String host) throws Failure, InterruptedException {
+        if (!isLocked(host)) {
             connections.lock(host, control.settings().holder());
             clear(host);
             unlocked.remove(host);
         }
     }
 
+    /** Connects to a host, reconnecting if the connection was lost. */
+    public TaskHostAccess open(Place place, String on, RunAs user) throws Failure, InterruptedException {
+        HostAccess host =
+                log.ledger().hasChangedHosts() ? reconnector.connect(place, on, user) : connections.to(on, user);
+        if (!isLocked(on)) {
+            lockLate(on);
+        }
+        HostPartitions partitions = playbook.partitions(place.play());
+        HostAccessWithPeers.Peers peers =
+                () -> HostAccessWithPeers.partitionHosts(connections, partitions.partitionOf(on), user);
+        return new TaskHostAccess(host, peers, log, control, this, place);
+    }
+
+    public TaskHostAccess open(Attempt<?, ?> attempt) throws Failure, InterruptedException {
+        return open(attempt.place(), attempt.on(), attempt.ready().privileges()).showingOutput(attempt.showsOutput());
+    }
+
+    /** Connects to the host on which a change was made. */
+    public TaskHostAccess open(Entry change) throws Failure, InterruptedException {
+        return open(change.place(), change.on(), change.invocation().user());
+    }
+
+    /** Connects without retries, for work that is not part of a task. */
+    public HostAccess connect(String host, RunAs user) throws Failure, InterruptedException {
+        return connections.to(host, user);
+    }
+
+    /** Opens and closes a new connection. */
+    public void logIn(String host) throws Failure, InterruptedException {
+        connections.logIn(host);
+    }
+
     /** Records a connection loss, which starts the reconnect timeout. */
     public void markLost(Place place, String on, Failure loss) {
-        reconnector(place, on).markLost(loss);
+        reconnector.markLost(place, on, loss);
     }
 
-    private Reconnector reconnector(Place place, String on) {
-        return new Reconnector(log, control, connections, unreachable, place, on);
+    /** See {@link HostAliases#take}. */
+    public HostAliases.Hold hold(String host) throws InterruptedException {
+        return machines.take(host);
     }
 
-    Script fence(Place place, String on, Script script, Optional<String> onLapse) {
-        return fence.apply(place, on, script, onLapse);
+    /** Observes the state that a call manages, once more if the connection has just broken. */
+    public <A extends Record, S> S observe(Attempt<A, S> attempt, ModuleCall<A> call)
+            throws Failure, InterruptedException {
+        return retryOnce(
+                () -> HostObserver.at(() -> open(attempt), attempt.module().observe(call)));
+    }
+
+    /** Like {@link #observe}, unless a stop is requested. */
+    public <A extends Record, S> S observeInterruptibly(Attempt<A, S> attempt, ModuleCall<A> call)
+            throws Failure, InterruptedException {
+        return control.interruptibly(() -> observe(attempt, call));
+    }
+
+    /** Returns what a call needs in a state, with the disruptions that only a service guard can recognize. */
+    public <A extends Record, S> Change<S> diff(Attempt<A, S> attempt, S state) throws Failure, InterruptedException {
+        return ImpliedDisruptions.addTo(
+                attempt.ready().withHiddenContent(attempt.module().diff(state, attempt.call())),
+                playbook.guards(attempt.place().play(), attempt.on()),
+                () -> open(attempt));
+    }
+
+    /** Returns what the ledger and the host say must be done with a call. */
+    public <A extends Record, S> ResumeDecision<S> decide(Attempt<A, S> attempt) throws Failure, InterruptedException {
+        List<PrecedingAct> preceding = attempt.ready().history().hasEnded()
+                ? log.changesSincePlan(attempt.on()).stream()
+                        .flatMap(change -> change.acts().stream().map(act -> new PrecedingAct(change.place(), act)))
+                        .toList()
+                : List.of();
+        return HostObserver.resume(attempt.ready(), preceding, call -> observeInterruptibly(attempt, call));
+    }
+
+    /** Repeats a query once if its host is unreachable. */
+    public static <T> T retryOnce(RunControl.Wait<T, Failure> query) throws Failure, InterruptedException {
+        try {
+            return query.end();
+        } catch (Failure failure) {
+            if (failure.kind() != Failure.Kind.UNREACHABLE) {
+                throw failure;
+            }
+            return query.end();
+        }
+    }
+
+    /** Whether a play has yet to change a host. */
+    boolean isPending(int play, String host) {
+        return playbook.plan(play).tasks().stream()
+                        .flatMap(task -> task.iterations(host).stream())
+                        .anyMatch(PlannedOutcome::mayChange)
+                && log.ledger().entries(host).stream()
+                        .filter(change ->
+                                change.isInEffect() && (change.has(Entry.Mark.COMMITTED) || change.disrupts()))
+                        .noneMatch(change -> change.place().play() == play);
+    }
+
+    void startBackground(String name, Supplier<BackgroundTask> start) {
+        background.start(name, start);
     }
 
     <T> T runScoped(Object key, Class<T> type, Supplier<T> create) {

@@ -1,84 +1,100 @@
 package dev.rappel.engine.run.approval;
 
-import dev.rappel.engine.inventory.Host;
+import dev.rappel.engine.event.Event;
+import dev.rappel.engine.ledger.Entry;
 import dev.rappel.engine.ledger.Place;
 import dev.rappel.engine.module.Act;
-import dev.rappel.engine.plan.PlayPlan;
-import dev.rappel.engine.plan.order.HostPartitions;
-import dev.rappel.engine.playbook.model.Play;
-import dev.rappel.engine.run.access.RunHosts;
-import dev.rappel.engine.run.control.RunControl;
-import dev.rappel.engine.run.state.HostAliases;
+import dev.rappel.engine.plan.allowance.Allowance;
+import dev.rappel.engine.plan.allowance.Evidence;
+import dev.rappel.engine.plan.resolve.CallResolution;
+import dev.rappel.engine.plan.resolve.WriteScope;
 import dev.rappel.engine.run.state.RunLog;
-import dev.rappel.engine.run.state.TaskInputs;
+import dev.rappel.engine.run.state.RunPlaybook;
 import dev.rappel.engine.text.Failure;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 
-/** What a run has seen on each host, apart from its own changes, that bears on approval. Thread-safe. */
+/**
+ * Checks the acts of a call against its {@link Allowance}, with what the run has done on the machine as evidence.
+ *
+ * <p>If the call was observed while its host was waiting for others, the acts must pass a second time, and then the
+ * changes before that {@link Baseline} explain only what it has seen. Thread-safe.
+ */
 public final class Approvals {
-    /**
-     * A failure, after which a host's tasks find a state that no plan has predicted.
-     *
-     * @param unapproved whether the task failed because its change was not in the plan
-     */
-    record FailedTask(Place place, boolean unapproved) {}
-
     private record PlayOnHost(int play, String host) {}
 
-    private record FileOnHost(String path, String host) {}
-
-    private final Map<PlayOnHost, Baseline> baselines = new ConcurrentHashMap<>();
-    private final Map<String, FailedTask> failures = new ConcurrentHashMap<>();
-    private final Set<FileOnHost> rewritten = ConcurrentHashMap.newKeySet();
     private final RunLog log;
-    private final RunControl control;
-    private final TaskInputs inputs;
-    private final RunHosts runHosts;
-    private final HostAliases machines;
+    private final RunPlaybook playbook;
+    private final Map<PlayOnHost, Baseline> baselines = new ConcurrentHashMap<>();
 
-    public Approvals(RunLog log, RunControl control, TaskInputs inputs, RunHosts runHosts, HostAliases machines) {
+    /** The files that a handover was seen to rewrite, by host. */
+    private final Map<String, Set<String>> rewritten = new ConcurrentHashMap<>();
+
+    public Approvals(RunLog log, RunPlaybook playbook) {
         this.log = log;
-        this.control = control;
-        this.inputs = inputs;
-        this.runHosts = runHosts;
-        this.machines = machines;
+        this.playbook = playbook;
     }
 
-    public HostPrecheck precheck(Play play, PlayPlan plan, HostPartitions partitions, Host host) {
-        return new HostPrecheck(log, control, inputs, runHosts, machines, this, play, plan, partitions, host);
+    /** @throws Failure if one of the acts was not approved */
+    public void require(Place place, CallResolution.Ready<?, ?> call, List<Act> needed) throws Failure {
+        Allowance allowance = playbook.plan(place.play())
+                .tasks()
+                .get(place.task())
+                .allowanceOn(place.host())
+                .forIteration(place.iteration());
+        // A task that is known later is allowed anything, but this run may hold no lock.
+        List<Act> unapproved = log.scope().includes(WriteScope.of(call))
+                ? unapproved(allowance, place, call, needed)
+                : Allowance.NONE.unapproved(needed, Evidence.UNCHANGED);
+        if (!unapproved.isEmpty()) {
+            throw new ApprovalRefusal(allowance, log.secrets())
+                    .of(call.title(), unapproved, log.ledger().hasChangedHosts());
+        }
+    }
+
+    private List<Act> unapproved(Allowance allowance, Place place, CallResolution.Ready<?, ?> call, List<Act> needed) {
+        if (allowance.unapproved(needed, Evidence.UNCHANGED).isEmpty()) {
+            return List.of();
+        }
+        List<Entry> changes = log.changesSincePlan(call.on());
+        EvidenceCollector evidence = new EvidenceCollector(
+                playbook.plan(place.play()), place.task(), call, changes, failure(place), log.secrets());
+        Set<String> files = rewritten.getOrDefault(call.on(), Set.of());
+        List<Act> unexplained = allowance.unapproved(needed, evidence.collect(needed, files, _ -> true));
+        List<Act> unobserved = baseline(place)
+                .filter(baseline -> baseline.hasObserved(place, call))
+                .map(baseline -> allowance
+                        .plus(baseline.explained(changes))
+                        .unapproved(needed, evidence.collect(needed, files, baseline::precedes)))
+                .orElse(List.of());
+        return Stream.concat(unexplained.stream(), unobserved.stream())
+                .distinct()
+                .toList();
+    }
+
+    /** A host also runs {@code always} after the failure of another host, or of a killed run. */
+    private Optional<EvidenceCollector.FailedTask> failure(Place place) {
+        Optional<Event.TaskFailed> own = log.ledger().lastFailure(place.host());
+        boolean unapproved = own.filter(failed -> failed.failure().is(ApprovalRefusal.Reason.NOT_IN_PLAN))
+                .isPresent();
+        return (log.ledger().isHandlingFailure(place.host()) ? Optional.of(place) : own.map(Event.TaskFailed::place))
+                .map(failed -> new EvidenceCollector.FailedTask(failed, unapproved));
     }
 
     /** Returns the latest baseline of a host in a play. */
-    Optional<Baseline> baseline(int play, String host) {
-        return Optional.ofNullable(baselines.get(new PlayOnHost(play, host)));
+    Optional<Baseline> baseline(Place place) {
+        return Optional.ofNullable(baselines.get(new PlayOnHost(place.play(), place.host())));
     }
 
-    void recordBaseline(int play, String host, Baseline baseline) {
-        baselines.put(new PlayOnHost(play, host), baseline);
+    void recordBaseline(Place place, Baseline baseline) {
+        baselines.put(new PlayOnHost(place.play(), place.host()), baseline);
     }
 
     void recordRewritten(String host, String path) {
-        rewritten.add(new FileOnHost(path, host));
-    }
-
-    /** Whether the act edits a file that a handover of this run has rewritten, so that no plan could show its content. */
-    boolean editsRewrittenFile(String host, Act act) {
-        return isEdit(act) && rewritten.contains(new FileOnHost(act.subject(), host));
-    }
-
-    /** Whether the act changes the content or the attributes of something that exists. */
-    static boolean isEdit(Act act) {
-        return act.kind() == Act.Kind.CHANGE && !act.disrupts() && !act.startsService();
-    }
-
-    Optional<FailedTask> lastFailure(String host) {
-        return Optional.ofNullable(failures.get(host));
-    }
-
-    public void recordFailure(Place place, Failure failure) {
-        failures.put(place.host(), new FailedTask(place, failure.is(ApprovalRefusal.Reason.NOT_IN_PLAN)));
+        rewritten.computeIfAbsent(host, _ -> ConcurrentHashMap.newKeySet()).add(path);
     }
 }

@@ -19,7 +19,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What a host's remaining tasks needed when it began to wait for its turn, after changes with side effects. Those
+ * What a host's remaining tasks needed when it began to wait for others, after changes with side effects. Those
  * changes explain only what was observed here; any later difference has another cause.
  *
  * @param earlier the tasks that had changed the host or failed by then
@@ -30,15 +30,15 @@ record Baseline(Set<Place> earlier, List<TaskLookahead.Observed> calls) {
         calls = List.copyOf(calls);
     }
 
-    Optional<TaskLookahead.Observed> find(int task, int iteration) {
+    Optional<TaskLookahead.Observed> find(Place place) {
         return calls.stream()
-                .filter(call -> call.task() == task && call.iteration() == iteration)
+                .filter(call -> call.place().isSameIteration(place))
                 .findFirst();
     }
 
     /** Whether this iteration was observed with the arguments that it has now. */
-    boolean hasObserved(int task, int iteration, CallResolution.Ready<?, ?> ready) {
-        return find(task, iteration)
+    boolean hasObserved(Place place, CallResolution.Ready<?, ?> ready) {
+        return find(place)
                 .filter(call -> call.ready().call().args().equals(ready.call().args()))
                 .isPresent();
     }

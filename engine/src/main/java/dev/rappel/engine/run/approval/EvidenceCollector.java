@@ -34,11 +34,21 @@ record EvidenceCollector(
         int task,
         CallResolution.Ready<?, ?> ready,
         List<Entry> changes,
-        Optional<Approvals.FailedTask> failure,
+        Optional<FailedTask> failure,
         KnownSecrets secrets) {
 
-    /** @param unobserved selects the tasks whose side effects no observation has accounted for */
-    Evidence collect(List<Act> needed, Predicate<Place> unobserved) {
+    /**
+     * A failure, after which a host's tasks find a state that no plan has predicted.
+     *
+     * @param unapproved whether the task failed because its change was not in the plan
+     */
+    record FailedTask(Place place, boolean unapproved) {}
+
+    /**
+     * @param rewrittenFiles those that a handover has rewritten on the host
+     * @param unobserved selects the tasks whose side effects no observation has accounted for
+     */
+    Evidence collect(List<Act> needed, Set<String> rewrittenFiles, Predicate<Place> unobserved) {
         Set<Cause> causes = EnumSet.of(Cause.RUN);
         failure.filter(failed -> unobserved.test(failed.place())).ifPresent(failed -> {
             causes.add(Cause.SIDE_EFFECT);
@@ -57,7 +67,7 @@ record EvidenceCollector(
                     && unobserved.test(change.place())) {
                 addCommand(change.place(), causes);
             }
-            if (change.changesAnything() && unobserved.test(change.place()) && !(rewritten && isAlias(change))) {
+            if (change.hasSideEffects() && unobserved.test(change.place()) && !(rewritten && isAlias(change))) {
                 causes.add(Cause.SIDE_EFFECT);
                 if (change.ranProgram()) {
                     addCommand(change.place(), causes);
@@ -66,7 +76,7 @@ record EvidenceCollector(
             rewritten |= needed.stream().anyMatch(act -> touches(change, act));
         }
         Map<String, Set<Cause>> subjectCauses = new HashMap<>();
-        needed.forEach(act -> subjectCauses.put(act.subject(), causesFor(act)));
+        needed.forEach(act -> subjectCauses.put(act.subject(), causesFor(act, rewrittenFiles)));
         return new Evidence(causes, subjectCauses, ready.removals());
     }
 
@@ -77,11 +87,12 @@ record EvidenceCollector(
         }
     }
 
-    private Set<Cause> causesFor(Act act) {
+    private Set<Cause> causesFor(Act act, Set<String> rewrittenFiles) {
         List<Entry> sameSubject = changes.stream()
                 .filter(change -> isInPlay(change.place()) && touches(change, act))
                 .toList();
-        Set<Cause> causes = EnumSet.noneOf(Cause.class);
+        Set<Cause> causes =
+                rewrittenFiles.contains(act.subject()) ? EnumSet.of(Cause.HANDOVER) : EnumSet.noneOf(Cause.class);
         for (Entry change : sameSubject) {
             if (!isAlias(change)) {
                 causes.add(Cause.OWN_CHANGE);

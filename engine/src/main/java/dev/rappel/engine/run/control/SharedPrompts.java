@@ -17,7 +17,7 @@ import java.util.concurrent.CompletableFuture;
  * Deduplicates prompts within a batch: when a task asks the same question on several hosts, the
  * user is prompted once and all hosts get the answer. Thread-safe.
  */
-public final class SharedPrompts {
+final class SharedPrompts {
     private final Prompter prompter;
 
     /** The questions asked so far in each host's batch. */
@@ -51,13 +51,13 @@ public final class SharedPrompts {
     }
 
     /** Begins a batch of these hosts. */
-    public synchronized void beginBatch(List<String> hosts) {
+    synchronized void beginBatch(List<String> hosts) {
         List<SharedQuestion> batch = new ArrayList<>();
         hosts.forEach(host -> batches.put(host, batch));
     }
 
     /** Prompts like {@link Prompter#answer}, but once per batch. */
-    public Optional<String> answer(Place place, String question, Optional<Duration> deadline)
+    Optional<String> answer(Place place, String question, Optional<Duration> deadline)
             throws Failure, InterruptedException {
         SharedQuestion asked = sharedQuestion(place, question);
         if (asked.first.equals(place)) {

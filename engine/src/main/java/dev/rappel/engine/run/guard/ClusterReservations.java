@@ -3,7 +3,8 @@ package dev.rappel.engine.run.guard;
 import dev.rappel.engine.host.HostClaim;
 import dev.rappel.engine.host.Hosts;
 import dev.rappel.engine.host.RunAs;
-import dev.rappel.engine.ledger.Ledger;
+import dev.rappel.engine.ledger.Entry;
+import dev.rappel.engine.ledger.Interruption;
 import dev.rappel.engine.ledger.Place;
 import dev.rappel.engine.module.GuardVerdict;
 import dev.rappel.engine.module.Script;
@@ -11,10 +12,10 @@ import dev.rappel.engine.module.ServiceCluster;
 import dev.rappel.engine.plan.observe.AffectedMember;
 import dev.rappel.engine.plan.observe.ClaimingRun;
 import dev.rappel.engine.plan.observe.MemberHosts;
-import dev.rappel.engine.plan.observe.ReservationOutlook;
-import dev.rappel.engine.playbook.model.Play;
 import dev.rappel.engine.run.control.RunControl;
 import dev.rappel.engine.run.control.TimeSource;
+import dev.rappel.engine.run.state.RunLog;
+import dev.rappel.engine.run.state.RunPlaybook;
 import dev.rappel.engine.settings.ReservationSettings;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.DurationText;
@@ -42,9 +43,11 @@ public final class ClusterReservations {
     private static final Duration RETRY_INTERVAL = Duration.ofSeconds(1);
     private static final Duration MAX_RETRY_INTERVAL = Duration.ofSeconds(8);
 
+    private final RunLog log;
     private final RunControl control;
+    private final RunPlaybook playbook;
     private final Hosts hosts;
-    private final String origin;
+    private final Guards guards;
     private final HostClaim.Owner owner;
     private final Map<String, Slot> slots = new ConcurrentSkipListMap<>();
 
@@ -72,16 +75,18 @@ public final class ClusterReservations {
     }
 
     @FunctionalInterface
-    private interface Attempt {
+    private interface Try {
         Optional<Reservation.Blocker> make() throws Failure, InterruptedException;
     }
 
-    /** @param ledger the ledger that the run starts from */
-    public ClusterReservations(RunControl control, Hosts hosts, Ledger ledger) {
+    public ClusterReservations(RunLog log, RunControl control, RunPlaybook playbook, Hosts hosts, Guards guards) {
+        this.log = log;
         this.control = control;
+        this.playbook = playbook;
         this.hosts = hosts;
-        this.origin = ledger.isResumed() ? ledger.origin() : control.settings().run();
-        this.owner = HostClaim.Owner.create(origin, control.settings().holder());
+        this.guards = guards;
+        this.owner =
+                HostClaim.Owner.create(log.ledger().origin(), control.settings().holder());
     }
 
     /**
@@ -89,22 +94,20 @@ public final class ClusterReservations {
      *
      * @throws Failure of kind LOCKED if another run keeps a cluster for too long
      */
-    public void reserve(PlayGuards play, Place place, List<AffectedMember> members)
-            throws Failure, InterruptedException {
+    void reserve(Place place, List<AffectedMember> members) throws Failure, InterruptedException {
         // All runs use the same order, so that they cannot deadlock.
         for (AffectedMember member : members.stream()
                 .sorted(Comparator.comparing(ClusterReservations::key))
                 .toList()) {
             Slot slot = lock(place, member);
             try {
-                MemberHosts found = findHosts(slot, play, place, member);
-                await(play, place, member.host(), slot.name, () -> acquire(slot, member, found));
+                MemberHosts found = findHosts(slot, place, member);
+                await(place, member.host(), slot.name, () -> acquire(slot, member, found));
                 if (found.cluster().needsReservation() && !slot.reservation.isExclusive(found)) {
-                    play.log()
-                            .progress(
-                                    place,
-                                    slot.name
-                                            + " is not reserved on a majority of its hosts, so not all other runs are excluded");
+                    log.progress(
+                            place,
+                            slot.name
+                                    + " is not reserved on a majority of its hosts, so not all other runs are excluded");
                 }
             } finally {
                 slot.lock.unlock();
@@ -125,14 +128,27 @@ public final class ClusterReservations {
         return slot.reservation.acquire(member, found);
     }
 
-    /** Takes over the reservation for a member that the resumed run has left down. Never waits: it may be started anyway. */
-    public void takeOver(PlayGuards play, Place place, AffectedMember member) throws InterruptedException {
-        ServiceCluster cluster =
-                MemberHosts.clusterOfPeers(hosts, play.finder(), member).orElse(ServiceCluster.UNSHARED);
+    /** Takes over the reservations for the members that a change has left down. Never waits: they may be started anyway. */
+    public void takeOver(Entry change) throws InterruptedException {
+        for (Interruption interruption : change.interruptions()) {
+            try {
+                Optional<AffectedMember> member = interruption.down() && !interruption.undeclared()
+                        ? guards.find(change, interruption)
+                        : Optional.empty();
+                if (member.isPresent()) {
+                    takeOver(change.place(), member.get());
+                }
+            } catch (Failure unknown) {
+                // The task that waits for the member reports it.
+            }
+        }
+    }
+
+    private void takeOver(Place place, AffectedMember member) throws InterruptedException {
+        MemberHosts found = guards.hostsOfPeers(place.play(), member);
         Slot slot = lock(place, member);
         try {
-            var _ = slot.reservation.acquire(
-                    member, MemberHosts.find(hosts, play.finder(), member, cluster, List.of()));
+            var _ = slot.reservation.acquire(member, found);
         } finally {
             slot.lock.unlock();
         }
@@ -156,26 +172,17 @@ public final class ClusterReservations {
     }
 
     /** A member that seems to be alone still claims its host, where a run that has stopped its peer has a claim. */
-    private MemberHosts findHosts(Slot slot, PlayGuards play, Place place, AffectedMember member)
-            throws Failure, InterruptedException {
+    private MemberHosts findHosts(Slot slot, Place place, AffectedMember member) throws Failure, InterruptedException {
         if (slot.found.isPresent() && slot.reservation.covers(member)) {
             return slot.found.get();
         }
-        ServiceCluster cluster = member.member()
-                .cluster(play.host(place, member.host(), member.privileges()))
-                .orElse(ServiceCluster.UNSHARED);
+        ServiceCluster cluster = guards.clusterOf(place, member);
         Optional<MemberHosts> reusable = slot.found
                 .filter(found -> found.cluster().size() == cluster.size()
                         && found.members().containsKey(member.host())
                         && found.isMajority(_ -> true))
                 .map(found -> new MemberHosts(cluster, found.members()));
-        List<String> planned = play.plan().clusters().stream()
-                .filter(other -> member.cluster().equals(new AffectedMember.ClusterKey(other.service(), other.id())))
-                .flatMap(other -> other.hosts().stream())
-                .toList();
-        slot.found = reusable.isPresent()
-                ? reusable
-                : Optional.of(MemberHosts.find(hosts, play.finder(), member, cluster, planned));
+        slot.found = reusable.isPresent() ? reusable : Optional.of(guards.hostsOf(place.play(), member, cluster));
         return slot.found.get();
     }
 
@@ -183,12 +190,11 @@ public final class ClusterReservations {
      * Waits for the interrupting commands that other runs have left on a locked host, which must not be killed between the
      * stop of a member and its start. Only a run that continues theirs may do that.
      */
-    public void awaitOrphanedCommands(PlayGuards play, String host) throws Failure, InterruptedException {
+    public void awaitOrphanedCommands(String host) throws Failure, InterruptedException {
         for (HostClaim.Rival claim : orphanedCommands(host)) {
             Reservation.Blocker blocker = Reservation.Blocker.of(claim.owner(), ClaimingRun.Work.command(host), "");
             await(
-                    play,
-                    play.placeOf(host),
+                    Guards.placeOf(0, host),
                     host,
                     claim.cluster().describe(),
                     () -> orphanedCommands(host).stream()
@@ -200,21 +206,19 @@ public final class ClusterReservations {
 
     private List<HostClaim.Rival> orphanedCommands(String host) throws Failure, InterruptedException {
         return hosts.claims(host, RunAs.LOGIN).claims().stream()
-                .filter(claim -> claim.running() && !claim.owner().belongsTo(origin))
+                .filter(claim ->
+                        claim.running() && !claim.owner().belongsTo(log.ledger().origin()))
                 .toList();
     }
 
-    private void await(PlayGuards play, Place place, String host, String cluster, Attempt attempt)
-            throws Failure, InterruptedException {
-        Duration timeout = play.finder()
-                .settings()
-                .fromVariables(ReservationSettings.class, host)
-                .timeout();
-        TimeSource time = control.time();
-        TimeSource.Stopwatch watch = time.stopwatch();
+    private void await(Place place, String host, String cluster, Try attempt) throws Failure, InterruptedException {
+        Duration timeout =
+                playbook.settings(ReservationSettings.class, place.play(), host).timeout();
+
+        TimeSource.Stopwatch watch = control.stopwatch();
         long reported = -1;
         while (true) {
-            TimeSource.Stopwatch attempting = time.stopwatch();
+            TimeSource.Stopwatch attempting = control.stopwatch();
             Optional<Reservation.Blocker> blocker = attempt.make();
             if (blocker.isEmpty()) {
                 return;
@@ -231,13 +235,11 @@ public final class ClusterReservations {
             }
             if (watch.elapsed().toSeconds() > reported) {
                 reported = watch.elapsed().toSeconds();
-                play.log()
-                        .progress(
-                                place,
-                                "waiting for the reservation (%d/%ds): %s"
-                                        .formatted(reported, timeout.toSeconds(), why));
+                log.progress(
+                        place,
+                        "waiting for the reservation (%d/%ds): %s".formatted(reported, timeout.toSeconds(), why));
             }
-            time.pause(backoff(attempting.elapsed()));
+            control.pause(backoff(attempting.elapsed()));
         }
     }
 
@@ -253,7 +255,10 @@ public final class ClusterReservations {
      *
      * @param onLapse given for the script that begins an act; applies only if the host has reserved a cluster for that act
      */
-    public Script fence(Place place, String on, Script script, Optional<String> onLapse) {
+    Script fence(Place place, String on, Script script, Optional<String> onLapse) {
+        if (!(script.impact() instanceof Script.Impact.Any)) {
+            return script;
+        }
         Optional<String> check = onLapse.filter(_ -> aboutToAct.remove(place.host()));
         Script fenced = script;
         for (Slot slot : byHolder.getOrDefault(place.host(), Set.of())) {
@@ -263,14 +268,9 @@ public final class ClusterReservations {
     }
 
     /** Returns a guard's denial with the help that applies if another run has left a member down. */
-    public GuardVerdict.Denied blame(AffectedMember member, GuardVerdict.Denied denied) {
+    GuardVerdict.Denied blame(AffectedMember member, GuardVerdict.Denied denied) {
         Slot slot = slots.get(key(member));
         return slot == null ? denied : slot.reservation.blame(denied);
-    }
-
-    /** Returns the help for a blocked task; see {@link ReservationOutlook#helpFor}. */
-    public String helpFor(Play play, String host, String help) throws InterruptedException {
-        return new ReservationOutlook(hosts, control.parallel()).helpFor(play, host, origin, help);
     }
 
     /**
@@ -278,7 +278,7 @@ public final class ClusterReservations {
      *
      * @param back whether the guards have seen all members serve that the host has interrupted
      */
-    public void release(String host, boolean back) {
+    void release(String host, boolean back) {
         aboutToAct.remove(host);
         try {
             for (Slot slot : Objects.requireNonNullElse(byHolder.remove(host), Set.<Slot>of())) {

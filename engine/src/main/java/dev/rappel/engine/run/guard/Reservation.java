@@ -92,7 +92,7 @@ final class Reservation {
         this.hosts = hosts;
         // Not the run's limiter: a caller may hold its last permit, as the rollback of a batch does.
         this.parallel = new Parallel(control.settings().forks());
-        this.time = control.time();
+        this.time = control.settings().time();
         this.id = id;
         this.owner = owner;
         this.claims = new HeldClaims(hosts, parallel, id, owner);

@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
  * Orders the first turns of the hosts that run a task together. A host only waits for hosts that were started before it,
  * so a limit on forks cannot cause a deadlock. Thread-safe.
  */
-public final class TurnOrder {
+final class TurnOrder {
     private static final Duration REPORT_DELAY = Duration.ofSeconds(1);
 
     private final List<CommandTurns> clusters;
@@ -27,7 +27,7 @@ public final class TurnOrder {
     }
 
     /** Begins a task. Returns the order in which its hosts must be started. */
-    public synchronized List<String> begin(List<String> hosts) {
+    synchronized List<String> begin(List<String> hosts) {
         List<String> sorted =
                 hosts.stream().sorted(CommandTurns.order(clusters)).toList();
         pending.clear();
@@ -36,15 +36,10 @@ public final class TurnOrder {
     }
 
     /** Lets the hosts behind this one go ahead. */
-    public synchronized void pass(String host) {
+    synchronized void pass(String host) {
         if (pending.remove(host)) {
             notifyAll();
         }
-    }
-
-    /** Whether the host goes first because its member was down. */
-    boolean isDown(String host) {
-        return clusters.stream().anyMatch(cluster -> cluster.down().contains(host));
     }
 
     /** Waits until no host of the same cluster is ahead of this one. */

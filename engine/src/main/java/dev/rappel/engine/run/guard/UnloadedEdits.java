@@ -6,16 +6,16 @@ import dev.rappel.engine.ledger.Interruption;
 import dev.rappel.engine.ledger.Place;
 import dev.rappel.engine.ledger.StoredValues;
 import dev.rappel.engine.module.Act;
-import dev.rappel.engine.module.Change;
 import dev.rappel.engine.module.GuardVerdict;
 import dev.rappel.engine.module.ModuleCall;
-import dev.rappel.engine.module.ServiceStart;
 import dev.rappel.engine.plan.RewritingMember;
 import dev.rappel.engine.plan.allowance.Operation;
 import dev.rappel.engine.plan.observe.AffectedMember;
 import dev.rappel.engine.plan.observe.HostObserver;
 import dev.rappel.engine.plan.resolve.CallResolution;
+import dev.rappel.engine.run.access.RunHosts;
 import dev.rappel.engine.run.state.RunLog;
+import dev.rappel.engine.run.state.RunPlaybook;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
 import java.util.ArrayList;
@@ -27,6 +27,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -34,77 +36,123 @@ import java.util.stream.Stream;
  * Finds the edits that a change of leader has reverted before a member could load them. An edited file is observed
  * again. What a command has written is unknown, so it counts as reverted if the leadership has moved since.
  */
-public record UnloadedEdits(RunLog log, RunGuards runGuards, PlayGuards play) {
+public final class UnloadedEdits {
 
     private record Loss(Entry change, String why) {}
 
-    private ConfigRewrites rewrites() {
-        return runGuards.rewrites();
+    /**
+     * A handover that the run has attempted.
+     *
+     * @param lastChange the ID of the latest change before it
+     */
+    private record Attempted(Interruption.Member leader, Place place, long lastChange) {}
+
+    private record EditAndProgram(long edit, long program) {}
+
+    private final RunLog log;
+    private final RunPlaybook playbook;
+    private final RunHosts hosts;
+    private final Guards guards;
+
+    // A kill loses nothing of this that is needed, because a resumed run observes its edits again.
+    private final List<Attempted> handovers = new CopyOnWriteArrayList<>();
+
+    /** The later programs that must not be taken for the reason why an edit is gone. */
+    private final Set<EditAndProgram> ruledOut = ConcurrentHashMap.newKeySet();
+
+    /** Who led each cluster after this run's latest handover, if that is known. */
+    private final Map<AffectedMember.ClusterKey, AffectedMember> successors = new ConcurrentHashMap<>();
+
+    public UnloadedEdits(RunLog log, RunPlaybook playbook, RunHosts hosts, Guards guards) {
+        this.log = log;
+        this.playbook = playbook;
+        this.hosts = hosts;
+        this.guards = guards;
     }
 
     /** Called before a member hands over at a task, to tell the effects of earlier programs from the handover's. */
     void beforeHandover(Place place, AffectedMember leader) throws Failure, InterruptedException {
-        Set<String> hosts = new LinkedHashSet<>(List.of(leader.host()));
-        play.plan().rewritingPeers(leader.identity()).forEach(peer -> hosts.add(peer.host()));
-        for (String host : hosts) {
+        if (!leader.member().handoverRewritesConfig()) {
+            return;
+        }
+        Set<String> names = new LinkedHashSet<>(List.of(leader.host()));
+        playbook.plan(place.play()).rewritingPeers(leader.identity()).forEach(peer -> names.add(peer.host()));
+        for (String host : names) {
             List<Entry> changes = finished(host);
             for (Entry edit : changes) {
                 Optional<Entry> program = lastProgramAfter(edit, changes);
                 if (program.isPresent()
                         && !overwritten(edit).isEmpty()
-                        && (revertedFile(edit, changes).isEmpty() || hasFailedOver(leader))) {
-                    rewrites().ruleOut(edit, program.get());
+                        && (revertedFile(edit, changes).isEmpty() || hasFailedOver(place.play(), leader))) {
+                    ruledOut.add(new EditAndProgram(edit.id(), program.get().id()));
                 }
             }
         }
         long lastChange = log.ledger().all().stream().mapToLong(Entry::id).max().orElse(-1);
-        rewrites().add(new ConfigRewrites.Attempt(leader.identity(), place, lastChange));
+        handovers.add(new Attempted(leader.identity(), place, lastChange));
+        successors.values().removeIf(leader::mayShareClusterWith);
     }
 
     /** Called after an early handover, so that a later change of leader can be noticed. */
     public void afterHandover(Place place, AffectedMember former) throws Failure, InterruptedException {
-        for (RewritingMember peer : play.plan().rewritingPeers(former.identity())) {
-            Optional<AffectedMember> member = play.find(place, peer);
-            if (member.isPresent() && play.leads(member.get())) {
-                rewrites().setSuccessor(member.get());
+        for (RewritingMember peer : playbook.plan(place.play()).rewritingPeers(former.identity())) {
+            Optional<AffectedMember> member = guards.find(place, peer);
+            if (member.isPresent() && guards.leads(place.play(), member.get())) {
+                successors.put(member.get().cluster(), member.get());
                 return;
             }
         }
     }
 
     /** Whether the member that should lead, by the plan or after this run's handover, does not. */
-    private boolean hasFailedOver(AffectedMember member) throws Failure, InterruptedException {
-        if (rewrites().attempts().stream()
-                .anyMatch(attempt -> attempt.leader().mayShareClusterWith(member.identity()))) {
-            Optional<AffectedMember> successor = rewrites().successor(member);
-            return successor.isPresent() && !play.leads(successor.get());
+    private boolean hasFailedOver(int play, AffectedMember member) throws Failure, InterruptedException {
+        if (handovers.stream().anyMatch(attempt -> attempt.leader().mayShareClusterWith(member.identity()))) {
+            Optional<AffectedMember> successor = Optional.ofNullable(successors.get(member.cluster()));
+            return successor.isPresent() && !guards.leads(play, successor.get());
         }
-        for (RewritingMember peer : play.plan().rewritingPeers(member.identity())) {
+        for (RewritingMember peer : playbook.plan(play).rewritingPeers(member.identity())) {
             if (peer.leads()) {
-                Optional<AffectedMember> leader = play.find(play.placeOf(peer.host()), peer);
-                return leader.isEmpty() || !play.leads(leader.get());
+                Optional<AffectedMember> leader = guards.find(Guards.placeOf(play, peer.host()), peer);
+                return leader.isEmpty() || !guards.leads(play, leader.get());
             }
         }
         return false;
     }
 
-    /** Returns the denial for an interruption after which the member would start without an edit. */
-    Optional<GuardVerdict.Denied> beforeInterruption(Place place, AffectedMember member)
+    /** Returns the denial for an interruption after which a member would start without an edit. */
+    Optional<GuardVerdict> beforeInterruption(Place place, List<AffectedMember> members)
             throws Failure, InterruptedException {
-        return report(Stream.concat(revertedEdits(member).stream(), uncertainCommands(place, member).stream())
-                        .toList())
-                .map(found -> new GuardVerdict.Denied(found, help(member), ModuleCall.nothing()));
+        for (AffectedMember member : members) {
+            if (member.member().handoverRewritesConfig()) {
+                Optional<String> why = report(Stream.concat(
+                                revertedEdits(place.play(), member).stream(), uncertainCommands(place, member).stream())
+                        .toList());
+                if (why.isPresent()) {
+                    return Optional.of(new GuardVerdict.Denied(why.get(), help(member), ModuleCall.nothing()));
+                }
+            }
+        }
+        return Optional.empty();
     }
 
-    /** Returns a failure if a handover has reverted an edit on the host that no restart has followed. */
-    public Optional<Failure> afterPlay(String host) throws InterruptedException {
+    /** Returns a failure for each host on which a handover has reverted an edit that no restart has followed. */
+    public Map<String, Failure> afterPlay(int play) throws InterruptedException {
+        Map<String, Failure> failures = new LinkedHashMap<>();
+        for (String host : playbook.play(play).hosts()) {
+            afterPlay(play, host)
+                    .ifPresent(failure -> failures.put(host, log.secrets().mask(failure)));
+        }
+        return failures;
+    }
+
+    private Optional<Failure> afterPlay(int play, String host) throws InterruptedException {
         SequencedMap<Interruption.Member, Integer> clusters = new LinkedHashMap<>();
-        play.plan()
+        playbook.plan(play)
                 .rewritingMembers()
                 .forEach(planned ->
                         clusters.put(planned.member(), planned.tasks().getFirst()));
-        rewrites().attempts().stream()
-                .filter(attempt -> attempt.place().play() == play.plan().number())
+        handovers.stream()
+                .filter(attempt -> attempt.place().play() == play)
                 .forEach(attempt ->
                         clusters.putIfAbsent(attempt.leader(), attempt.place().task()));
         if (clusters.isEmpty()
@@ -118,9 +166,9 @@ public record UnloadedEdits(RunLog log, RunGuards runGuards, PlayGuards play) {
                 if (!units.add(cluster.getKey().unit())) {
                     continue;
                 }
-                for (AffectedMember member : play.findRewriting(
-                        play.placeOf(host), host, cluster.getKey().unit(), cluster.getValue())) {
-                    Optional<String> why = report(revertedEdits(member));
+                for (AffectedMember member : guards.findRewriting(
+                        Guards.placeOf(play, host), host, cluster.getKey().unit(), cluster.getValue())) {
+                    Optional<String> why = report(revertedEdits(play, member));
                     if (why.isPresent()) {
                         return Optional.of(Failure.of(Failure.Kind.FAILED, "an edit was reverted on " + host)
                                 .why(why.get())
@@ -146,12 +194,12 @@ public record UnloadedEdits(RunLog log, RunGuards runGuards, PlayGuards play) {
         return losses.stream().findFirst().map(Loss::why);
     }
 
-    private List<Loss> revertedEdits(AffectedMember member) throws Failure, InterruptedException {
+    private List<Loss> revertedEdits(int play, AffectedMember member) throws Failure, InterruptedException {
         List<Entry> changes = unloaded(member);
         List<Loss> losses = new ArrayList<>();
         for (Entry edit : changes) {
             Optional<String> file = revertedFile(edit, changes);
-            if (file.isPresent() && !isReplacedByProgram(edit, changes, member)) {
+            if (file.isPresent() && !isReplacedByProgram(play, edit, changes, member)) {
                 losses.add(new Loss(
                         edit,
                         "%s on %s has lost the edit of \"%s\"; %s rewrites its configuration files when its leader changes"
@@ -163,13 +211,13 @@ public record UnloadedEdits(RunLog log, RunGuards runGuards, PlayGuards play) {
     }
 
     /** Whether a later program, and no change of leader, explains a difference. Of an earlier run, that is not known. */
-    private boolean isReplacedByProgram(Entry edit, List<Entry> changes, AffectedMember member)
+    private boolean isReplacedByProgram(int play, Entry edit, List<Entry> changes, AffectedMember member)
             throws Failure, InterruptedException {
         return lastProgramAfter(edit, changes)
-                        .filter(program ->
-                                log.ledger().isOwn(program) && !rewrites().isRuledOut(edit, program))
+                        .filter(program -> log.ledger().isSincePlan(program)
+                                && !ruledOut.contains(new EditAndProgram(edit.id(), program.id())))
                         .isPresent()
-                && !hasFailedOver(member);
+                && !hasFailedOver(play, member);
     }
 
     /** Returns the commands that may be the reason for this interruption, and that a change of leader has followed. */
@@ -179,8 +227,9 @@ public record UnloadedEdits(RunLog log, RunGuards runGuards, PlayGuards play) {
             if (change.ranProgram()
                     && !change.onlyRead()
                     && change.place().play() == place.play()
-                    && play.plan().mayRunBecauseOf(place.task(), change.place().task())
-                    && (hasHandedOverSince(change, member) || hasFailedOver(member))) {
+                    && playbook.plan(place.play())
+                            .mayRunBecauseOf(place.task(), change.place().task())
+                    && (hasHandedOverSince(change, member) || hasFailedOver(place.play(), member))) {
                 losses.add(new Loss(
                         change,
                         "the leader has changed since \"%s\" ran on %s, so %s may have overwritten its changes"
@@ -191,7 +240,7 @@ public record UnloadedEdits(RunLog log, RunGuards runGuards, PlayGuards play) {
     }
 
     private boolean hasHandedOverSince(Entry change, AffectedMember member) {
-        return rewrites().attempts().stream()
+        return handovers.stream()
                 .anyMatch(attempt ->
                         attempt.lastChange() >= change.id() && attempt.leader().mayShareClusterWith(member.identity()));
     }
@@ -214,9 +263,7 @@ public record UnloadedEdits(RunLog log, RunGuards runGuards, PlayGuards play) {
     private static boolean hasStarted(Entry change, AffectedMember member) {
         return change.interruptions().stream()
                         .anyMatch(interruption -> interruption.member().isSame(member.identity()))
-                || change.acts().stream()
-                        .flatMap(act -> act.effects(ServiceStart.class))
-                        .anyMatch(start -> member.member().isStartedBy(start.target()));
+                || member.isStartedBy(change);
     }
 
     /** Another service counts as a program, because it may rewrite a file of its own when it starts. */
@@ -234,26 +281,19 @@ public record UnloadedEdits(RunLog log, RunGuards runGuards, PlayGuards play) {
                 .collect(Collectors.toSet());
     }
 
-    /** Returns a file that the edit's task would have to overwrite again, for no reason that the run has given. */
+    /** Returns a file that has lost an edit, unless a later task has replaced it. */
     private Optional<String> revertedFile(Entry edit, List<Entry> changes) throws Failure, InterruptedException {
         Set<String> files = overwritten(edit);
-        RecordedChange change = runGuards.change(edit);
-        Optional<CallResolution.Ready<?, ?>> call = files.isEmpty() ? Optional.empty() : change.call();
+
+        Optional<CallResolution.Ready<?, ?>> call = files.isEmpty() ? Optional.empty() : guards.callOf(edit);
         if (call.isEmpty()) {
             return Optional.empty();
         }
-        return neededActs(call.get(), change).stream()
-                .filter(act -> act.kind().changes() && Operation.of(act) == Operation.OVERWRITE)
+        return HostObserver.stillNeeded(call.get(), edit, () -> hosts.open(edit)).stream()
+                .filter(act -> Operation.of(act) == Operation.OVERWRITE)
                 .filter(act -> files.contains(act.place()) && !isReplacedByLaterEdit(act, edit, changes))
                 .map(Act::subject)
                 .findFirst();
-    }
-
-    private static <A extends Record, S> List<Act> neededActs(CallResolution.Ready<A, S> ready, RecordedChange change)
-            throws Failure, InterruptedException {
-        ModuleCall<A> call = ready.call().done(change.entry().progress().done().orElseGet(ModuleCall::nothing));
-        S state = HostObserver.at(change::host, ready.module().observe(call));
-        return ready.module().diff(state, call) instanceof Change.Some<S> some ? some.acts() : List.of();
     }
 
     /** Whether a later task has written the file, which is still as that task left it as far as both show content. */

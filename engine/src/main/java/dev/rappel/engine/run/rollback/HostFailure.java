@@ -4,8 +4,10 @@ import dev.rappel.engine.ledger.Entry;
 import dev.rappel.engine.text.Failure;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The failure of a run on one host.
@@ -14,6 +16,16 @@ import java.util.stream.Collectors;
  * @param putBack whether the host had changes and all of them were rolled back
  */
 public record HostFailure(String host, Failure failure, Optional<Failure> stuck, boolean putBack) {
+    public HostFailure(String host, Failure failure) {
+        this(host, failure, Optional.empty(), false);
+    }
+
+    public static List<HostFailure> of(Map<String, Failure> byHost) {
+        return byHost.entrySet().stream()
+                .map(failed -> new HostFailure(failed.getKey(), failed.getValue()))
+                .toList();
+    }
+
     /**
      * Combines host failures into the run's failure, whose kind is that of the worst outcome.
      *
@@ -183,8 +195,8 @@ public record HostFailure(String host, Failure failure, Optional<Failure> stuck,
 
     /** Returns the first failure's evidence, followed by the failures of the other hosts. */
     private static List<String> others(HostFailure first, List<HostFailure> all) {
-        return java.util.stream.Stream.concat(
-                        java.util.stream.Stream.concat(
+        return Stream.concat(
+                        Stream.concat(
                                 first.failure().evidence().stream(),
                                 first.stuck().stream().flatMap(s -> s.evidence().stream())),
                         all.stream()

@@ -3,20 +3,41 @@ package dev.rappel.engine.run.rollback;
 import dev.rappel.engine.event.Event;
 import dev.rappel.engine.ledger.BatchFailure;
 import dev.rappel.engine.ledger.Entry;
+import dev.rappel.engine.ledger.Place;
 import dev.rappel.engine.ledger.RollbackScope;
 import dev.rappel.engine.module.Undo;
+import dev.rappel.engine.plan.PlannedOutcome;
+import dev.rappel.engine.plan.undo.UndoBlockers;
+import dev.rappel.engine.run.access.RunHosts;
 import dev.rappel.engine.run.control.RunControl;
 import dev.rappel.engine.run.control.TimeSource;
-import dev.rappel.engine.run.guard.RunGuards;
+import dev.rappel.engine.run.guard.Gate;
+import dev.rappel.engine.run.guard.Guards;
 import dev.rappel.engine.run.state.RunLog;
 import dev.rappel.engine.text.Failure;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Decides what becomes of one host after a failure or in an {@code undo}, and reports a verdict that is true. */
-public record HostRollback(RunLog log, RunControl control, RunGuards runGuards, String host) {
+public final class HostRollback {
+    private final RunLog log;
+    private final RunControl control;
+    private final RunHosts hosts;
+    private final Guards guards;
+    private final Gate gate;
+    private final Map<List<String>, String> stuckHosts = new ConcurrentHashMap<>();
+
+    public HostRollback(RunLog log, RunControl control, RunHosts hosts, Guards guards, Gate gate) {
+        this.log = log;
+        this.control = control;
+        this.hosts = hosts;
+        this.guards = guards;
+        this.gate = gate;
+    }
 
     /** Why a host was deliberately not rolled back. */
     enum Withheld implements Failure.Reason {
@@ -28,8 +49,8 @@ public record HostRollback(RunLog log, RunControl control, RunGuards runGuards, 
     public record Result(boolean rolledBack, Optional<HostFailure> failure) {}
 
     /** @param delegated whether the task was delegated, in which case the unreachable host may be the delegate */
-    public HostFailure afterOwnFailure(Failure failure, boolean delegated) {
-        HostFailure failed = new HostFailure(host, failure, Optional.empty(), false);
+    public HostFailure afterOwnFailure(String host, Failure failure, boolean delegated) {
+        HostFailure failed = new HostFailure(host, failure);
         List<Entry> open = log.ledger().open(host);
         // An act that lost its connection counts as failed even if the host has reconnected.
         boolean unreachable = failure.kind() == Failure.Kind.UNREACHABLE
@@ -48,7 +69,8 @@ public record HostRollback(RunLog log, RunControl control, RunGuards runGuards, 
             return unreachable ? failed.withPendingChanges(open) : failed.stuck(leftForInspection(open), open);
         }
         RollbackScope scope = RollbackScope.of(open, true);
-        Optional<Failure> stuck = revert(scope, pointOfNoReturn(scope).or(() -> irreversible(scope.irreversible())));
+        Optional<Failure> stuck =
+                revert(host, scope, pointOfNoReturn(scope).or(() -> irreversible(scope.irreversible())));
         if (scope.pointOfNoReturn().isEmpty()) {
             scope.kept().forEach(entry -> log.reportKept(entry, "may hold data that exists nowhere else"));
         }
@@ -61,7 +83,7 @@ public record HostRollback(RunLog log, RunControl control, RunGuards runGuards, 
     }
 
     /** Handles a host that was partway through a play when another one failed. */
-    public Result afterFailureOf(BatchFailure cause) {
+    public Result afterFailureOf(String host, BatchFailure cause) {
         RollbackScope scope = RollbackScope.of(log.ledger().open(host), false);
         if (scope.reverted().isEmpty() || !control.settings().rollsBack()) {
             return new Result(false, Optional.empty());
@@ -73,13 +95,10 @@ public record HostRollback(RunLog log, RunControl control, RunGuards runGuards, 
                         .filter(entry -> entry.id() > lastId(scope.kept())
                                 && !entry.place().isInTask(cause.play(), cause.task()))
                         .toList();
-        Optional<Failure> stuck = revert(scope, irreversible(restartedOn));
+        Optional<Failure> stuck = revert(host, scope, irreversible(restartedOn));
         if (stuck.isPresent()) {
             Failure why = Failure.of(Failure.Kind.FAILED, "was partially changed when " + cause.culprit() + " failed");
-            return new Result(
-                    false,
-                    Optional.of(
-                            new HostFailure(host, why, Optional.empty(), false).stuck(stuck.get(), scope.reverted())));
+            return new Result(false, Optional.of(new HostFailure(host, why).stuck(stuck.get(), scope.reverted())));
         }
         reportIrreversible(scope);
         return new Result(true, Optional.empty());
@@ -89,12 +108,42 @@ public record HostRollback(RunLog log, RunControl control, RunGuards runGuards, 
         return entries.isEmpty() ? -1 : entries.getLast().id();
     }
 
-    /** Reverts changes at the operator's request, who has seen those that are irreversible. Returns why that failed. */
-    public Optional<Failure> undo(List<Entry> entries) {
+    /** Reverts changes at the operator's request, who has seen those that are irreversible. */
+    public void undo(String host, List<Entry> entries) throws Failure, InterruptedException {
+        reserve(host, entries);
+        // The host may have been edited while it waited for the others.
+        Optional<PlannedOutcome.Blocked> blocker =
+                UndoBlockers.find(entries, hosts::open, guards::callOf).values().stream()
+                        .findFirst();
+        if (blocker.isPresent()) {
+            throw Failure.of(Failure.Kind.FAILED, host + " cannot be undone")
+                    .why(blocker.get().why())
+                    .help(blocker.get().help());
+        }
         RollbackScope scope = RollbackScope.everything(entries);
-        Optional<Failure> stuck = scope.reverted().isEmpty() ? Optional.empty() : revert(scope, Optional.empty());
+        Optional<Failure> stuck = scope.reverted().isEmpty() ? Optional.empty() : revert(host, scope, Optional.empty());
         reportIrreversible(scope);
-        return stuck;
+        if (stuck.isPresent()) {
+            throw Failure.of(Failure.Kind.STUCK, host + " could not be undone")
+                    .why(stuck.get().getMessage())
+                    .help(stuck.get().help())
+                    .evidence(stuck.get().evidence());
+        }
+    }
+
+    /** Waits for other runs before a host's undo begins, so that giving up leaves nothing to repair. */
+    private void reserve(String host, List<Entry> entries) throws Failure, InterruptedException {
+        try {
+            for (Entry entry : entries.stream().filter(Entry::isInEffect).toList()) {
+                gate.reserve(entry.place(), control.interruptibly(() -> guards.affectedByUndo(entry)));
+            }
+        } catch (Failure failure) {
+            // The rollback meets any other failure again, and reports it.
+            if (failure.kind() == Failure.Kind.LOCKED) {
+                throw HostFailure.combine(
+                        List.of(new HostFailure(host, failure)), log.ledger().hasChangedHosts());
+            }
+        }
     }
 
     private void reportIrreversible(RollbackScope scope) {
@@ -105,30 +154,34 @@ public record HostRollback(RunLog log, RunControl control, RunGuards runGuards, 
      * @param remaining why the host needs attention even if everything in the scope is reverted
      * @return why the host is not as it was
      */
-    private Optional<Failure> revert(RollbackScope scope, Optional<Failure> remaining) {
-        TimeSource.Stopwatch watch = control.time().stopwatch();
-        RollbackJournal journal = new RollbackJournal(log);
-        journal.write(new Event.UndoStarted(
+    private Optional<Failure> revert(String host, RollbackScope scope, Optional<Failure> remaining) {
+        TimeSource.Stopwatch watch = control.stopwatch();
+
+        log.tryEmitDurably(new Event.UndoStarted(
                 log.now(),
                 host,
                 scope.reverted().stream().mapToInt(entry -> entry.acts().size()).sum()));
-        Optional<Failure> failed = switch (new Rollback(log, runGuards, journal, scope, scope.reverted()).run()) {
+        Optional<Failure> failed = switch (run(host, scope)) {
             case Rollback.Verified _ -> Optional.empty();
             case Rollback.Stuck(Failure why) -> Optional.of(why);
-            case Rollback.Refused(Failure why) -> Optional.of(restoreUnloaded(journal, scope, why));
+            case Rollback.Refused(Failure why) -> Optional.of(restoreUnloaded(host, scope, why));
         };
-        // An act that has not finished, such as a stop past its deadline, may take effect although its member serves
-        // now.
+        // An act that has not finished, such as a stop past its deadline, may take effect although its member serves.
+
         boolean back = failed.isEmpty()
                 && Stream.concat(scope.reverted().stream(), scope.irreversible().stream())
                         .allMatch(entry -> entry.state() == Entry.State.DONE);
-        runGuards.reservations().release(host, back);
+        gate.release(host, back);
         List<Failure> failures =
                 Stream.concat(failed.stream(), remaining.stream()).toList();
         Optional<Failure> stuck = failures.isEmpty()
                 ? Optional.empty()
                 : Optional.of(log.secrets().mask(Rollback.merge(failures)));
-        scope.reverted().reversed().stream().findFirst().ifPresent(journal::reportFailure);
+        log.unwritten()
+                .filter(_ -> !scope.reverted().isEmpty())
+                .ifPresent(why -> log.report(
+                        scope.reverted().getLast().place(),
+                        "this rollback could not be recorded in the journal: " + why.getMessage()));
         log.emit(new Event.UndoEnded(
                 log.now(),
                 host,
@@ -144,8 +197,13 @@ public record HostRollback(RunLog log, RunControl control, RunGuards runGuards, 
         return stuck;
     }
 
+    private Rollback.Result run(String host, RollbackScope scope) {
+        Place place = scope.reverted().stream().map(Entry::place).findFirst().orElse(new Place(0, 0, 0, host, ""));
+        return new Rollback(log, hosts, guards, gate.open(place), scope, stuckHosts).run();
+    }
+
     /** The services must stay as they are, but no edit is left waiting for their next restart. */
-    private Failure restoreUnloaded(RollbackJournal journal, RollbackScope scope, Failure refusal) {
+    private Failure restoreUnloaded(String host, RollbackScope scope, Failure refusal) {
         List<Entry> edits = scope.unloadedEdits();
         if (log.ledger().isUndo() || edits.isEmpty() || edits.equals(scope.reverted())) {
             return refusal;
@@ -156,7 +214,7 @@ public record HostRollback(RunLog log, RunControl control, RunGuards runGuards, 
                         .toList(),
                 List.of(),
                 Optional.empty());
-        return switch (new Rollback(log, runGuards, journal, unloaded, edits).run()) {
+        return switch (run(host, unloaded)) {
             case Rollback.Verified _ ->
                 refusal.why(refusal.why() + "; only the edits that no service had loaded were restored");
             case Rollback.Stuck(Failure why) -> Rollback.merge(List.of(refusal, why));

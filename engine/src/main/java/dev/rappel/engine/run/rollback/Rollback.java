@@ -3,25 +3,28 @@ package dev.rappel.engine.run.rollback;
 import dev.rappel.engine.event.Event;
 import dev.rappel.engine.ledger.Entry;
 import dev.rappel.engine.ledger.Entry.Reversal;
+import dev.rappel.engine.ledger.Interruption;
 import dev.rappel.engine.ledger.RollbackScope;
 import dev.rappel.engine.module.GuardVerdict;
 import dev.rappel.engine.module.HostAccess;
-import dev.rappel.engine.module.ScriptResult;
 import dev.rappel.engine.module.Step;
 import dev.rappel.engine.module.Undo;
-import dev.rappel.engine.module.UndoInspection;
-import dev.rappel.engine.run.access.GuardVerdictExpiry;
+import dev.rappel.engine.plan.observe.AffectedMember;
+import dev.rappel.engine.run.access.RunHosts;
 import dev.rappel.engine.run.access.TaskHostAccess;
-import dev.rappel.engine.run.guard.DisruptionMutex;
-import dev.rappel.engine.run.guard.RecordedChange;
-import dev.rappel.engine.run.guard.RunGuards;
+import dev.rappel.engine.run.guard.Gate;
+import dev.rappel.engine.run.guard.Guards;
+import dev.rappel.engine.run.guard.Request;
 import dev.rappel.engine.run.state.HostAliases;
 import dev.rappel.engine.run.state.RunLog;
 import dev.rappel.engine.text.Failure;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.SequencedMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -32,7 +35,7 @@ import java.util.stream.Stream;
  *   <li>Every guard is asked before anything is restored, so that a refusal leaves the host as it is.
  *   <li>The undo steps run, newest change first. The first that fails stops the rollback, because a service must not
  *       start on partially restored files.
- *   <li>The follow-up steps run in the same order, and restart the services that were running.
+ *   <li>The services that were running are restarted, in the same order.
  *   <li>The members are awaited and the host is observed again.
  * </ol>
  *
@@ -52,36 +55,46 @@ final class Rollback {
     /** The host may be partially restored. */
     record Stuck(Failure why) implements Result {}
 
-    /** A module guard's approval to revert a change. */
-    private record GuardApproval(RecordedChange guarded, GuardVerdictExpiry expiry) {}
-
     private final RunLog log;
-    private final RunGuards runGuards;
-    private final RollbackJournal journal;
+    private final RunHosts hosts;
+    private final Guards guards;
+    private final Gate.Pass pass;
     private final RollbackScope scope;
-    private final List<RecordedChange> changes;
-    private final RollbackGuard services;
+    private final Map<List<String>, String> stuckHosts;
+    private final List<Entry> changes;
+
+    /** Those of them whose services have not been restarted yet. */
+    private final List<Entry> pending;
+
+    private final SequencedMap<Entry, List<AffectedMember>> affected = new LinkedHashMap<>();
     private final RollbackVerification verification;
-    private Optional<GuardApproval> initialApproval = Optional.empty();
     private boolean touched;
 
-    /** @param entries those of the scope's changes to revert, oldest first */
-    Rollback(RunLog log, RunGuards runGuards, RollbackJournal journal, RollbackScope scope, List<Entry> entries) {
+    /** @param stuckHosts for each partition, the host that may still be down because its rollback has failed */
+    Rollback(
+            RunLog log,
+            RunHosts hosts,
+            Guards guards,
+            Gate.Pass pass,
+            RollbackScope scope,
+            Map<List<String>, String> stuckHosts) {
         this.log = log;
-        this.runGuards = runGuards;
-        this.journal = journal;
-        this.services = new RollbackGuard(log, runGuards);
+        this.hosts = hosts;
+        this.guards = guards;
+        this.pass = pass;
         this.scope = scope;
-        this.changes = entries.stream()
-                .filter(Entry::isInEffect)
-                .map(entry -> runGuards.change(entry))
+        this.stuckHosts = stuckHosts;
+        this.changes = scope.reverted().stream().filter(Entry::isInEffect).toList();
+        this.pending = changes.stream()
+                .filter(change -> !change.reversal().hasReached(Reversal.RESTARTED))
                 .toList();
-        this.verification = new RollbackVerification(log, changes);
+        this.verification = new RollbackVerification(log, hosts, guards, changes);
     }
 
     Result run() {
-        try (services) {
-            return exclusively();
+        try (pass) {
+            Optional<Entry> guarded = pending.stream().filter(Entry::isGuarded).findFirst();
+            return guarded.isPresent() ? revertAlone(guarded.get()) : revert();
         } catch (Failure failure) {
             return touched || failure.kind() == Failure.Kind.UNREACHABLE ? new Stuck(failure) : new Refused(failure);
         } catch (InterruptedException | RuntimeException | LinkageError e) {
@@ -91,35 +104,22 @@ final class Rollback {
         }
     }
 
-    /** Holds the partition's lock if any of the changes needed a module's guard. */
-    private Result exclusively() throws Failure, InterruptedException {
-        Optional<RecordedChange> guarded =
-                pending().filter(change -> change.entry().isGuarded()).findFirst();
-        if (guarded.isEmpty()) {
-            return revert();
+    /** Keeps the other hosts of the partition up, because a module's guard has relied on them. */
+    private Result revertAlone(Entry guarded) throws Failure, InterruptedException {
+        String host = guarded.on();
+        List<String> partition = guards.partitionOf(guarded.place().play(), host);
+        pass.lockPartition(new Request.ForRollback(guarded, List.of(), true));
+        String stuck = stuckHosts.computeIfAbsent(partition, _ -> host);
+        if (!stuck.equals(host)) {
+            throw Failure.of(Failure.Kind.STUCK, host + " was not rolled back")
+                    .why(stuck + " could not be rolled back, and both hosts must not be down at the same time")
+                    .help("recover " + stuck + " first, then check " + host);
         }
-        String on = guarded.get().entry().on();
-        try (DisruptionMutex.Held lock = runGuards
-                .mutex()
-                .acquire(
-                        guarded.get().guards().partitions().partitionOf(on), on, what -> report(guarded.get(), what))) {
-            lock.checkNoOtherHostStuck();
-            boolean succeeded = false;
-            try {
-                initialApproval = Optional.of(requestApproval(guarded.get(), 1));
-                Result result = revert();
-                succeeded = result instanceof Verified;
-                return result;
-            } finally {
-                if (!succeeded) {
-                    lock.markStuck();
-                }
-            }
+        Result result = revert();
+        if (result instanceof Verified) {
+            stuckHosts.remove(partition);
         }
-    }
-
-    private Stream<RecordedChange> pending() {
-        return changes.stream().filter(change -> !change.entry().reversal().hasReached(Reversal.RESTARTED));
+        return result;
     }
 
     private Result revert() throws Failure, InterruptedException {
@@ -128,100 +128,82 @@ final class Rollback {
         restore();
         List<Failure> failures = restart();
         if (failures.isEmpty() && !changes.isEmpty()) {
-            failures.addAll(services.awaitMembers(scope));
+            failures.addAll(awaitMembers());
         }
         failures.addAll(verification.finish(failures.isEmpty()));
         if (!failures.isEmpty()) {
             return new Stuck(merge(failures));
         }
-        journal.reached(changes, Reversal.VERIFIED);
+        reached(changes, Reversal.VERIFIED);
         return new Verified();
     }
 
+    /**
+     * A service may still be running despite the failure, and its cluster may depend on it if other members have gone
+     * down since the first interruption.
+     */
     private void checkGuards() throws Failure, InterruptedException {
-        List<RecordedChange> pending = pending().toList();
-        List<Entry> entries = pending.stream().map(RecordedChange::entry).toList();
-        for (RecordedChange change : pending) {
-            Optional<String> unrecorded = RollbackScope.whyUnrecorded(change.entry(), scope.reverted());
+        for (Entry change : pending) {
+            Optional<String> unrecorded = RollbackScope.whyUnrecorded(change, scope.reverted());
             if (unrecorded.isPresent()) {
-                throw Failure.of(
-                                Failure.Kind.STUCK,
-                                "cannot restore " + change.entry().line())
+                throw Failure.of(Failure.Kind.STUCK, "cannot restore " + change.line())
                         .why(unrecorded.get())
                         .help(manualHelp(changes.size() - 1));
             }
         }
-        requireDataUsable(entries);
-        if (services.checkAll(pending)) {
-            // The answer may have changed while the guards waited or transferred leadership.
-            requireDataUsable(entries);
+        requireDataUsable();
+        for (Entry change : pending) {
+            affected.put(change, guards.affectedByUndo(change));
         }
-        for (RecordedChange change : pending) {
-            if (initialApproval
-                            .filter(approval -> approval.guarded().equals(change))
-                            .isEmpty()
-                    && change.entry().disrupts()
-                    && change.entry().undo() instanceof Undo.Steps
-                    && change.guardUndo(change.host()) instanceof GuardVerdict.Denied denied) {
-                throw RollbackGuard.refusal(change, denied);
-            }
+        boolean hasMembers = pass.lockClusters(
+                affected.values().stream().flatMap(List::stream).toList());
+        for (Entry change : pending) {
+            boolean asksModule = change.isGuarded() || (change.disrupts() && change.undo() instanceof Undo.Steps);
+            pass.check(new Request.ForRollback(change, membersOf(change), asksModule));
         }
+        if (hasMembers) {
+            requireDataUsable(); // The answer may have changed while the guards waited or transferred leadership.
+        }
+    }
+
+    private List<AffectedMember> membersOf(Entry change) {
+        return affected.getOrDefault(change, List.of());
     }
 
     /** Refuses to separate a member from its data. */
-    private void requireDataUsable(List<Entry> entries) throws Failure, InterruptedException {
-        for (Entry entry : scope.checkpointsFor(entries)) {
-            RecordedChange change = runGuards.change(entry);
-            Optional<GuardVerdict.Denied> denied = change.guards()
-                    .finder()
-                    .refusalToRevert(entry.intent().checkpoint().orElseThrow(), change.host(), change.settings());
+    private void requireDataUsable() throws Failure, InterruptedException {
+        for (Entry change : scope.checkpointsFor(pending)) {
+            Optional<GuardVerdict.Denied> denied = guards.refusalToRevert(change);
             if (denied.isPresent()) {
-                throw RollbackGuard.refusal(change, denied.get());
+                throw new Request.ForRollback(change, List.of(), false).refusal(denied.get());
             }
         }
-    }
-
-    /**
-     * Checks whether the host may be interrupted again. Its service may still be running despite the failure, and the
-     * cluster may depend on it if other members have gone down since the first interruption.
-     */
-    private GuardApproval requestApproval(RecordedChange guarded, int attempt) throws Failure, InterruptedException {
-        TaskHostAccess host = guarded.host();
-        GuardVerdictExpiry expiry =
-                GuardVerdictExpiry.from(host, attempt, guarded.entry().undoSteps());
-        if (guarded.guardUndo(host) instanceof GuardVerdict.Denied denied) {
-            throw RollbackGuard.refusal(guarded, denied);
-        }
-        return new GuardApproval(guarded, expiry);
     }
 
     private void restore() throws Failure, InterruptedException {
         for (int i = changes.size() - 1; i >= 0; i--) {
-            RecordedChange change = changes.get(i);
-            Entry entry = change.entry();
-            if (entry.reversal().hasReached(Reversal.RESTORED)) {
+            Entry change = changes.get(i);
+            if (change.reversal().hasReached(Reversal.RESTORED)) {
                 continue;
             }
             try {
                 boolean interrupts =
-                        services.covers(change) && entry.followUpSteps().isEmpty();
-                if (entry.isGuarded()) {
-                    Optional<GuardApproval> first = initialApproval.filter(
-                            approval -> approval.guarded().equals(change));
-                    whileAllowed(change, entry.undoSteps(), attempt -> {
-                        GuardApproval approval =
-                                attempt == 1 && first.isPresent() ? first.get() : requestApproval(change, attempt);
-                        if (interrupts) {
-                            services.check(change);
-                        }
-                        return approval.expiry();
-                    });
+                        !membersOf(change).isEmpty() && change.restartSteps().isEmpty();
+                if (!change.undoSteps().isEmpty() && (interrupts || change.isGuarded())) {
+                    // An earlier step may have stopped the member.
+                    Request request = new Request.ForRollback(
+                            change, interrupts ? guards.affectedByUndo(change) : List.of(), change.isGuarded());
+                    pass.run(
+                            request,
+                            change.undoSteps(),
+                            hosts.open(change),
+                            check -> run(change, change.undoSteps(), check));
                 } else {
-                    run(change, entry.undoSteps(), interrupts);
+                    run(change, change.undoSteps(), TaskHostAccess.Check.NONE);
                 }
                 verification.inspect(change);
-                if (!entry.undoSteps().isEmpty()) {
-                    journal.reached(List.of(change), Reversal.RESTORED);
+                if (!change.undoSteps().isEmpty()) {
+                    reached(List.of(change), Reversal.RESTORED);
                 }
             } catch (Failure failure) {
                 throw failure.kind() == Failure.Kind.UNREACHABLE
@@ -231,15 +213,14 @@ final class Rollback {
         }
     }
 
-    /** Runs the follow-up steps. One service that fails to start does not prevent the others from starting. */
+    /** One service that fails to start does not prevent the others from starting. */
     private List<Failure> restart() throws Failure, InterruptedException {
         List<Failure> failures = new ArrayList<>();
-        for (RecordedChange change : pending().toList().reversed()) {
-            List<Step> steps = change.entry().followUpSteps();
+        for (Entry change : pending.reversed()) {
             try {
-                if (!steps.isEmpty()) {
-                    run(change, steps, services.covers(change));
-                    journal.reached(List.of(change), Reversal.RESTARTED);
+                if (!change.restartSteps().isEmpty()) {
+                    restart(change, change.restartSteps());
+                    reached(List.of(change), Reversal.RESTARTED);
                 }
             } catch (Failure failure) {
                 if (failure.kind() == Failure.Kind.UNREACHABLE) {
@@ -251,72 +232,85 @@ final class Rollback {
         return failures;
     }
 
-    /** Runs steps, checking the service guards first if the steps interrupt a member. */
-    private void run(RecordedChange change, List<Step> steps, boolean interrupts) throws Failure, InterruptedException {
-        if (!interrupts) {
-            for (Step step : steps) {
-                run(change, step, Optional.empty());
-            }
+    private void restart(Entry change, List<Step> steps) throws Failure, InterruptedException {
+        if (membersOf(change).isEmpty()) {
+            run(change, steps, TaskHostAccess.Check.NONE);
             return;
         }
-        whileAllowed(change, steps, attempt -> {
-            GuardVerdictExpiry expiry = GuardVerdictExpiry.from(change.host(), attempt, steps);
-            services.check(change);
-            if (services.rewritesConfig(change) && steps.equals(change.entry().followUpSteps())) {
-                verification.requireStillRestored();
-            }
-            return expiry;
-        });
-    }
-
-    /** Runs steps right after a guard check, and repeats the check if its verdict expires first. */
-    private void whileAllowed(RecordedChange change, List<Step> steps, GuardVerdictExpiry.Request request)
-            throws Failure, InterruptedException {
-        GuardVerdictExpiry.runWhenAllowed(
-                "rolling back " + change.entry().on(), what -> report(change, what), request, expiry -> {
-                    for (Step step : steps) {
-                        run(change, step, Optional.of(expiry));
+        pass.run(
+                new Request.ForRollback(change, guards.affectedByUndo(change), false),
+                steps,
+                hosts.open(change),
+                check -> {
+                    if (membersOf(change).stream()
+                            .anyMatch(member -> member.member().handoverRewritesConfig())) {
+                        verification.requireStillRestored();
                     }
+                    run(change, steps, check);
                 });
     }
 
-    /** Runs a step. Steps are idempotent, so it is retried once after a lost connection. */
-    private void run(RecordedChange change, Step step, Optional<GuardVerdictExpiry> expiry)
-            throws Failure, InterruptedException {
-        journal.write(new Event.UndoStepStarted(
-                log.now(), change.place(), step, OptionalLong.of(change.entry().id())));
-        // Outside the try block: connecting has its own retries.
-        TaskHostAccess host = change.host();
-        ScriptResult reply;
-        try (HostAliases.Hold _ = runGuards.machines().take(change.entry().on())) {
-            reply = change.run(allowed(host, expiry), step);
-        } catch (Failure lost) {
-            if (lost.kind() != Failure.Kind.UNREACHABLE) {
-                throw lost;
+    /** Steps are idempotent, so each is retried once after a lost connection. */
+    private void run(Entry change, List<Step> steps, TaskHostAccess.Check check) throws Failure, InterruptedException {
+        for (Step step : steps) {
+            log.tryEmitDurably(
+                    new Event.UndoStepStarted(log.now(), change.place(), step, OptionalLong.of(change.id())));
+            // Connecting has its own retries, which must not be doubled.
+            HostAccess _ = hosts.open(change);
+            try (HostAliases.Hold _ = hosts.hold(change.on())) {
+                verification.note(change, RunHosts.retryOnce(() -> verification.run(change, step, check)));
             }
-            reply = change.run(allowed(change.host(), expiry), step);
         }
-        verification.note(change, UndoInspection.findings(reply));
     }
 
-    private static HostAccess allowed(TaskHostAccess host, Optional<GuardVerdictExpiry> expiry) {
-        return expiry.map(host::allowed).orElse(host);
+    private void reached(List<Entry> reverted, Reversal phase) {
+        log.tryEmitDurably(new Event.UndoProgressed(
+                log.now(), reverted.stream().map(Entry::id).toList(), phase));
     }
 
-    private void report(RecordedChange change, String what) {
-        log.progress(change.place(), what);
+    /** Waits for the interrupted members. Returns a failure for each that ran before the changes and is not serving. */
+    private List<Failure> awaitMembers() throws Failure, InterruptedException {
+        List<Interruption.Member> asked = new ArrayList<>();
+        for (Entry change : pending) {
+            for (AffectedMember member : membersOf(change)) {
+                if (asked.stream().noneMatch(member.identity()::isSame)) {
+                    asked.add(member.identity());
+                    boolean _ =
+                            guards.awaitBack(change.place(), member); // It is stopped if the changes had started it.
+                }
+            }
+        }
+        asked.clear(); // A member that was found during the rollback may have been too broken for its guard to query.
+        List<Failure> failures = new ArrayList<>();
+        for (Entry change : Stream.concat(scope.reverted().stream(), scope.irreversible().stream())
+                .toList()) {
+            for (Interruption interruption : change.interruptions()) {
+                if (interruption.ranBefore() && asked.stream().noneMatch(interruption.member()::isSame)) {
+                    asked.add(interruption.member());
+                    if (!guards.awaitBack(change.place(), change, interruption)) {
+                        failures.add(stillDown(interruption.member()));
+                    }
+                }
+            }
+        }
+        return failures;
+    }
+
+    private static Failure stillDown(Interruption.Member member) {
+        return Failure.of(Failure.Kind.STUCK, member.service() + " is still down on " + member.host())
+                .why("the rollback steps completed, but none of them started the service")
+                .help("start " + member.unit() + " on " + member.host() + "; if it does not start, check its log");
     }
 
     /** Returns help that lists the changes left to roll back manually. */
     private String manualHelp(int stuck) {
         StringBuilder help = new StringBuilder("check ");
-        help.append(changes.get(stuck).entry().on()).append(" manually; not rolled back:");
+        help.append(changes.get(stuck).on()).append(" manually; not rolled back:");
         changes.subList(0, stuck + 1)
                 .reversed()
-                .forEach(change -> help.append("\n  ").append(change.entry().line()));
+                .forEach(change -> help.append("\n  ").append(change.line()));
         if (touched
-                && changes.stream()
-                        .anyMatch(change -> !change.entry().followUpSteps().isEmpty())) {
+                && changes.stream().anyMatch(change -> !change.restartSteps().isEmpty())) {
             help.append("\npreviously running services were not restarted because they may depend on these changes");
         }
         return help.toString();

@@ -5,7 +5,9 @@ import dev.rappel.engine.ledger.StoredValues;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Change;
 import dev.rappel.engine.module.Module;
+import dev.rappel.engine.module.ScriptResult;
 import dev.rappel.engine.module.Step;
+import dev.rappel.engine.module.StepRunner;
 import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.module.UndoInspection;
 import dev.rappel.engine.module.UndoInspection.Finding;
@@ -14,7 +16,9 @@ import dev.rappel.engine.plan.allowance.ActSignature;
 import dev.rappel.engine.plan.allowance.Operation;
 import dev.rappel.engine.plan.observe.HostObserver;
 import dev.rappel.engine.plan.resolve.CallResolution;
-import dev.rappel.engine.run.guard.RecordedChange;
+import dev.rappel.engine.run.access.RunHosts;
+import dev.rappel.engine.run.access.TaskHostAccess;
+import dev.rappel.engine.run.guard.Guards;
 import dev.rappel.engine.run.state.RunLog;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.text.KnownSecrets;
@@ -37,38 +41,57 @@ import java.util.stream.Stream;
  */
 final class RollbackVerification {
     private final RunLog log;
-    private final List<RecordedChange> changes;
-    private final Map<RecordedChange, String> differences = new LinkedHashMap<>();
-    private final Map<RecordedChange, Set<String>> unrestored = new LinkedHashMap<>();
-    private final Map<RecordedChange, Set<String>> kept = new HashMap<>();
+    private final RunHosts hosts;
+    private final Guards guards;
+    private final List<Entry> changes;
+    private final Map<Entry, String> differences = new LinkedHashMap<>();
+    private final Map<Entry, Set<String>> unrestored = new LinkedHashMap<>();
+    private final Map<Entry, Set<String>> kept = new HashMap<>();
 
     /** @param changes the changes that are being reverted, oldest first */
-    RollbackVerification(RunLog log, List<RecordedChange> changes) {
+    RollbackVerification(RunLog log, RunHosts hosts, Guards guards, List<Entry> changes) {
         this.log = log;
+        this.hosts = hosts;
+        this.guards = guards;
         this.changes = changes;
     }
 
+    /** Runs a step of a change's undo, and returns what it has found. */
+    List<Finding> run(Entry change, Step step, TaskHostAccess.Check check) throws Failure, InterruptedException {
+        ScriptResult reply = StepRunner.run(hosts.open(change).checkedBy(check), step);
+        if (!reply.ok()) {
+            throw Failure.of(
+                            Failure.Kind.STUCK,
+                            "rolling back \"" + change.place().title() + "\" failed")
+                    .why(guards.callOf(change)
+                            .map(call -> call.undoFailure(reply))
+                            .orElseGet(() -> StepRunner.failure("", reply).why()))
+                    .evidence(reply.lastLines());
+        }
+        return UndoInspection.findings(reply);
+    }
+
     /** Reports what an undo step has preserved instead of destroying it. */
-    void note(RecordedChange change, List<Finding> findings) {
+    void note(Entry change, List<Finding> findings) {
         for (Finding finding : findings) {
             if (finding.status() == Status.KEPT) {
                 kept.computeIfAbsent(change, _ -> new HashSet<>()).add(finding.subject());
-                log.report(change.entry(), "kept " + finding.subject() + ": it may hold data that exists nowhere else");
+                log.report(change.place(), "kept " + finding.subject() + ": it may hold data that exists nowhere else");
             } else if (finding.status() == Status.SAVED) {
-                log.report(change.entry(), "kept the version that was modified after this run as " + finding.subject());
+                log.report(change.place(), "kept the version that was modified after this run as " + finding.subject());
             }
         }
     }
 
-    void inspect(RecordedChange change) throws Failure, InterruptedException {
+    void inspect(Entry change) throws Failure, InterruptedException {
         unrestored.put(change, findUnrestored(change));
     }
 
     /** @throws Failure if a file has changed again since its oldest change was undone */
     void requireStillRestored() throws Failure, InterruptedException {
         Set<String> seen = new HashSet<>();
-        for (RecordedChange change : changes) {
-            List<String> edited = change.entry().acts().stream()
+        for (Entry change : changes) {
+            List<String> edited = change.acts().stream()
                     .filter(act -> seen.add(act.place()) && Operation.of(act) == Operation.OVERWRITE)
                     .flatMap(act -> Stream.of(act.subject(), act.place()))
                     .toList();
@@ -79,17 +102,17 @@ final class RollbackVerification {
                                 Failure.Kind.STUCK, String.join(", ", rewritten) + " changed again during the rollback")
                         .why(
                                 "the service rewrites its configuration files when its leader changes; it was not restarted")
-                        .help("revert " + change.entry().line() + " on "
-                                + change.entry().on() + " with a playbook that also restarts the service");
+                        .help("revert " + change.line() + " on " + change.on()
+                                + " with a playbook that also restarts the service");
             }
         }
     }
 
-    private Set<String> findUnrestored(RecordedChange change) throws Failure, InterruptedException {
+    private Set<String> findUnrestored(Entry change) throws Failure, InterruptedException {
         Set<String> subjects = new LinkedHashSet<>();
         Set<String> accepted = new HashSet<>(kept.getOrDefault(change, Set.of()));
-        for (Step inspection : change.entry().inspections()) {
-            for (Finding finding : UndoInspection.findings(change.run(change.host(), inspection))) {
+        for (Step inspection : change.inspections()) {
+            for (Finding finding : run(change, inspection, TaskHostAccess.Check.NONE)) {
                 (finding.status() == Status.REVERTED ? accepted : subjects).add(finding.subject());
             }
         }
@@ -97,10 +120,10 @@ final class RollbackVerification {
         return subjects;
     }
 
-    /** Describes the subjects that the follow-up steps, which delete new users for example, have not restored either. */
-    private Optional<String> remaining(RecordedChange change, Set<String> subjects) throws InterruptedException {
+    /** Describes the subjects that the restart steps, which delete new users for example, have not restored either. */
+    private Optional<String> remaining(Entry change, Set<String> subjects) throws InterruptedException {
         try {
-            if (!subjects.isEmpty() && !change.entry().followUpSteps().isEmpty()) {
+            if (!subjects.isEmpty() && !change.restartSteps().isEmpty()) {
                 subjects.retainAll(findUnrestored(change));
             }
         } catch (Failure failure) {
@@ -116,24 +139,23 @@ final class RollbackVerification {
                     .ifPresent(why -> differences.put(inspected.getKey(), why));
         }
         List<Entry> earlier = new ArrayList<>();
-        for (RecordedChange change : changes) {
-            Entry entry = change.entry();
+        for (Entry entry : changes) {
             // A successful restart verifies its own change, and a change without steps had nothing to revert.
             if (entry.inspections().isEmpty()
-                    && entry.followUpSteps().isEmpty()
+                    && entry.restartSteps().isEmpty()
                     && !entry.undoSteps().isEmpty()
-                    && !kept.containsKey(change)) {
+                    && !kept.containsKey(entry)) {
                 List<Entry> sameHost = earlier.stream()
                         .filter(other -> other.on().equals(entry.on()))
                         .toList();
-                observe(change, sameHost).ifPresent(why -> differences.put(change, why));
+                observe(entry, sameHost).ifPresent(why -> differences.put(entry, why));
             }
             if (entry.undo() instanceof Undo.Steps) {
                 earlier.add(entry);
             }
         }
         boolean restarted = servicesRestarted
-                && earlier.stream().anyMatch(entry -> !entry.followUpSteps().isEmpty());
+                && earlier.stream().anyMatch(entry -> !entry.restartSteps().isEmpty());
         return differences.entrySet().stream()
                 .map(difference -> Failure.of(
                                 Failure.Kind.STUCK,
@@ -145,8 +167,8 @@ final class RollbackVerification {
                 .toList();
     }
 
-    private Optional<String> observe(RecordedChange change, List<Entry> earlier) throws InterruptedException {
-        Optional<CallResolution.Ready<?, ?>> call = change.call();
+    private Optional<String> observe(Entry change, List<Entry> earlier) throws InterruptedException {
+        Optional<CallResolution.Ready<?, ?>> call = guards.callOf(change);
         try {
             return call.isPresent()
                     ? differs(call.get(), change, earlier)
@@ -158,14 +180,13 @@ final class RollbackVerification {
 
     /** Returns how the host differs from its state before the change; empty if it was restored. */
     private <A extends Record, S> Optional<String> differs(
-            CallResolution.Ready<A, S> ready, RecordedChange change, List<Entry> earlier)
-            throws Failure, InterruptedException {
+            CallResolution.Ready<A, S> ready, Entry change, List<Entry> earlier) throws Failure, InterruptedException {
         // Earlier changes are reverted too, but this one was planned with them in place. Their effects can be
         // predicted only in the run that made them.
-        boolean predictable = earlier.stream().allMatch(log.ledger()::isOwn);
+        boolean predictable = earlier.stream().allMatch(log.ledger()::isSincePlan);
         List<Act> earlierActs =
                 earlier.stream().flatMap(entry -> entry.acts().stream()).toList();
-        List<Act> planned = change.entry().intent().acts();
+        List<Act> planned = change.intent().acts();
         if (!predictable
                 && earlierActs.stream()
                         .anyMatch(act ->
@@ -173,7 +194,7 @@ final class RollbackVerification {
             return Optional.empty(); // the earlier change verifies that subject
         }
         Module<A, S> module = ready.module();
-        S seen = HostObserver.at(change::host, module.observe(ready.call()));
+        S seen = HostObserver.at(() -> hosts.open(change), module.observe(ready.call()));
         return switch (module.diff(module.predict(seen, ready.call(), earlierActs), ready.call())) {
             case Change.None<S>() -> Optional.of("the task's change is still in place");
             // The results of earlier tasks were rolled back with their changes.

@@ -1,7 +1,6 @@
 package dev.rappel.engine.run.state;
 
 import dev.rappel.engine.host.Hosts;
-import dev.rappel.engine.plan.resolve.CallResolution;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.Lock;
@@ -48,11 +47,6 @@ public final class HostAliases {
         }
         lock.lockInterruptibly();
         return lock::unlock;
-    }
-
-    /** Like {@link #take(String)}, except for a call that only reads: a pause or a probe must not block the other names. */
-    public Hold take(CallResolution.Ready<?, ?> call) throws InterruptedException {
-        return call.mayChangeHost() ? take(call.on()) : () -> {};
     }
 
     /** Exclusive use of a machine under one of its names. */

@@ -3,60 +3,58 @@ package dev.rappel.engine.run.state;
 import dev.rappel.engine.event.Event;
 import dev.rappel.engine.event.EventLog;
 import dev.rappel.engine.event.LedgerFold;
-import dev.rappel.engine.event.RunState;
 import dev.rappel.engine.ledger.Entry;
 import dev.rappel.engine.ledger.Place;
+import dev.rappel.engine.plan.Plan;
 import dev.rappel.engine.plan.resolve.WriteScope;
-import dev.rappel.engine.run.control.TimeSource;
+import dev.rappel.engine.run.control.RunSettings;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.text.KnownSecrets;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 
-/** Writes the events of a run, and answers from them what the run has done. Thread-safe. */
+/** Writes the events of a run, and answers from its ledger what it has done. Thread-safe. */
 public final class RunLog {
     private final EventLog events;
-    private final TimeSource time;
-    private final KnownSecrets secrets;
+    private final RunSettings settings;
+    private final Plan plan;
+    private final WriteScope scope;
     private final HostAliases machines;
-    private final ReportedOutcomes outcomes = new ReportedOutcomes();
-    private volatile WriteScope scope = WriteScope.HOSTS;
+    private final BackgroundTasks background;
 
-    public RunLog(EventLog events, TimeSource time, KnownSecrets secrets, HostAliases machines) {
+    /** What a module has reported as its outcome, until the event that ends the act or task. */
+    private final Map<Place, String> outcomes = new ConcurrentHashMap<>();
+
+    private volatile Optional<Failure> unwritten = Optional.empty();
+
+    public RunLog(
+            EventLog events,
+            RunSettings settings,
+            Plan plan,
+            WriteScope scope,
+            HostAliases machines,
+            BackgroundTasks background) {
         this.events = events;
-        this.time = time;
-        this.secrets = secrets;
+        this.settings = settings;
+        this.plan = plan;
+        this.scope = scope;
         this.machines = machines;
-    }
-
-    public EventLog events() {
-        return events;
+        this.background = background;
     }
 
     public KnownSecrets secrets() {
-        return secrets;
-    }
-
-    public ReportedOutcomes outcomes() {
-        return outcomes;
+        return settings.secrets();
     }
 
     public WriteScope scope() {
         return scope;
     }
 
-    public void restrictTo(WriteScope planned) {
-        scope = planned;
-    }
-
     public Instant now() {
-        return time.now();
-    }
-
-    /** Returns the current state of the run. */
-    public RunState state() {
-        return events.state();
+        return settings.time().now();
     }
 
     /** Returns the record of what this run and the runs before it have done. */
@@ -64,25 +62,31 @@ public final class RunLog {
         return events.ledger();
     }
 
+    /** Returns the name under which the ledger knows a host's machine. */
+    public String machineOf(String host) {
+        return machines.of(host);
+    }
+
+    public boolean hasSeveralNames(String host) {
+        return machines.hasSeveralNames(host);
+    }
+
     /** Returns the changes in effect on a host's machine, oldest first. */
     public List<Entry> changesOn(String host) {
         return ledger().onMachine(machines.of(host));
     }
 
-    /** Returns this run's changes in effect on a host's machine, oldest first. The plan has observed those of earlier runs. */
-    public List<Entry> ownChangesOn(String host) {
-        return changesOn(host).stream().filter(ledger()::isOwn).toList();
-    }
-
-    public void progress(Place place, String text) {
-        emit(new Event.Progress(now(), place, text));
-    }
-
-    public void markFailed(Entry change) {
-        emit(new Event.ChangeFailed(now(), change.id(), false));
+    /** Returns those of them that the plan has not observed. */
+    public List<Entry> changesSincePlan(String host) {
+        return changesOn(host).stream().filter(ledger()::isSincePlan).toList();
     }
 
     public void emit(Event event) {
+        if (event instanceof Event.TaskStarted started) {
+            background.enter(started.place(), plan.plays().get(started.place().play()));
+        } else if (event instanceof Event.BatchEnded ended) {
+            background.lines().forEach((name, line) -> progress(new Place(ended.play(), 0, 0, "", name), line));
+        }
         events.emit(event);
     }
 
@@ -91,16 +95,56 @@ public final class RunLog {
         if (scope == WriteScope.HOSTS) {
             events.emitDurably(event);
         } else {
-            Optional<Failure> _ = events.tryEmitDurably(event);
+            tryEmitDurably(event);
         }
+    }
+
+    /** Like {@link #emitDurably}, for a rollback, which a full disk must not prevent. */
+    public void tryEmitDurably(Event event) {
+        events.tryEmitDurably(event).ifPresent(failure -> unwritten = Optional.of(failure));
+    }
+
+    /** Returns why {@link #tryEmitDurably} has failed. */
+    public Optional<Failure> unwritten() {
+        return unwritten;
+    }
+
+    /** Whether the listener shows the output of running commands. */
+    public boolean showsOutput() {
+        return events.showsOutput();
+    }
+
+    public void output(Place place, boolean stderr, String line) {
+        events.emitOutput(now(), place, stderr, secrets().mask(line));
+    }
+
+    public void progress(Place place, String text) {
+        emit(new Event.Progress(now(), place, secrets().mask(text)));
+    }
+
+    public void report(Place place, String text) {
+        emit(new Event.Message(now(), place, secrets().mask(text), 0));
     }
 
     /** Reports that a change stays in place although the other changes on its host are rolled back. */
     public void reportKept(Entry change, String why) {
-        report(change, why + " and is kept: " + change.line());
+        report(change.place(), why + " and is kept: " + change.line());
     }
 
-    public void report(Entry change, String text) {
-        emit(new Event.Message(now(), change.place(), secrets.mask(text), 0));
+    public void markFailed(Entry change) {
+        emit(new Event.ChangeFailed(now(), change.id(), false));
+    }
+
+    public void putOutcome(Place place, String outcome) {
+        outcomes.put(place, secrets().mask(outcome));
+    }
+
+    public Optional<String> takeOutcome(Place place) {
+        return Optional.ofNullable(outcomes.remove(place));
+    }
+
+    /** Drops what was reported so far, for example by a failed attempt or by a guard's task. */
+    public void discardOutcome(Place place) {
+        outcomes.remove(place);
     }
 }

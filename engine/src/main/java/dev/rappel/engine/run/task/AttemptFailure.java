@@ -1,7 +1,7 @@
 package dev.rappel.engine.run.task;
 
-import dev.rappel.engine.run.state.AttemptResult;
-import dev.rappel.engine.run.state.AttemptResult.Recourse;
+import dev.rappel.engine.run.guard.Request;
+import dev.rappel.engine.run.task.TaskResult.Recourse;
 import dev.rappel.engine.text.Failure;
 
 /** Ends an attempt. Unlike a {@link Failure}, it has been judged by the step in which it occurred. */
@@ -17,7 +17,14 @@ final class AttemptFailure extends Exception {
         this.recourse = recourse;
     }
 
-    AttemptResult.Failed result() {
-        return new AttemptResult.Failed(failure, recourse);
+    /** For a failure that a task may at most retry, because it is not the task's own or a member may be down. */
+    static AttemptFailure intolerable(Failure failure) {
+        boolean mayRetry = failure.kind() == Failure.Kind.FAILED
+                || (failure.kind() == Failure.Kind.REFUSED && !failure.is(Request.Reason.NOT_ALLOWED));
+        return new AttemptFailure(failure, mayRetry ? Recourse.RETRY : Recourse.NONE);
+    }
+
+    TaskResult.Failed result() {
+        return new TaskResult.Failed(failure, recourse);
     }
 }

@@ -11,8 +11,7 @@ import dev.rappel.engine.playbook.model.RetrySettings;
 import dev.rappel.engine.playbook.model.Task;
 import dev.rappel.engine.playbook.model.TemplatedValue;
 import dev.rappel.engine.playbook.model.TemplatedValueEvaluator;
-import dev.rappel.engine.run.state.AttemptResult;
-import dev.rappel.engine.run.state.AttemptResult.Recourse;
+import dev.rappel.engine.run.task.TaskResult.Recourse;
 import dev.rappel.engine.text.Diagnostic;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.text.KnownSecrets;
@@ -26,19 +25,12 @@ import java.util.SequencedMap;
 
 /** Decides from a module's outcome and the task's keywords whether an attempt has succeeded. */
 record AttemptJudge(
-        ResultJudge judge, String title, int maxAttempts, Duration delay, boolean isResumed, KnownSecrets secrets) {
-
-    /**
-     * An attempt's outcome.
-     *
-     * @param ignored the failure that {@code ignore_errors} has turned into a success
-     * @param failedResult the result, if the module has completed and its result counts as a failure
-     */
-    record Outcome(AttemptResult attempt, Optional<Failure> ignored, Optional<Value.MapValue> failedResult) {
-        Outcome(AttemptResult attempt) {
-            this(attempt, Optional.empty(), Optional.empty());
-        }
-    }
+        ResultJudge judge,
+        String title,
+        int maxAttempts,
+        Duration delay,
+        boolean changedEarlier,
+        KnownSecrets secrets) {
 
     /** @throws Failure if {@code retries} or {@code delay} cannot be evaluated */
     static AttemptJudge of(TaskEvaluation iteration, CallResolution.Ready<?, ?> call, KnownSecrets secrets)
@@ -73,31 +65,21 @@ record AttemptJudge(
     }
 
     /** @param number the one-based number of the attempt */
-    Outcome judge(AttemptResult attempt, int number) {
-        return switch (attempt) {
-            case AttemptResult.Succeeded success -> judge(success, Optional.empty(), number);
-            case AttemptResult.Failed failed
-            when failed.recourse().mayTolerate() && task().results().toleratesFailure() ->
-                judge(
-                        new AttemptResult.Succeeded(
-                                RegisteredResultBuilder.failed(
-                                        message(failed.failure()), FailedResult.of(failed.failure())),
-                                false,
-                                ModuleCall.nothing(),
-                                Optional.empty(),
-                                Optional.empty()),
-                        Optional.of(failed.failure()),
-                        number);
-            case AttemptResult.Failed failed ->
-                new Outcome(
-                        failed.recourse().mayTolerate()
-                                ? new AttemptResult.Failed(shown(failed.failure()), failed.recourse())
-                                : failed);
-            case AttemptResult.Deferred _, AttemptResult.Replayed _ -> new Outcome(attempt);
-        };
+    TaskResult judge(TaskResult attempt, int number) {
+        if (attempt instanceof TaskResult.Succeeded success) {
+            return judge(success, Optional.empty(), number);
+        }
+        if (!(attempt instanceof TaskResult.Failed(Failure failure, Recourse recourse, var _))
+                || !recourse.mayTolerate()) {
+            return attempt;
+        }
+        Value.MapValue result = RegisteredResultBuilder.failed(message(failure), FailedResult.of(failure));
+        return task().results().toleratesFailure()
+                ? judge(TaskResult.Succeeded.unchanged(result, ModuleCall.nothing()), Optional.of(failure), number)
+                : new TaskResult.Failed(shown(failure), recourse);
     }
 
-    private Outcome judge(AttemptResult.Succeeded done, Optional<Failure> moduleError, int number) {
+    private TaskResult judge(TaskResult.Succeeded done, Optional<Failure> moduleError, int number) {
         SequencedMap<String, Value> facts = new LinkedHashMap<>(done.facts().fields());
         facts.putAll(judge.facts(done.result()));
         Value.MapValue result = judge.ofAttempt(done.result(), number);
@@ -110,10 +92,7 @@ record AttemptJudge(
                             verdict instanceof ResultJudge.Undecided(CallResolution.Invalid(var error))
                                     ? error.title()
                                     : "");
-            return new Outcome(
-                    new AttemptResult.Failed(failure, Recourse.TOLERATE),
-                    Optional.empty(),
-                    Optional.of(failed(result)));
+            return new TaskResult.Failed(failure, Recourse.TOLERATE, Optional.of(failed(result)));
         }
         Optional<ResultJudge.UnmetCondition> unmet =
                 // With `retries: 0`, Ansible does not evaluate `until`.
@@ -121,7 +100,7 @@ record AttemptJudge(
                         ? Optional.empty()
                         : judge.unmetUntil(judged.result(), facts);
         if (unmet.isEmpty() && !judged.hasFailed()) {
-            return new Outcome(succeeded(done, judged.result(), facts));
+            return succeeded(done, judged.result(), facts);
         }
 
         Failure failure = shown(unmet.map(condition ->
@@ -137,14 +116,17 @@ record AttemptJudge(
         if (!retry && !judged.hasFailed() && !task().results().failedWhen().isEmpty()) {
             Value.MapValue overridden =
                     RegisteredResultBuilder.with(last, ResultJudge.FAILED_WHEN_RESULT, new Value.Bool(false));
-            return new Outcome(succeeded(done, overridden, facts), Optional.of(failure), Optional.empty());
+            return succeeded(done, overridden, facts).ignoring(failure.getMessage());
         }
-        return !retry && judge.ignoresErrors()
-                ? new Outcome(succeeded(done, last, new LinkedHashMap<>()), Optional.of(failure), Optional.empty())
-                : new Outcome(
-                        new AttemptResult.Failed(failure, retry ? Recourse.RETRY_OR_TOLERATE : Recourse.TOLERATE),
-                        Optional.empty(),
-                        retry ? Optional.of(judged.result()).filter(_ -> judged.hasFailed()) : Optional.of(last));
+        if (retry) {
+            return new TaskResult.Failed(
+                    failure,
+                    Recourse.RETRY_OR_TOLERATE,
+                    Optional.of(judged.result()).filter(_ -> judged.hasFailed()));
+        }
+        return judge.ignoresErrors()
+                ? succeeded(done, last, new LinkedHashMap<>()).ignoring(failure.getMessage())
+                : new TaskResult.Failed(failure, Recourse.TOLERATE, Optional.of(last));
     }
 
     /** Returns a module's error as the plan reports it. The summary of a blocked call is only the task's title. */
@@ -156,19 +138,20 @@ record AttemptJudge(
         return RegisteredResultBuilder.with(result, ResultJudge.FAILED, new Value.Bool(true));
     }
 
-    private AttemptResult succeeded(
-            AttemptResult.Succeeded done, Value.MapValue result, SequencedMap<String, Value> facts) {
+    private TaskResult.Succeeded succeeded(
+            TaskResult.Succeeded done, Value.MapValue result, SequencedMap<String, Value> facts) {
         boolean changed = RegisteredResultBuilder.isTrue(result, ResultJudge.CHANGED)
                 // The result of a resumed task also reports the change of the earlier run.
                 && (done.changed()
                         || !RegisteredResultBuilder.isTrue(done.result(), ResultJudge.CHANGED)
-                        || !isResumed);
-        return new AttemptResult.Succeeded(
+                        || !changedEarlier);
+        return new TaskResult.Succeeded(
                 result,
                 changed,
                 new Value.MapValue(facts),
                 done.message().filter(_ -> !judge.hidesResult()),
-                done.begun());
+                done.change(),
+                Optional.empty());
     }
 
     private Failure shown(Failure failure) {

@@ -7,16 +7,16 @@ import dev.rappel.engine.ledger.HadProcesses;
 import dev.rappel.engine.ledger.Interruption;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Disruption;
-import dev.rappel.engine.module.HostAccess;
-import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.ServiceStart;
 import dev.rappel.engine.module.UnitController;
 import dev.rappel.engine.plan.observe.CommandRules;
-import dev.rappel.engine.plan.resolve.CallResolution;
 import dev.rappel.engine.plan.resolve.ResultJudge;
+import dev.rappel.engine.run.access.RunHosts;
 import dev.rappel.engine.run.control.RunControl;
 import dev.rappel.engine.run.control.TimeSource;
-import dev.rappel.engine.run.guard.TaskGuards;
+import dev.rappel.engine.run.guard.Guards;
+import dev.rappel.engine.run.guard.Request;
+import dev.rappel.engine.run.state.Attempt;
 import dev.rappel.engine.run.state.RunLog;
 import dev.rappel.engine.settings.RestartWatch;
 import dev.rappel.engine.text.Failure;
@@ -35,55 +35,52 @@ import java.util.stream.Stream;
  * <p>What a unit had is journalled with the act that interrupts it, so the check also covers a start by a later task or
  * by a resumed run. A member of a cluster is checked only if its guard has not seen it come back.
  */
-record RestartedUnitCheck<A extends Record, S>(
-        RunLog log, RunControl control, TaskGuards services, CallResolution.Ready<A, S> ready) {
+public record RestartedUnitCheck(RunLog log, RunControl control, RunHosts hosts, Guards guards) {
     private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
 
-    /** Returns the acts to journal, with {@link HadProcesses} for the running units that they interrupt. */
-    List<Act> withProcesses(List<Act> acts, S before, Predicate<Act> isGuarded) throws Failure, InterruptedException {
-        List<Act> annotated = new ArrayList<>();
-        for (Act act : acts) {
-            List<HadProcesses> running = new ArrayList<>();
-            // Other modules verify their own restarts, but not those of a package's scripts, for example.
-            Predicate<Disruption.Extent> checked = extent -> ready.module() instanceof UnitController<?, ?>
-                    || (extent == Disruption.Extent.UNKNOWN && isGuarded.test(act));
-            for (Disruption.Unit unit : interrupted(act, checked)) {
-                Optional<String> invocation = runningInvocation(before);
-                if (invocation.isEmpty()) {
-                    invocation = Optional.of(query(unit))
-                            .filter(UnitProcesses::exist)
-                            .map(UnitProcesses::invocation);
-                }
-                invocation.ifPresent(id -> running.add(new HadProcesses(unit, id)));
+    /** Returns the act to journal, with {@link HadProcesses} for the running units that it interrupts. */
+    <S> Act withProcesses(Attempt<?, S> attempt, Request.ForAct request, S before)
+            throws Failure, InterruptedException {
+        List<HadProcesses> running = new ArrayList<>();
+        // Other modules verify their own restarts, but not those of a package's scripts, for example.
+        Predicate<Disruption.Extent> checked = extent -> attempt.module() instanceof UnitController<?, ?>
+                || (extent == Disruption.Extent.UNKNOWN && !request.members().isEmpty());
+        for (Disruption.Unit unit : interrupted(request.act(), checked)) {
+            Optional<String> invocation = runningInvocation(attempt, before);
+            if (invocation.isEmpty()) {
+                invocation = Optional.of(query(attempt, unit))
+                        .filter(UnitProcesses::exist)
+                        .map(UnitProcesses::invocation);
             }
-            annotated.add(act.withAddedEffects(running));
+            invocation.ifPresent(id -> running.add(new HadProcesses(unit, id)));
         }
-        return annotated;
+        return request.act().withAddedEffects(running);
     }
 
     /** @throws Failure of kind FAILED if a unit that the change has started has lost its processes */
-    void verify(Entry change, ModuleCall<A> call, S after) throws Failure, InterruptedException {
+    <A extends Record, S> void verify(Attempt<A, S> attempt, Entry change, S after)
+            throws Failure, InterruptedException {
         if (change.has(Entry.Mark.MEMBER_RETURNED)
-                || !(ready.module() instanceof UnitController<?, ?> || hasRecordedProcesses(change))
-                || runningInvocation(after).isPresent()
+                || !(attempt.module() instanceof UnitController<?, ?> || hasRecordedProcesses(change))
+                || runningInvocation(attempt, after).isPresent()
                 // A command that has failed is judged by its task.
-                || ready.module().result(after, call).fields().containsKey(ResultJudge.FAILED)) {
+                || attempt.module().result(after, attempt.call()).fields().containsKey(ResultJudge.FAILED)) {
             return;
         }
         for (Act act : change.acts()) {
             List<Disruption.Unit> restarted = interrupted(act, Disruption.Extent.TEMPORARY::equals);
             for (Disruption.Unit unit : possiblyStarted(act)) {
-                Optional<HadProcesses> before = lastSeenRunning(unit);
-                if (!log.ledger().isOwn(change) && downMember(unit).isPresent()) {
-                    services.awaitMembers(); // the killed run may not have waited
+                Optional<HadProcesses> before = lastSeenRunning(attempt, unit);
+                if (downMember(attempt, unit).isPresent()) {
+                    guards.awaitMembers(attempt.place()); // a kill may have cut the wait short
                 }
-                Optional<Interruption.Member> member = downMember(unit);
+                Optional<Interruption.Member> member = downMember(attempt, unit);
                 if (member.isPresent()) {
-                    verifyMember(member.get(), act, before, restarted.contains(unit));
+                    verifyMember(attempt, member.get(), act, before, restarted.contains(unit));
                 } else if (before.isPresent()) {
-                    verify(before.get(), restarted.contains(unit));
+                    verify(attempt, before.get(), restarted.contains(unit));
                 } else if (act.startsService() || restarted.contains(unit)) {
-                    verifyRepair(unit);
+                    verifyRepair(attempt, unit);
                 }
             }
         }
@@ -94,83 +91,87 @@ record RestartedUnitCheck<A extends Record, S>(
                 .anyMatch(act -> act.effects(HadProcesses.class).findAny().isPresent());
     }
 
-    private Optional<String> runningInvocation(S state) {
-        return ready.module() instanceof UnitController<A, S> controller
+    private static <A extends Record, S> Optional<String> runningInvocation(Attempt<A, S> attempt, S state) {
+        return attempt.module() instanceof UnitController<A, S> controller
                 ? controller.runningInvocation(state)
                 : Optional.empty();
     }
 
     /** Returns the member in a unit if this run has interrupted it and its guard has not seen it since. */
-    private Optional<Interruption.Member> downMember(Disruption.Unit unit) {
-        return log.ledger().awaited(services.place().host()).stream()
+    private Optional<Interruption.Member> downMember(Attempt<?, ?> attempt, Disruption.Unit unit) {
+        return log.ledger().awaited(attempt.place().host()).stream()
                 .flatMap(entry -> entry.interruptions().stream())
                 .filter(Interruption::down)
                 .map(Interruption::member)
                 .filter(member ->
-                        member.host().equals(ready.on()) && member.unit().equals(unit.name()))
+                        member.host().equals(attempt.on()) && member.unit().equals(unit.name()))
                 .findFirst();
     }
 
-    private void verifyMember(Interruption.Member member, Act act, Optional<HadProcesses> before, boolean restarted)
+    private void verifyMember(
+            Attempt<?, ?> attempt,
+            Interruption.Member member,
+            Act act,
+            Optional<HadProcesses> before,
+            boolean restarted)
             throws Failure, InterruptedException {
-        UnitProcesses now = query(new Disruption.Unit(member.unit()));
+        UnitProcesses now = query(attempt, new Disruption.Unit(member.unit()));
         // A command's start may be conditional.
         boolean started = restarted
-                || (act.startsService() && !(ready.module() instanceof UserCommand.Source<?, ?>))
+                || (act.startsService() && !(attempt.module() instanceof UserCommand.Source<?, ?>))
                 || before.filter(now::hasStartedSince).isPresent();
         if (started && !now.exist()) {
-            throw UnitExit.query(host(), member.unit()).notBack(member, act.disrupts() ? "restart" : "start");
+            throw UnitExit.query(hosts.open(attempt), member.unit())
+                    .notBack(member, act.disrupts() ? "restart" : "start");
         }
     }
 
     /** Fails the start of a member that was already down, if its unit has failed again. */
-    private void verifyRepair(Disruption.Unit unit) throws Failure, InterruptedException {
-        UnitProcesses now = query(unit);
+    private void verifyRepair(Attempt<?, ?> attempt, Disruption.Unit unit) throws Failure, InterruptedException {
+        UnitProcesses now = query(attempt, unit);
         if (!now.failed()) {
             return;
         }
-        CommandRules rules =
-                new CommandRules(services.play().finder(), services.task(), ready.on(), ready.privileges());
-        if (!rules.survey(host()).down().isEmpty()) {
-            throw UnitExit.query(host(), unit.name()).failure(unit.name() + " failed after its start");
+
+        if (!guards.survey(attempt).down().isEmpty()) {
+            throw UnitExit.query(hosts.open(attempt), unit.name()).failure(unit.name() + " failed after its start");
         }
     }
 
     /** @param restarted whether the unit was started for certain; a command may have stopped it or left it alone */
-    private void verify(HadProcesses before, boolean restarted) throws Failure, InterruptedException {
-        Duration limit = services.play()
-                .finder()
-                .settings(services.task(), ready)
-                .fromVariables(RestartWatch.class, services.place().host())
-                .duration();
+    private void verify(Attempt<?, ?> attempt, HadProcesses before, boolean restarted)
+            throws Failure, InterruptedException {
+        Duration limit = guards.settings(RestartWatch.class, attempt).duration();
         if (!limit.isPositive()) {
             return;
         }
-        UnitProcesses now = query(before.unit());
+        UnitProcesses now = query(attempt, before.unit());
         if (!restarted && !now.hasStartedSince(before)) {
             return;
         }
         String name = before.unit().name();
         if (now.presence() == UnitProcesses.Presence.CGROUP_ONLY) {
-            host().reportProgress("%s has no main PID; watching its processes for %s (%s)"
-                    .formatted(name, DurationText.print(limit), RestartWatch.VARIABLE));
+            log.progress(
+                    attempt.place(),
+                    "%s has no main PID; watching its processes for %s (%s)"
+                            .formatted(name, DurationText.print(limit), RestartWatch.VARIABLE));
         }
-        TimeSource.Stopwatch watch = control.time().stopwatch();
+        TimeSource.Stopwatch watch = control.stopwatch();
         while (now.presence() == UnitProcesses.Presence.CGROUP_ONLY
                 && watch.elapsed().compareTo(limit) < 0) {
-            control.time().pause(POLL_INTERVAL);
-            now = query(before.unit());
+            control.pause(POLL_INTERVAL);
+            now = query(attempt, before.unit());
         }
         if (now.presence() == UnitProcesses.Presence.NONE) {
-            throw UnitExit.query(host(), name)
+            throw UnitExit.query(hosts.open(attempt), name)
                     .failure(name + " has no process after its restart")
                     .help("check the service's log and journalctl -u %s; if it is meant to exit, set %s=0s"
                             .formatted(name, RestartWatch.VARIABLE));
         }
     }
 
-    private Optional<HadProcesses> lastSeenRunning(Disruption.Unit unit) {
-        return log.changesOn(ready.on()).reversed().stream()
+    private Optional<HadProcesses> lastSeenRunning(Attempt<?, ?> attempt, Disruption.Unit unit) {
+        return log.changesOn(attempt.on()).reversed().stream()
                 .flatMap(entry -> entry.acts().stream())
                 .flatMap(act -> act.effects(HadProcesses.class))
                 .filter(earlier -> earlier.unit().equals(unit))
@@ -203,11 +204,7 @@ record RestartedUnitCheck<A extends Record, S>(
                 .toList();
     }
 
-    private UnitProcesses query(Disruption.Unit unit) throws Failure, InterruptedException {
-        return UnitProcesses.query(host(), unit);
-    }
-
-    private HostAccess host() throws Failure, InterruptedException {
-        return services.play().host(services.place(), ready.on(), ready.privileges());
+    private UnitProcesses query(Attempt<?, ?> attempt, Disruption.Unit unit) throws Failure, InterruptedException {
+        return UnitProcesses.query(hosts.open(attempt), unit);
     }
 }

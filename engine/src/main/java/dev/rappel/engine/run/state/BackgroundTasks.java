@@ -1,9 +1,12 @@
-package dev.rappel.engine.run.control;
+package dev.rappel.engine.run.state;
 
 import dev.rappel.engine.event.Event;
+import dev.rappel.engine.ledger.Place;
 import dev.rappel.engine.module.BackgroundTask;
 import dev.rappel.engine.module.ModuleCall;
+import dev.rappel.engine.plan.PlayPlan;
 import dev.rappel.engine.platform.Threads;
+import dev.rappel.engine.run.control.TimeSource;
 import dev.rappel.engine.value.Value;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -23,7 +26,7 @@ public final class BackgroundTasks {
     private final Consumer<Event> listener;
     private Optional<Thread> sampler = Optional.empty();
 
-    BackgroundTasks(TimeSource time, Consumer<Event> listener) {
+    public BackgroundTasks(TimeSource time, Consumer<Event> listener) {
         this.time = time;
         this.listener = listener;
     }
@@ -57,8 +60,14 @@ public final class BackgroundTasks {
         });
     }
 
-    public synchronized void phase(String host, String task, String module, boolean rolling) {
-        running.values().forEach(b -> b.phase(host, task, module, rolling));
+    /** Tells the tasks what a host is about to do. */
+    synchronized void enter(Place place, PlayPlan play) {
+        running.values()
+                .forEach(task -> task.phase(
+                        place.host(),
+                        place.title(),
+                        play.tasks().get(place.task()).module(),
+                        play.rolls()));
     }
 
     /** Returns a status line for each task, by task name. */

@@ -1,4 +1,4 @@
-package dev.rappel.engine.run.task;
+package dev.rappel.engine.run.guard;
 
 import dev.rappel.engine.ledger.Place;
 import dev.rappel.engine.module.Act;
@@ -10,8 +10,9 @@ import dev.rappel.engine.plan.observe.HostObserver;
 import dev.rappel.engine.plan.resolve.CallResolution;
 import dev.rappel.engine.plan.resolve.RegisteredResultBuilder;
 import dev.rappel.engine.playbook.model.Task;
-import dev.rappel.engine.run.guard.PlayGuards;
-import dev.rappel.engine.run.state.TaskInputs;
+import dev.rappel.engine.run.access.RunHosts;
+import dev.rappel.engine.run.state.ReadOnlyTaskRun;
+import dev.rappel.engine.run.state.RunPlaybook;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
 import java.util.ArrayList;
@@ -25,18 +26,19 @@ import java.util.stream.Collectors;
  * Runs a play's own guard: read-only tasks that run on the host right before each interruption. All
  * must pass, in addition to the guard of the interrupting module.
  */
-record PlayGuardTasks(TaskInputs inputs, PlayGuards guards, Place place) {
+record PlayGuardTasks(RunPlaybook playbook, RunHosts hosts, Place place) {
     /** The guard of a module. */
     interface ModuleGuard {
         GuardVerdict verdict() throws Failure, InterruptedException;
     }
 
     GuardVerdict verdict(ModuleGuard module) throws Failure, InterruptedException {
-        if (guards.play().strategy().guard().isEmpty()) {
+        List<Task> tasks = playbook.play(place.play()).strategy().guard();
+        if (tasks.isEmpty()) {
             return module.verdict();
         }
         SequencedMap<String, Value> evidence = new LinkedHashMap<>();
-        for (Task task : guards.play().strategy().guard()) {
+        for (Task task : tasks) {
             Optional<GuardVerdict> denied = denied(task, evidence);
             if (denied.isPresent()) {
                 return denied.get();
@@ -54,7 +56,7 @@ record PlayGuardTasks(TaskInputs inputs, PlayGuards guards, Place place) {
     private Optional<GuardVerdict> denied(Task task, SequencedMap<String, Value> evidence)
             throws Failure, InterruptedException {
         List<String> failures = new ArrayList<>();
-        new ReadOnlyTaskRun(inputs, guards.play(), task, place.host()).run(iteration -> {
+        new ReadOnlyTaskRun(playbook, playbook.evaluation(place.play(), task, place.host())).run(iteration -> {
             if (!failures.isEmpty()) {
                 return Optional.empty();
             }
@@ -99,7 +101,7 @@ record PlayGuardTasks(TaskInputs inputs, PlayGuards guards, Place place) {
         ModuleCall<A> call = ready.call();
         S state;
         try {
-            state = HostObserver.at(() -> guards.host(place, ready.on(), ready.privileges()), module.observe(call));
+            state = HostObserver.at(() -> hosts.open(place, ready.on(), ready.privileges()), module.observe(call));
         } catch (Failure failure) {
             // An unreachable delegate denies the interruption instead of failing this host.
             if (failure.kind() == Failure.Kind.UNREACHABLE && ready.on().equals(place.host())) {

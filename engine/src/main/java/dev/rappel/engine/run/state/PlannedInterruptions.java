@@ -1,4 +1,4 @@
-package dev.rappel.engine.run.guard;
+package dev.rappel.engine.run.state;
 
 import dev.rappel.engine.module.Handover;
 import dev.rappel.engine.plan.GuardedCluster;
@@ -8,12 +8,13 @@ import dev.rappel.engine.plan.TaskPlan;
 import dev.rappel.engine.playbook.model.Play;
 import dev.rappel.engine.playbook.model.Task;
 import dev.rappel.engine.registry.Modules;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
+import java.util.function.BinaryOperator;
 
 /**
  * The planned interruptions of a play, indexed by host. Built once per play, so that a partition or
@@ -21,21 +22,20 @@ import java.util.Set;
  */
 public final class PlannedInterruptions {
     private final Map<String, Set<String>> peers = new HashMap<>();
-    private final Set<String> leaders = new HashSet<>();
+    private final Map<String, Handover> leaders = new HashMap<>();
 
     /** The hosts on which a task that could not be evaluated at plan time may interrupt a service. */
     private final Set<String> undecided = new HashSet<>();
 
     private final Map<String, Integer> lastStart;
-    private final Set<String> repairedFirst;
+    private final Set<String> first = new HashSet<>();
     private final Map<String, Set<String>> services = new HashMap<>();
-    private final boolean switchover;
 
-    public PlannedInterruptions(Play play, PlayPlan plan, Modules modules) {
+    PlannedInterruptions(Play play, PlayPlan plan, Modules modules) {
         this.lastStart = plan.startsFirst();
-        this.repairedFirst = plan.repairedFirst();
-        this.switchover = plan.clusters().stream()
-                .anyMatch(cluster -> cluster.handover().equals(Optional.of(Handover.SWITCHOVER)));
+        first.addAll(lastStart.keySet());
+        first.addAll(plan.repairedFirst());
+
         for (GuardedCluster cluster : plan.clusters()) {
             cluster.hosts()
                     .forEach(host ->
@@ -43,7 +43,11 @@ public final class PlannedInterruptions {
             cluster.hosts()
                     .forEach(host ->
                             peers.computeIfAbsent(host, _ -> new HashSet<>()).addAll(cluster.hosts()));
-            cluster.leader().ifPresent(leaders::add);
+            cluster.leader()
+                    .ifPresent(host -> leaders.merge(
+                            host,
+                            cluster.handover().orElse(Handover.TRANSFER),
+                            BinaryOperator.maxBy(Comparator.naturalOrder())));
         }
         for (TaskPlan planned : plan.tasks()) {
 
@@ -61,24 +65,14 @@ public final class PlannedInterruptions {
         }
     }
 
-    /** Whether the play has no planned or possible interruptions. */
-    public boolean isEmpty() {
-        return peers.isEmpty() && undecided.isEmpty() && repairedFirst.isEmpty();
-    }
-
-    /** Whether the plan includes a switchover. */
-    public boolean hasSwitchover() {
-        return switchover;
-    }
-
     /** Whether the play may interrupt this service on the host. */
     public boolean mayInterrupt(String host, String service) {
         return undecided.contains(host) || services.getOrDefault(host, Set.of()).contains(service);
     }
 
-    /** Whether the host led its cluster when the plan was made. */
-    public boolean isLeader(String host) {
-        return leaders.contains(host);
+    /** Returns the hosts that led a cluster when the plan was made, with their costliest handover. */
+    public Map<String, Handover> leaders() {
+        return leaders;
     }
 
     /**
@@ -91,9 +85,9 @@ public final class PlannedInterruptions {
                 && hosts.stream().anyMatch(other -> !other.equals(host) && candidates.contains(other));
     }
 
-    /** Whether a host is one of {@link PlayPlan#startsFirst} or {@link PlayPlan#repairedFirst}. */
-    public boolean startsFirst(String host) {
-        return lastStart.containsKey(host) || repairedFirst.contains(host);
+    /** Returns the hosts of {@link PlayPlan#startsFirst} and {@link PlayPlan#repairedFirst}. */
+    public Set<String> first() {
+        return first;
     }
 
     /**

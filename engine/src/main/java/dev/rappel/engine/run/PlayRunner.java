@@ -1,0 +1,134 @@
+package dev.rappel.engine.run;
+
+import dev.rappel.engine.event.Event;
+import dev.rappel.engine.module.Parallel;
+import dev.rappel.engine.plan.order.HostOrder;
+import dev.rappel.engine.plan.order.StrategyHostSorter;
+import dev.rappel.engine.playbook.model.Play;
+import dev.rappel.engine.playbook.model.Strategy;
+import dev.rappel.engine.run.access.RunHosts;
+import dev.rappel.engine.run.control.RunControl;
+import dev.rappel.engine.run.control.TimeSource;
+import dev.rappel.engine.run.rollback.HostFailure;
+import dev.rappel.engine.run.state.RunLog;
+import dev.rappel.engine.run.state.RunPlaybook;
+import dev.rappel.engine.text.Failure;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Predicate;
+
+/**
+ * Runs a play: partitions in parallel, and the batches of each partition in sequence. When one partition fails, the
+ * others finish their current batch.
+ */
+record PlayRunner(
+        RunLog log, RunControl control, RunPlaybook playbook, RunHosts hosts, LiveOrder order, BatchRunner batches) {
+    /**
+     * How many recently finished hosts have their services checked before the next batch. Most crashes happen soon
+     * after a start; all hosts are checked at the end of the play.
+     */
+    private static final int RECENT_HOSTS = 20;
+
+    /** What the partitions of a play share. */
+    private record Roll(
+            int play, Strategy strategy, AtomicInteger batches, AtomicBoolean failed, AtomicBoolean stopped) {}
+
+    /** Returns the hosts that have failed. */
+    List<HostFailure> run(int number) throws InterruptedException {
+        Play play = playbook.play(number);
+        Roll roll = new Roll(number, play.strategy(), new AtomicInteger(), new AtomicBoolean(), new AtomicBoolean());
+        List<HostFailure> failures = new Parallel(play.strategy().parallel())
+                .each(playbook.partitions(number).names(), partition -> runPartition(roll, partition)).stream()
+                        .flatMap(List::stream)
+                        .toList();
+        if (failures.isEmpty() && roll.stopped().get()) {
+            throw new InterruptedException();
+        }
+        return failures.isEmpty() ? batches.rollBackCrashed(number, play.hosts()) : failures;
+    }
+
+    private List<HostFailure> runPartition(Roll roll, String partition) {
+        List<HostFailure> failures = List.of();
+        try (EarlyUpload uploads = new EarlyUpload(log, control, playbook, hosts, roll.play())) {
+            failures = runBatches(roll, partition, uploads);
+        } catch (Failure undecided) {
+            String name = partition.isEmpty() ? playbook.plan(roll.play()).title() : partition;
+            failures = List.of(new HostFailure(name, log.secrets().mask(undecided)));
+        } catch (InterruptedException stopped) {
+            roll.stopped().set(true);
+        }
+        roll.failed().compareAndSet(false, !failures.isEmpty());
+        return failures;
+    }
+
+    private List<HostFailure> runBatches(Roll roll, String partition, EarlyUpload uploads)
+            throws Failure, InterruptedException {
+        int play = roll.play();
+        Optional<String> name = Optional.of(partition).filter(Predicate.not(String::isEmpty));
+        List<String> all = playbook.partitions(play).hosts(partition);
+        HostOrder rules =
+                HostOrder.of(roll.strategy(), all, playbook.plan().resumed().pinnedBatches(play));
+        // The leaders of the plan start at the end, so that they need not be asked before every batch.
+        List<String> remaining = new ArrayList<>(
+                rules.with(Set.of(), playbook.interruptions(play).leaders())
+                        .sort(new StrategyHostSorter.Decided(all, List.of())));
+        List<String> done = new ArrayList<>();
+        List<HostFailure> failures = List.of();
+        for (int number = 0;
+                !remaining.isEmpty() && failures.isEmpty() && !roll.failed().get();
+                number++) {
+            control.checkStop();
+            int size = rules.batchSize(number, all.size(), remaining.size());
+            List<String> next = roll.strategy().rolls() ? order.next(play, name, rules, remaining, size) : remaining;
+            List<String> batch = List.copyOf(next.subList(0, size));
+            if (number > 0 && roll.strategy().confirm()) {
+                confirm(play, batch);
+            }
+            uploads.await(batch);
+            uploads.begin(next.subList(size, size + rules.batchSize(number + 1, all.size(), next.size() - size)));
+            failures = runBatch(roll, name, batch);
+            remaining.removeAll(Set.copyOf(batch));
+            done.addAll(batch);
+            failures = failures.isEmpty()
+                    ? new SoakTime(log, control, hosts, play)
+                            .watch(batch, roll.strategy().soak())
+                    : failures;
+            if (failures.isEmpty() && !remaining.isEmpty()) {
+                int from = Math.max(0, done.size() - Math.max(size, RECENT_HOSTS));
+                failures = batches.rollBackCrashed(play, done.subList(from, done.size()));
+            }
+        }
+        return failures;
+    }
+
+    private List<HostFailure> runBatch(Roll roll, Optional<String> partition, List<String> batch)
+            throws InterruptedException {
+        int number = roll.batches().getAndIncrement();
+        TimeSource.Stopwatch watch = control.stopwatch();
+        log.emit(new Event.BatchStarted(log.now(), roll.play(), partition, number, batch));
+        boolean succeeded = false;
+        try {
+            List<HostFailure> failures = batches.run(roll.play(), batch);
+            succeeded = failures.isEmpty();
+            return failures;
+        } finally {
+            log.emit(new Event.BatchEnded(log.now(), roll.play(), number, batch, watch.elapsed(), succeeded));
+        }
+    }
+
+    private void confirm(int play, List<String> batch) throws Failure, InterruptedException {
+        String names = String.join(", ", batch);
+        boolean yes = control.interruptibly(() ->
+                        control.settings().prompt().answer("Continue with " + names + "? [y/N]", Optional.empty()))
+                .filter(reply -> reply.strip().matches("(?i)y|yes"))
+                .isPresent();
+        log.emit(new Event.BatchConfirmed(log.now(), play, batch, yes));
+        if (!yes) {
+            throw Failure.of(Failure.Kind.INTERRUPTED, "stopped before " + names + " at your request");
+        }
+    }
+}

@@ -1,0 +1,78 @@
+package dev.rappel.engine.run;
+
+import dev.rappel.engine.event.Event;
+import dev.rappel.engine.event.RunState;
+import dev.rappel.engine.ledger.Entry;
+import dev.rappel.engine.ledger.Interruption;
+import dev.rappel.engine.playbook.model.Play;
+import dev.rappel.engine.run.rollback.HostFailure;
+import dev.rappel.engine.run.state.RunLog;
+import dev.rappel.engine.text.Failure;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/** Builds the failure that ends a run, whose kind is its exit code, and the advice that goes with it. */
+record RunFailure(RunLog log, RunState state) {
+
+    /** A killed run's changes count, so that the kill does not alter the exit code. A stale plan remains just that. */
+    Failure of(List<HostFailure> failures) {
+        if (failures.size() == 1 && failures.getFirst().failure().kind() == Failure.Kind.INTERRUPTED) {
+            return failures.getFirst().failure();
+        }
+        boolean stale = failures.stream().anyMatch(failed -> failed.failure().kind() == Failure.Kind.STALE);
+        return HostFailure.combine(
+                failures, log.ledger().hasChangedHosts() || (log.ledger().followsKilledChange() && !stale));
+    }
+
+    Failure stopped() {
+        List<String> partly = state.hosts(Event.HostStatus.PARTLY);
+        String done = log.ledger().all().stream()
+                .filter(entry -> entry.isOpen() && entry.isInEffect())
+                .map(entry -> "\n  " + log.secrets().mask(entry.place().host() + "  " + entry.line()))
+                .collect(Collectors.joining());
+        return Failure.of(Failure.Kind.INTERRUPTED, "stopped on request")
+                .why(
+                        partly.isEmpty()
+                                ? "no host is partially changed"
+                                : "partially changed: " + String.join(", ", partly))
+                .help(done.isEmpty() ? "" : "applied and not rolled back:" + done);
+    }
+
+    /**
+     * Adds the playbook author's advice on how to continue, and the tasks that a new run would skip.
+     *
+     * @param play the last one that has started
+     * @param reserved a line for each cluster that stays reserved
+     */
+    Failure withAdvice(Failure failure, Optional<Play> play, List<String> reserved) {
+        Optional<String> advice = play.filter(_ -> log.ledger().hasChangedHosts())
+                .flatMap(Play::ifStopped)
+                .map(String::strip);
+        List<String> help = new ArrayList<>();
+        help.add(
+                advice.isEmpty() && failure.kind() == Failure.Kind.PUT_BACK
+                        ? HostFailure.withRerunAdvice(failure.help())
+                        : failure.help());
+        advice.ifPresent(help::add);
+        help.addAll(membersLeftDown(failure));
+        help.addAll(reserved);
+        help.add(state.missedFollowUps().help(log.secrets()::mask));
+        return failure.help(help.stream().filter(line -> !line.isEmpty()).collect(Collectors.joining("\n")));
+    }
+
+    /** A rollback reports the members itself, whether or not it has brought them back. */
+    private List<String> membersLeftDown(Failure failure) {
+        return log.ledger().all().stream()
+                .filter(entry -> failure.kind() != Failure.Kind.STUCK && failure.kind() != Failure.Kind.PUT_BACK)
+                .filter(entry -> entry.isOpen() && entry.reversal() == Entry.Reversal.NONE)
+                .flatMap(entry -> entry.interruptions().stream())
+                .filter(interruption -> interruption.down() && !interruption.undeclared())
+                .map(Interruption::member)
+                .map(member -> "%s on %s was interrupted and has not been seen to serve again; check %s there"
+                        .formatted(member.service(), member.host(), member.unit()))
+                .distinct()
+                .toList();
+    }
+}

@@ -1,0 +1,187 @@
+package dev.rappel.engine.run.state;
+
+import dev.rappel.engine.host.RunAs;
+import dev.rappel.engine.inventory.Host;
+import dev.rappel.engine.inventory.Inventory;
+import dev.rappel.engine.ledger.Entry;
+import dev.rappel.engine.ledger.Ledger;
+import dev.rappel.engine.ledger.Place;
+import dev.rappel.engine.module.Module;
+import dev.rappel.engine.module.RollbackRecipe;
+import dev.rappel.engine.module.ServiceGuard;
+import dev.rappel.engine.plan.Plan;
+import dev.rappel.engine.plan.PlayPlan;
+import dev.rappel.engine.plan.observe.MemberFinder;
+import dev.rappel.engine.plan.order.HostPartitions;
+import dev.rappel.engine.plan.order.StrategyHostSorter;
+import dev.rappel.engine.plan.resolve.CallResolver;
+import dev.rappel.engine.plan.resolve.LearnedValues;
+import dev.rappel.engine.plan.resolve.ReplayedValues;
+import dev.rappel.engine.plan.resolve.ResumeDecision;
+import dev.rappel.engine.plan.resolve.SelectedHosts;
+import dev.rappel.engine.plan.resolve.TaskEvaluation;
+import dev.rappel.engine.playbook.model.Play;
+import dev.rappel.engine.playbook.model.Task;
+import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.value.NameBindings;
+import dev.rappel.engine.value.Value;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+
+/** The plays of a run with their plans, evaluated with the values that tasks have set so far. Thread-safe. */
+public final class RunPlaybook {
+    private record Entered(Play play, HostPartitions partitions, PlannedInterruptions interruptions) {}
+
+    private final Inventory inventory;
+    private final CallResolver calls;
+    private final List<Play> written;
+    private final Plan plan;
+    private final LearnedValues values = new LearnedValues();
+    private final Map<Integer, Entered> plays = new ConcurrentHashMap<>();
+
+    public RunPlaybook(Inventory inventory, CallResolver calls, List<Play> plays, Plan plan) {
+        this.inventory = inventory;
+        this.calls = calls;
+        this.written = List.copyOf(plays);
+        this.plan = plan;
+    }
+
+    /** Selects the hosts and partitions of a play that is about to start. */
+    public Play enter(int number) {
+        plays.put(number, describe(number, new SelectedHosts(calls, values).narrow(written.get(number))));
+        return play(number);
+    }
+
+    public void leave(int number) {
+        new SelectedHosts(calls, values).restoreGroups(written.get(number), number);
+    }
+
+    /** Sets the values that the ledger has recorded, for a run that only reverts. */
+    public void restoreValues() {
+        ReplayedValues.restore(written, plan.resumed(), inventory, values);
+    }
+
+    private Entered describe(int number, Play play) {
+        return new Entered(
+                play,
+                HostPartitions.of(play, inventory, values),
+                new PlannedInterruptions(play, plan(number), calls.modules()));
+    }
+
+    private Entered entered(int number) {
+        return plays.computeIfAbsent(number, _ -> describe(number, written.get(number)));
+    }
+
+    public Plan plan() {
+        return plan;
+    }
+
+    public PlayPlan plan(int play) {
+        return plan.plays().get(play);
+    }
+
+    /** Returns the hosts of all plays. */
+    public List<String> hosts() {
+        return plan.plays().stream()
+                .flatMap(play -> play.hosts().stream())
+                .distinct()
+                .toList();
+    }
+
+    public Play play(int number) {
+        return entered(number).play();
+    }
+
+    public HostPartitions partitions(int play) {
+        return entered(play).partitions();
+    }
+
+    public PlannedInterruptions interruptions(int play) {
+        return entered(play).interruptions();
+    }
+
+    public Task task(Place place) {
+        return play(place.play()).tasks().get(place.task());
+    }
+
+    public Module<?, ?> module(Task task) {
+        return calls.modules().module(task.module());
+    }
+
+    public Host host(String name) {
+        return inventory.host(name).orElseThrow(() -> new IllegalStateException("no host " + name));
+    }
+
+    public LearnedValues values() {
+        return values;
+    }
+
+    public TaskEvaluation evaluation(int play, Task task, String host) {
+        return new TaskEvaluation(play(play), task, host(host), values.bindings(host));
+    }
+
+    public List<CallResolver.Iteration> iterations(TaskEvaluation task) {
+        return calls.iterations(task.play(), task.task(), task.host(), task.learned());
+    }
+
+    /** Returns the results that the ledger has for the lookups of a task. */
+    public List<Ledger.Lookup> lookups(Place task) {
+        return plan.resumed().lookups(task.host(), task.play(), task.task());
+    }
+
+    /** See {@link CallResolver#isChangedEarlier}. */
+    public boolean hasChangedEarlier(Task task, String host) {
+        return calls.isChangedEarlier(task, host);
+    }
+
+    /** See {@link CallResolver#beforeEvaluation}. */
+    public Optional<ResumeDecision.Replay<?>> beforeEvaluation(Place place, String item, List<Entry> changes) {
+        return calls.beforeEvaluation(place, item, changes);
+    }
+
+    /** See {@link CallResolver#runOnceHost}. */
+    public String runOnceHost(int play, Task task, List<String> batch) {
+        return calls.runOnceHost(
+                        play(play), task, batch.stream().map(this::host).toList(), values)
+                .name();
+    }
+
+    public StrategyHostSorter.Decided sort(int play, List<String> hosts) throws Failure {
+        return new StrategyHostSorter(inventory).decide(play(play), hosts, values);
+    }
+
+    public List<ServiceGuard> guards(int play, String host) {
+        return calls.guards(play(play), host);
+    }
+
+    /** Whether any task of a play is certain to run as this user on a host. */
+    public boolean runsAs(int play, String host, RunAs user) {
+        return calls.privileges(play(play), host(host)).contains(user);
+    }
+
+    /** Reads settings from the variables that a host has in a play. */
+    public <R extends Record> R settings(Class<R> type, int play, String host) throws Failure {
+        return new MemberFinder(calls, play(play), values).settings().fromVariables(type, host);
+    }
+
+    /** Returns how to roll a play back with another playbook, if one of its modules knows that. */
+    public Optional<RollbackRecipe> rollback(int number) {
+        Play play = play(number);
+        Set<String> modules =
+                play.tasks().stream().map(task -> task.module().name()).collect(Collectors.toSet());
+        return play.hosts().stream()
+                .limit(1)
+                .map(host -> play.names().bindings(host(host), List.of(), values.bindings(host)))
+                .flatMap(names -> calls.modules().rollbackAdvisors().stream()
+                        .flatMap(advisor -> advisor.advise(modules, name -> valueOf(names.find(name))).stream()))
+                .findFirst();
+    }
+
+    private static Optional<Value> valueOf(NameBindings.Bound bound) {
+        return bound instanceof NameBindings.Known(Value value) ? Optional.of(value) : Optional.empty();
+    }
+}
