@@ -125,7 +125,7 @@ final class MissingChanges {
         for (Entry entry : run.entries()) {
             Place place = entry.place();
             unnecessary.remove(Iteration.of(place));
-            if (entry.state() == Entry.State.DONE || entry.onlyRead()) {
+            if (entry.hasSucceeded() || entry.onlyRead()) {
                 TaskPlan task = run.plan().plays().get(place.play()).tasks().get(place.task());
                 changes.put(
                         Iteration.of(place),

@@ -2,7 +2,6 @@ package dev.rappel.cli.rehearse;
 
 import dev.rappel.engine.event.Event;
 import dev.rappel.engine.event.RecordedRun;
-import dev.rappel.engine.ledger.Entry;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.playbook.model.Task;
 import dev.rappel.engine.playbook.model.TemplatedValue;
@@ -63,7 +62,7 @@ record PendingRestarts(List<Task> tasks, RecordedRun run) {
 
     private boolean restarts(String host, String unit) {
         return run.entries().stream()
-                .filter(entry -> entry.on().equals(host) && entry.state() == Entry.State.DONE)
+                .filter(entry -> entry.on().equals(host) && entry.hasSucceeded())
                 .flatMap(entry -> entry.acts().stream())
                 .anyMatch(
                         act -> act.subject().equals(unit) && (act.kind() == Act.Kind.INTERRUPT || act.startsService()));

@@ -249,7 +249,7 @@ public sealed interface Event {
     record BatchFailed(Instant at, BatchFailure failure, boolean rollsBack) implements Bookkeeping {}
 
     /** The rollback of these ledger entries has finished a phase. */
-    record UndoProgressed(Instant at, List<Long> entries, Entry.Reversal reached) implements Bookkeeping {
+    record UndoProgressed(Instant at, List<Long> entries, Entry.State reached) implements Bookkeeping {
         public UndoProgressed {
             entries = List.copyOf(entries);
         }

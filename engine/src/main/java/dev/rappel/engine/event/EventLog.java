@@ -6,14 +6,14 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * Dispatches the events of a run in order: first to the journal, then to the run state and the ledger, then to the
+ * Dispatches the events of a run in order: first to the journal, then to the ledger and the run state, then to the
  * listener. Thread-safe.
  */
 public final class EventLog {
     private final Journal journal;
     private final EventQueue queue;
-    private final RunState state = new RunState();
     private final LedgerFold ledger = new LedgerFold();
+    private final RunState state = new RunState(ledger);
 
     public EventLog(Journal journal, EventListener listener) {
         this.journal = journal;
@@ -82,8 +82,8 @@ public final class EventLog {
     }
 
     private void dispatch(Event event) {
-        state.apply(event);
         ledger.apply(event);
+        state.apply(event);
         queue.add(event);
     }
 

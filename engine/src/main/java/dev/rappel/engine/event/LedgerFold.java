@@ -4,13 +4,13 @@ import dev.rappel.engine.host.RunAs;
 import dev.rappel.engine.ledger.BatchFailure;
 import dev.rappel.engine.ledger.Entry;
 import dev.rappel.engine.ledger.Entry.Mark;
-import dev.rappel.engine.ledger.Entry.Reversal;
 import dev.rappel.engine.ledger.Entry.State;
 import dev.rappel.engine.ledger.Interruption;
 import dev.rappel.engine.ledger.Invocation;
 import dev.rappel.engine.ledger.Invocation.Trait;
 import dev.rappel.engine.ledger.Ledger;
 import dev.rappel.engine.ledger.Place;
+import dev.rappel.engine.ledger.PointOfNoReturn;
 import dev.rappel.engine.ledger.Settlement;
 import dev.rappel.engine.ledger.TaskIndex;
 import dev.rappel.engine.ledger.TaskOutcome;
@@ -34,7 +34,6 @@ import java.util.SequencedMap;
 import java.util.Set;
 import java.util.function.BiPredicate;
 import java.util.function.Predicate;
-import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -89,11 +88,8 @@ public final class LedgerFold {
     /** Whether the run has got past locking its hosts. */
     private boolean begun;
 
-    /** Returns the ledger after these events. */
-    static Ledger of(List<Event> events) {
-        LedgerFold fold = new LedgerFold();
-        events.forEach(fold::apply);
-        return fold.ledger();
+    synchronized void replace(Entry entry) {
+        entries.replace(entry);
     }
 
     synchronized void apply(Event event) {
@@ -118,7 +114,10 @@ public final class LedgerFold {
                 finish(ended.place(), ended.receipt().get());
             case Event.ChangeFailed failed ->
                 entries.update(
-                        failed.entry(), entry -> failed.lost() ? entry.with(Mark.LOST) : entry.with(State.FAILED));
+                        failed.entry(),
+                        entry -> failed.lost()
+                                ? entry.with(Mark.LOST)
+                                : entry.isReverting() ? entry : entry.with(State.FAILED));
             case Event.ChangeOverwritten lost -> entries.update(lost.entry(), entry -> entry.with(Mark.OUTDATED));
             case Event.LookupRan ran -> lookups.add(new Ledger.Lookup(ran.place(), ran.result()));
             case Event.ResultKnown known -> record(known);
@@ -127,20 +126,15 @@ public final class LedgerFold {
             case Event.MemberReturned returned -> memberReturned(returned);
             case Event.HostDone done -> commit(done.host(), done.play());
             case Event.BatchFailed failed -> fail(failed.failure());
-            case Event.UndoStepStarted step -> undoStepStarted(step);
+            case Event.UndoStepStarted step ->
+                step.entry()
+                        .ifPresent(id ->
+                                entries.update(id, entry -> entry.isReverting() ? entry : entry.with(State.REVERTING)));
             case Event.UndoProgressed progressed ->
                 progressed.entries().forEach(id -> entries.update(id, entry -> entry.with(progressed.reached())));
             case Event.HostLost lost -> needingRepair.add(lost.host());
             case Event.UndoEnded ended when ended.stuck().isPresent() -> needingRepair.add(ended.host());
-            case Event.UndoEnded ended -> {
-                needingRepair.remove(ended.host());
-                // Journals of formats 1 and 2 have no finer record.
-                entries.updateHost(
-                        ended.host(),
-                        entry -> entry.invocation().isLegacy() && entry.reversal() == Reversal.STARTED
-                                ? entry.with(Reversal.VERIFIED)
-                                : entry);
-            }
+            case Event.UndoEnded ended -> needingRepair.remove(ended.host());
             case Event.RunEnded ended -> end(ended);
             default -> {}
         }
@@ -230,21 +224,12 @@ public final class LedgerFold {
                 currentBatch.getOrDefault(place.host(), Entry.UNKNOWN_BATCH),
                 new Entry.Intent(change.acts(), change.undo(), change.sideEffects(), change.checkpoint()),
                 Entry.Progress.NONE);
-        if (entry.isIrreversible() && hasServed(place, entry.invocation().machine())) {
-            entry = entry.with(Mark.AFTER_SERVING);
-        }
+        entry = PointOfNoReturn.started(entry, entries.ofHost(place.host()));
         if (isHandlingFailure(place.host())) {
             entry = entry.with(Mark.PERMANENT);
         }
         entries.add(entry);
         return entry.id();
-    }
-
-    private boolean hasServed(Place place, String machine) {
-        return entries.ofHost(place.host()).stream()
-                .anyMatch(entry -> entry.has(Mark.SERVED)
-                        && entry.place().play() == place.play()
-                        && entry.invocation().machine().equals(machine));
     }
 
     private void refuse(Event.ActRefused refused) {
@@ -270,11 +255,7 @@ public final class LedgerFold {
                 .ifPresent(id -> entries.update(id, entry -> {
                     Invocation call = entry.invocation();
                     return entry.withDone(receipt.done())
-                            .with(
-                                    call.isLegacy()
-                                            ? Invocation.legacy(
-                                                    Optional.of(receipt.arguments()), call.on(), call.user())
-                                            : call);
+                            .with(call.withArguments(call.arguments().orElse(receipt.arguments())));
                 }));
     }
 
@@ -282,11 +263,6 @@ public final class LedgerFold {
         Place place = known.place();
         Running task = running(place);
         task.result = Optional.of(known);
-        if (task.invocation.isEmpty()) {
-            // Format 1 has no receipts; a module's result contains what its acts returned.
-            task.entry.ifPresent(id -> entries.update(
-                    id, entry -> entry.progress().done().isEmpty() ? entry.withDone(known.result()) : entry));
-        }
         if (task.invocation.map(call -> call.has(Trait.CHOOSES_PHASE)).orElse(true)) {
             String module = plays.get(place.play()).tasks().get(place.task()).module();
             phases.add(new Ledger.Phase(place.host(), place.play(), place.task(), module, known.result()));
@@ -301,14 +277,6 @@ public final class LedgerFold {
                     failed.place(),
                     task.get(),
                     Optional.of(new TaskOutcome.Failed(failed.failure(), failed.rescuable()))));
-        } else if (task.flatMap(found -> found.result)
-                .filter(known -> RegisteredResultBuilder.isTrue(known.result(), ResultJudge.FAILED))
-                .isPresent()) {
-            // In older journals, only this shows that a command which ran to its end must run again.
-            task.get()
-                    .entry
-                    .ifPresent(id ->
-                            entries.update(id, entry -> entry.with(State.FAILED).with(Mark.OUTDATED)));
         }
     }
 
@@ -350,23 +318,11 @@ public final class LedgerFold {
             if (task.entry.isEmpty() && !call.has(Trait.READ_ONLY)) {
                 satisfied.computeIfAbsent(place.host(), _ -> new ArrayList<>()).add(call);
             }
-            if (!tolerated
-                    && !changed
-                    && (call.has(Trait.PROBE)
-                            || hasChecked(task)
-                            || attempts.stream().anyMatch(Entry::isIrreversible))) {
+            List<Act> acts = task.change.map(Event.ChangeStarted::acts).orElse(List.of());
+            if (!tolerated && !changed && PointOfNoReturn.seesServices(call.has(Trait.PROBE), acts, attempts)) {
                 markServed(place, entry -> entry.place().isBefore(place));
             }
         });
-    }
-
-    /** Whether the task has run a check on the host, and nothing else. */
-    private static boolean hasChecked(Running task) {
-        return task.change
-                .filter(change -> change.acts().stream()
-                        .allMatch(act ->
-                                act.kind() == Act.Kind.CHECK && !act.steps().isEmpty()))
-                .isPresent();
     }
 
     private List<Entry> attempts(Place place, Running task) {
@@ -382,12 +338,8 @@ public final class LedgerFold {
     private void markServed(Place place, Predicate<Entry> seen) {
         entries.updateHost(
                 place.host(),
-                entry -> entry.place().play() == place.play()
-                                && entry.state() == State.DONE
-                                && entry.reversal() == Reversal.NONE
-                                && entry.loadsService()
-                                && seen.test(entry)
-                        ? entry.with(Mark.SERVED)
+                entry -> entry.place().play() == place.play() && seen.test(entry)
+                        ? PointOfNoReturn.served(entry)
                         : entry);
     }
 
@@ -440,22 +392,6 @@ public final class LedgerFold {
                         entry -> entry.place().play() == failure.play() ? entry.without(Mark.COMMITTED) : entry);
             }
         }
-    }
-
-    private void undoStepStarted(Event.UndoStepStarted step) {
-        Place place = step.place();
-        UnaryOperator<Entry> started =
-                entry -> entry.reversal() == Reversal.NONE ? entry.with(Reversal.STARTED) : entry;
-        if (step.entry().isPresent()) {
-            entries.update(step.entry().getAsLong(), started);
-            return;
-        }
-        entries.updateHost(place.host(), entry -> {
-            if (entry.place().play() != place.play() || entry.place().isBefore(place)) {
-                return entry;
-            }
-            return (place.isBefore(entry.place()) ? entry : started.apply(entry)).with(Mark.OUTDATED);
-        });
     }
 
     private void end(Event.RunEnded ended) {

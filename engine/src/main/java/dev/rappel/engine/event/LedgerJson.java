@@ -10,12 +10,14 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.rappel.engine.host.RunAs;
 import dev.rappel.engine.ledger.BatchFailure;
 import dev.rappel.engine.ledger.Entry;
+import dev.rappel.engine.ledger.Entry.State;
 import dev.rappel.engine.ledger.Interruption;
 import dev.rappel.engine.ledger.Invocation;
 import dev.rappel.engine.ledger.Ledger;
 import dev.rappel.engine.ledger.Outline;
 import dev.rappel.engine.ledger.Place;
 import dev.rappel.engine.ledger.TaskOutcome;
+import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.plan.Plan;
 import dev.rappel.engine.plan.ValueJson;
 import dev.rappel.engine.plan.saved.ActJson;
@@ -26,9 +28,13 @@ import dev.rappel.engine.plan.saved.Schema;
 import dev.rappel.engine.plan.saved.StoredField;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.text.KnownSecrets;
+import dev.rappel.engine.value.Value;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** The stored form of a ledger and its parts, which events use too. */
@@ -45,13 +51,47 @@ final class LedgerJson {
         }
     }
 
+    /** The life cycle is stored in two fields: how the acts have ended, and how far the rollback has got. */
+    private record StoredProgress(
+            int started,
+            State state,
+            Optional<Value.MapValue> done,
+            List<Interruption> members,
+            String reversal,
+            Set<Entry.Mark> marks) {
+
+        static StoredProgress of(Entry.Progress now) {
+            String reversal = switch (now.state()) {
+                case STARTED, DONE, FAILED -> "none";
+                case REVERTING -> "started";
+                default -> now.state().name().toLowerCase(Locale.ROOT);
+            };
+            State acts = reversal.equals("none") ? now.state() : now.done().isPresent() ? State.DONE : State.FAILED;
+            return new StoredProgress(now.started(), acts, now.done(), now.interruptions(), reversal, now.marks());
+        }
+
+        Entry.Progress toProgress() {
+            if (reversal.equals("none")) {
+                return new Entry.Progress(started, state, done, members, marks);
+            }
+            return new Entry.Progress(
+                    started,
+                    reversal.equals("started") ? State.REVERTING : State.valueOf(reversal.toUpperCase(Locale.ROOT)),
+                    done.or(() -> Optional.of(ModuleCall.nothing())).filter(_ -> state == State.DONE),
+                    members,
+                    marks);
+        }
+    }
+
     static {
         Codec<StoredFailure> failure = SCHEMA.record(StoredFailure.class, "kind", "what", "why", "help", "evidence");
         SCHEMA.define(Failure.class, failure.map(StoredFailure::toFailure, StoredFailure::of));
         SCHEMA.record(Place.class, "play", "task", "turn", "host", "title");
         SCHEMA.record(RunAs.class, "user");
         StoredField traits = field("traits").using(sortedByName(Invocation.Trait.class));
-        SCHEMA.record(Invocation.class, unmasked("item"), unmasked("digest"), "on", "machine", inline("user"), traits);
+        Codec<Invocation> call = SCHEMA.record(
+                Invocation.class, unmasked("item"), unmasked("digest"), "on", "machine", inline("user"), traits);
+        SCHEMA.define(Invocation.class, call.map(OldJournals::upgrade, Function.identity()));
         SCHEMA.record(Interruption.Member.class, unmasked("service"), "host", "unit", "cluster");
         SCHEMA.record(
                 Interruption.class,
@@ -65,7 +105,9 @@ final class LedgerJson {
         StoredField acts = field("acts").using(ActJson.FOR_ROLLBACK.list());
         StoredField marks = field("marks").using(sortedByName(Entry.Mark.class));
         SCHEMA.record(Entry.Intent.class, acts, "undo", omitEmpty("side_effects"), "checkpoint");
-        SCHEMA.record(Entry.Progress.class, "started", "state", "done", "members", "reversal", marks);
+        Codec<StoredProgress> progress =
+                SCHEMA.record(StoredProgress.class, "started", "state", "done", "members", "reversal", marks);
+        SCHEMA.define(Entry.Progress.class, progress.map(StoredProgress::toProgress, StoredProgress::of));
         SCHEMA.record(Entry.class, "id", inline("place"), "call", "batch", inline("intent"), inline("progress"));
 
         SCHEMA.record(TaskOutcome.Failed.class, "failure", omitEmpty("rescuable"));

@@ -135,9 +135,9 @@ public record RecordedRun(Event.RunStarted start, List<Event> events) {
      * @throws Failure of kind REFUSED if its digests were computed with another key
      */
     public Ledger ledger(KnownSecrets secrets) throws Failure {
-        Ledger ledger = LedgerFold.of(events);
+        Ledger ledger = RunState.after(events).ledger();
         if (ledger.outline().equals(Outline.NONE)) {
-            return LegacyHostNames.restore(ledger, plan(), secrets).with(Outlines.of(plan(), secrets.key()));
+            return OldJournals.restoreHostNames(ledger, plan(), secrets).with(Outlines.of(plan(), secrets.key()));
         }
         if (!ledger.outline().key().equals(secrets.key().fingerprint())) {
             throw Failure.of(Failure.Kind.REFUSED, "cannot match the tasks of " + name() + " with the playbook")
@@ -171,7 +171,7 @@ public record RecordedRun(Event.RunStarted start, List<Event> events) {
 
     /** Returns the attempts to change a host, including those of the runs that it continues. */
     public List<Entry> entries() {
-        return LedgerFold.of(events).entries();
+        return RunState.after(events).ledger().entries();
     }
 
     /** Whether the run was going to change a host, has changed one, or continues a run that has. */
@@ -181,7 +181,7 @@ public record RecordedRun(Event.RunStarted start, List<Event> events) {
 
     /** Whether any of its changes, or of those before it, is still in place and can be reverted. */
     public boolean isUndoable() {
-        return LedgerFold.of(events).undoable().values().stream()
+        return RunState.after(events).ledger().undoable().values().stream()
                 .flatMap(List::stream)
                 .anyMatch(entry -> !entry.isIrreversible());
     }
@@ -197,7 +197,7 @@ public record RecordedRun(Event.RunStarted start, List<Event> events) {
 
     /** Returns the hosts whose changes {@code undo} would consider. */
     public List<String> undoableHosts() {
-        return List.copyOf(LedgerFold.of(events).undoable().keySet());
+        return List.copyOf(RunState.after(events).ledger().undoable().keySet());
     }
 
     /** Returns the command that takes back the last changes for which a module has named a rollback playbook. */

@@ -98,7 +98,7 @@ public final class FootprintProbe {
     private List<Entry> observable(Ledger ledger) {
         Set<String> own = session.inventory().hosts().stream().map(Host::name).collect(Collectors.toSet());
         return ledger.entries().stream()
-                .filter(entry -> entry.isInEffect() && entry.state() == Entry.State.DONE && own.contains(entry.on()))
+                .filter(entry -> entry.isInEffect() && entry.hasSucceeded() && own.contains(entry.on()))
                 .filter(entry -> entry.undo() instanceof Undo.Steps
                         && lasting(entry.acts()).findAny().isPresent())
                 .toList();

@@ -2,6 +2,7 @@ package dev.rappel.engine.ledger;
 
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Disruption;
+import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.ServiceStart;
 import dev.rappel.engine.module.Step;
 import dev.rappel.engine.module.Undo;
@@ -39,17 +40,17 @@ public record Entry(long id, Place place, Invocation invocation, int batch, Inte
      * What has happened since.
      *
      * @param started how many of the acts have started
-     * @param done what the acts returned; present once the last of them has ended
+     * @param done what the acts returned; present once the last of them has ended. A rollback keeps it only if the
+     *     change was done
      */
     public record Progress(
             int started,
             State state,
             Optional<Value.MapValue> done,
             List<Interruption> interruptions,
-            Reversal reversal,
+
             Set<Mark> marks) {
-        public static final Progress NONE =
-                new Progress(0, State.STARTED, Optional.empty(), List.of(), Reversal.NONE, Set.of());
+        public static final Progress NONE = new Progress(0, State.STARTED, Optional.empty(), List.of(), Set.of());
 
         public Progress {
             interruptions = List.copyOf(interruptions);
@@ -57,30 +58,28 @@ public record Entry(long id, Place place, Invocation invocation, int batch, Inte
         }
     }
 
-    /** How far the change got. */
+    /** The life cycle of an entry. It only moves forward, until the {@link Settlement} of a run. */
     public enum State {
         STARTED,
+        /** Its last act has ended, or a resumed run has found nothing left to do. */
         DONE,
-        FAILED
-    }
-
-    /** How far its rollback got. */
-    public enum Reversal {
-        NONE,
-        STARTED,
-        /** The undo steps have run. */
+        /** One of its acts has failed, or its verification, or a condition of its task. */
+        FAILED,
+        /** Its first undo step has started. */
+        REVERTING,
+        /** Its undo steps have run. */
         RESTORED,
-        /** Their follow-up steps have run too. */
+        /** The services that it had interrupted have been restarted too. */
         RESTARTED,
         /** The host was observed to be as before. */
         VERIFIED;
 
-        public boolean hasReached(Reversal other) {
+        public boolean hasReached(State other) {
             return compareTo(other) >= 0;
         }
     }
 
-    /** A fact about an entry. */
+    /** Something that was seen or decided about an entry, in whatever state it is. */
     public enum Mark {
         /** Its module's guard allowed it on the condition that other hosts stay up. */
         EXCLUSIVE,
@@ -116,8 +115,14 @@ public record Entry(long id, Place place, Invocation invocation, int batch, Inte
         return progress.state();
     }
 
-    public Reversal reversal() {
-        return progress.reversal();
+    /** Whether it has succeeded, even if it has been reverted since. */
+    public boolean hasSucceeded() {
+        return state() == State.DONE || (isReverting() && progress.done().isPresent());
+    }
+
+    /** Whether its rollback has begun, or ended. */
+    public boolean isReverting() {
+        return state().hasReached(State.REVERTING);
     }
 
     public List<Interruption> interruptions() {
@@ -142,7 +147,7 @@ public record Entry(long id, Place place, Invocation invocation, int batch, Inte
 
     /** Whether its effects may still be on the host. */
     public boolean isInEffect() {
-        return reversal() != Reversal.VERIFIED;
+        return state() != State.VERIFIED;
     }
 
     /** Whether it is a command whose task declared that it changed nothing. */
@@ -251,8 +256,7 @@ public record Entry(long id, Place place, Invocation invocation, int batch, Inte
         if (!(undo() instanceof Undo.Steps)) {
             return List.of();
         }
-        if (invocation.isLegacy()) {
-            // Those journals do not say what an act interrupts.
+        if (invocation.has(Invocation.Trait.UNKNOWN_EFFECTS)) {
             return controlsService() ? List.of(new Disruption.WholeHost()) : List.of();
         }
         return acts().stream()
@@ -294,22 +298,18 @@ public record Entry(long id, Place place, Invocation invocation, int batch, Inte
     }
 
     public Entry withStarted(int count, List<Interruption> members) {
-        return with(new Progress(count, state(), progress.done(), members, reversal(), progress.marks()));
+        return with(new Progress(count, state(), progress.done(), members, progress.marks()));
     }
 
     public Entry withDone(Value.MapValue done) {
-        return with(new Progress(
-                progress.started(), State.DONE, Optional.of(done), interruptions(), reversal(), progress.marks()));
+        return with(new Progress(progress.started(), State.DONE, Optional.of(done), interruptions(), progress.marks()));
     }
 
     public Entry with(State other) {
-        return with(new Progress(
-                progress.started(), other, progress.done(), interruptions(), reversal(), progress.marks()));
-    }
-
-    public Entry with(Reversal other) {
-        return with(
-                new Progress(progress.started(), state(), progress.done(), interruptions(), other, progress.marks()));
+        Optional<Value.MapValue> done = other.hasReached(State.REVERTING)
+                ? progress.done().or(() -> Optional.of(ModuleCall.nothing())).filter(_ -> hasSucceeded())
+                : progress.done();
+        return with(new Progress(progress.started(), other, done, interruptions(), progress.marks()));
     }
 
     public Entry with(Mark mark) {
@@ -322,12 +322,7 @@ public record Entry(long id, Place place, Invocation invocation, int batch, Inte
 
     private Entry withMarks(Stream<Mark> marks) {
         return with(new Progress(
-                progress.started(),
-                state(),
-                progress.done(),
-                interruptions(),
-                reversal(),
-                marks.collect(Collectors.toSet())));
+                progress.started(), state(), progress.done(), interruptions(), marks.collect(Collectors.toSet())));
     }
 
     private Entry with(Progress other) {

@@ -26,7 +26,14 @@ public record Invocation(
         /** Its result selects the phase of a procedure. */
         CHOOSES_PHASE,
         /** The variables that it sets decide the hosts of later plays. */
-        SELECTS_HOSTS
+        SELECTS_HOSTS,
+        /** The journal does not say what its acts interrupt or start. */
+        UNKNOWN_EFFECTS,
+        /**
+         * Its undo steps check nothing: not whether a new file has become the only copy of some data, nor whether the
+         * data will be readable. Its backups end with its run.
+         */
+        UNCHECKED_UNDO
     }
 
     public Invocation {
@@ -35,11 +42,12 @@ public record Invocation(
 
     /** Returns what a journal of format 1 or 2 says about a call. */
     public static Invocation legacy(Optional<String> arguments, String on, RunAs user) {
-        return new Invocation(Optional.empty(), arguments, on, on, user, Set.of());
+        return new Invocation(
+                Optional.empty(), arguments, on, on, user, Set.of(Trait.UNKNOWN_EFFECTS, Trait.UNCHECKED_UNDO));
     }
 
-    public boolean isLegacy() {
-        return item.isEmpty();
+    public Invocation withArguments(String digest) {
+        return new Invocation(item, Optional.of(digest), on, machine, user, traits);
     }
 
     public boolean has(Trait trait) {

@@ -108,7 +108,7 @@ public record Ledger(
     public List<Interruption.Member> restartingMembers(Predicate<Entry> scope) {
         // By host, because the killed run may have been starting a member that another change had taken down.
         Set<String> changing = hostsOf(scope.and(Entry::isOpen).and(this::isPinned));
-        Set<String> reverting = hostsOf(scope.and(entry -> isReverting() && entry.reversal() != Entry.Reversal.NONE));
+        Set<String> reverting = hostsOf(scope.and(entry -> isReverting() && entry.isReverting()));
         return entries.stream()
                 .filter(scope)
                 .flatMap(entry -> entry.interruptions().stream()

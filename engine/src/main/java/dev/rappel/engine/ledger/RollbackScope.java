@@ -44,7 +44,7 @@ public record RollbackScope(
      * @param failed whether the host itself has failed
      */
     public static RollbackScope of(List<Entry> open, boolean failed) {
-        int point = lastIndex(open, entry -> entry.isIrrevocablyDone() && entry.has(Entry.Mark.AFTER_SERVING));
+        int point = lastIndex(open, PointOfNoReturn::isPassedBy);
         int lastLoad = lastIndex(open, entry -> hasLoaded(entry, open));
         // Whatever precedes the act and has been loaded stays. A stop after the last such load does not.
         int loadedBefore = lastIndex(open.subList(0, point + 1), entry -> hasLoaded(entry, open));
@@ -53,9 +53,9 @@ public record RollbackScope(
         if (lastLoad > point) {
             open.subList(0, point + 1).stream().filter(RollbackScope::isEdit).forEach(staying::add);
         }
-        // The undo steps of older versions remove a new file even if it has become the only copy of some data.
+        // An irreversible act may have made a new file the only copy of some data.
         open.subList(0, lastIndex(open, Entry::isIrreversible) + 1).stream()
-                .filter(RollbackScope::isLegacyCreation)
+                .filter(RollbackScope::mayRemoveData)
                 .forEach(staying::add);
         List<Entry> reversible =
                 open.stream().filter(entry -> !entry.isIrreversible()).toList();
@@ -139,13 +139,16 @@ public record RollbackScope(
             return Optional.of("its rollback needs a secret, which the journal does not hold");
         }
         boolean loadedSince = changes.stream().anyMatch(later -> later.id() >= entry.id() && hasLoaded(later, changes));
-        return entry.invocation().isLegacy() && !entry.undoSteps().isEmpty() && loadedSince
+        return entry.invocation().has(Invocation.Trait.UNCHECKED_UNDO)
+                        && !entry.undoSteps().isEmpty()
+                        && loadedSince
                 ? Optional.of("an older version of rappel did not record whether its data would still be readable")
                 : Optional.empty();
     }
 
-    private static boolean isLegacyCreation(Entry entry) {
-        return entry.invocation().isLegacy() && entry.acts().stream().anyMatch(act -> act.kind() == Act.Kind.CREATE);
+    private static boolean mayRemoveData(Entry entry) {
+        return entry.invocation().has(Invocation.Trait.UNCHECKED_UNDO)
+                && entry.acts().stream().anyMatch(act -> act.kind() == Act.Kind.CREATE);
     }
 
     private static boolean isEdit(Entry entry) {
@@ -156,7 +159,7 @@ public record RollbackScope(
     private static boolean hasLoaded(Entry entry, List<Entry> open) {
         return entry.loadsService()
                 && (entry.has(Entry.Mark.SERVED)
-                        || (entry.state() == Entry.State.DONE
+                        || (entry.hasSucceeded()
                                 && open.stream()
                                         .noneMatch(other -> other.id() <= entry.id() && other.leavesMemberDown())));
     }

@@ -1,7 +1,7 @@
 package dev.rappel.engine.ledger;
 
 import dev.rappel.engine.ledger.Entry.Mark;
-import dev.rappel.engine.ledger.Entry.Reversal;
+import dev.rappel.engine.ledger.Entry.State;
 import dev.rappel.engine.module.Undo;
 import java.util.Collection;
 import java.util.HashMap;
@@ -31,7 +31,7 @@ public final class Settlement {
     public Settlement(List<Entry> entries, List<BatchFailure> failures, boolean failed) {
         this.failed = failed;
         entries.stream()
-                .filter(entry -> entry.reversal() != Reversal.NONE && entry.undo() instanceof Undo.Steps)
+                .filter(entry -> entry.isReverting() && entry.undo() instanceof Undo.Steps)
                 .filter(entry -> entry.place().task() != Place.REMOVED)
                 .forEach(entry -> repeatFrom(entry.place()));
         for (BatchFailure failure : failures) {
@@ -50,18 +50,18 @@ public final class Settlement {
 
     /** Returns what remains of an entry; empty if it has been reverted. */
     public Optional<Entry> settle(Entry entry) {
-        if (entry.reversal() == Reversal.VERIFIED && entry.undo() instanceof Undo.Steps) {
+        if (!entry.isInEffect() && entry.undo() instanceof Undo.Steps) {
             return Optional.empty();
         }
         Entry settled = entry;
-        if (entry.reversal() != Reversal.NONE) {
+        if (entry.isReverting()) {
             // A later rollback starts over, because a person may have intervened. Without steps there is nothing to do.
             settled = entry.undo() instanceof Undo.Steps
-                    ? entry.with(Reversal.STARTED)
-                    : entry.with(Reversal.NONE).with(Mark.COMMITTED);
+                    ? entry.with(State.REVERTING)
+                    : entry.with(entry.hasSucceeded() ? State.DONE : State.FAILED)
+                            .with(Mark.COMMITTED);
         }
-        boolean outdated =
-                isRepeated(entry.place()) || (entry.state() == Entry.State.FAILED && hasFailed(entry.place()));
+        boolean outdated = isRepeated(entry.place()) || (settled.state() == State.FAILED && hasFailed(entry.place()));
         return Optional.of(outdated ? settled.with(Mark.OUTDATED) : settled);
     }
 

@@ -6,9 +6,11 @@ import dev.rappel.engine.module.Act;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -97,9 +99,52 @@ public record PlayPlan(
                 needed);
     }
 
+    /** A task that is blocked as a whole has one outcome for all its iterations. */
+    public PlannedOutcome outcomeAt(Place place) {
+        List<PlannedOutcome> outcomes = tasks.get(place.task()).iterations(place.host());
+        return outcomes.get(Math.min(place.iteration(), outcomes.size() - 1));
+    }
+
+    /** @param replacements by place, without its title */
+    public PlayPlan withOutcomes(Map<Place, ? extends PlannedOutcome> replacements) {
+        Set<Integer> affected = replacements.keySet().stream().map(Place::task).collect(Collectors.toSet());
+        return withTasks(tasks.stream()
+                .map(task -> !affected.contains(task.number())
+                        ? task
+                        : task.withHostPlans(task.hostPlans().stream()
+                                .map(host -> withOutcomes(task, host, replacements))
+                                .toList()))
+                .toList());
+    }
+
+    private TaskPlan.HostPlan withOutcomes(
+            TaskPlan task, TaskPlan.HostPlan host, Map<Place, ? extends PlannedOutcome> replacements) {
+        return host.withIterations(IntStream.range(0, host.iterations().size())
+                .mapToObj(i -> Objects.requireNonNullElse(
+                        replacements.get(new Place(number, task.number(), i, host.host(), "")),
+                        host.iterations().get(i)))
+                .toList());
+    }
+
     public PlayPlan withRewritingMembers(List<RewritingMember> members) {
         return new PlayPlan(
                 number, title, policy, rolls, hosts, tasks, allowsOutage, clusters, turns, members, warnings, needed);
+    }
+
+    public PlayPlan withTurns(List<CommandTurns> others) {
+        return new PlayPlan(
+                number,
+                title,
+                policy,
+                rolls,
+                hosts,
+                tasks,
+                allowsOutage,
+                clusters,
+                others,
+                rewritingMembers,
+                warnings,
+                needed);
     }
 
     public PlayPlan withAddedWarnings(List<String> additional) {

@@ -73,7 +73,7 @@ record BackupRetention(RunLog log, RunControl control, RunPlaybook playbook, Run
                 .map(Act::subject)
                 .collect(Collectors.toSet());
         return log.ledger().entries(host).stream()
-                .filter(entry -> !entry.isOpen() && entry.reversal() == Entry.Reversal.NONE)
+                .filter(entry -> !entry.isOpen() && !entry.isReverting())
                 .filter(entry -> entry.acts().stream().map(Act::subject).noneMatch(modifiedAgain::contains));
     }
 

@@ -2,7 +2,6 @@ package dev.rappel.engine.run;
 
 import dev.rappel.engine.event.Event;
 import dev.rappel.engine.event.RunState;
-import dev.rappel.engine.ledger.Entry;
 import dev.rappel.engine.ledger.Interruption;
 import dev.rappel.engine.playbook.model.Play;
 import dev.rappel.engine.run.rollback.HostFailure;
@@ -66,7 +65,7 @@ record RunFailure(RunLog log, RunState state) {
     private List<String> membersLeftDown(Failure failure) {
         return log.ledger().all().stream()
                 .filter(entry -> failure.kind() != Failure.Kind.STUCK && failure.kind() != Failure.Kind.PUT_BACK)
-                .filter(entry -> entry.isOpen() && entry.reversal() == Entry.Reversal.NONE)
+                .filter(entry -> entry.isOpen() && !entry.isReverting())
                 .flatMap(entry -> entry.interruptions().stream())
                 .filter(interruption -> interruption.down() && !interruption.undeclared())
                 .map(Interruption::member)

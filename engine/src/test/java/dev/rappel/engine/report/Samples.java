@@ -233,7 +233,7 @@ public final class Samples {
                                         List.of(new BatchFailure.OpenBlock(0, 1, 2))))),
                         true),
                 new Event.UndoStarted(AT, "h3", 2),
-                new Event.UndoProgressed(AT, List.of(0L, 1L), Entry.Reversal.RESTORED),
+                new Event.UndoProgressed(AT, List.of(0L, 1L), Entry.State.RESTORED),
                 new Event.ActStarted(AT, start3, 0, restart(), true),
                 new Event.ActRefused(AT, start3, 0),
                 new Event.UndoEnded(AT, "h3", Optional.empty(), List.of(), true, Duration.ofMillis(700)),

@@ -2,6 +2,7 @@ package dev.rappel.engine.plan.disruption;
 
 import dev.rappel.engine.host.RunAs;
 import dev.rappel.engine.ledger.Interruption;
+import dev.rappel.engine.ledger.Place;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Disruption;
 import dev.rappel.engine.module.GuardVerdict;
@@ -13,7 +14,6 @@ import dev.rappel.engine.module.ServiceStart;
 import dev.rappel.engine.plan.GuardedCluster;
 import dev.rappel.engine.plan.PlannedOutcome;
 import dev.rappel.engine.plan.PlayPlan;
-import dev.rappel.engine.plan.TaskPlan;
 import dev.rappel.engine.plan.observe.AffectedMember;
 import dev.rappel.engine.plan.observe.MemberFinder;
 import dev.rappel.engine.plan.observe.ReservationOutlook;
@@ -21,8 +21,8 @@ import dev.rappel.engine.plan.order.HostOrder;
 import dev.rappel.engine.plan.order.HostPartitions;
 import dev.rappel.engine.plan.order.StrategyHostSorter;
 import dev.rappel.engine.plan.resolve.CallResolution;
+import dev.rappel.engine.plan.resolve.CallResolver;
 import dev.rappel.engine.playbook.model.Play;
-import dev.rappel.engine.playbook.model.Task;
 import dev.rappel.engine.text.Failure;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -40,7 +40,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BinaryOperator;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -53,14 +52,6 @@ import java.util.stream.Stream;
  * wrong, and that task is blocked.
  */
 public final class DisruptionPlanner {
-    /** A planned call that interrupts or starts something. */
-    public record Call(int task, int iteration, CallResolution.Ready<?, ?> ready, List<Act> acts) {
-        public static boolean isRelevant(List<Act> acts) {
-            return acts.stream()
-                    .flatMap(act -> act.effects().stream())
-                    .anyMatch(effect -> effect instanceof Disruption || effect instanceof ServiceStart);
-        }
-    }
 
     /** Opens read-only access to a host for planning. */
     @FunctionalInterface
@@ -73,8 +64,6 @@ public final class DisruptionPlanner {
     public interface Order {
         StrategyHostSorter.Decided sort(List<String> hosts);
     }
-
-    private record HostIteration(String host, int task, int iteration) {}
 
     /** A member that a planned act leaves stopped. */
     private static final class Stop {
@@ -97,13 +86,15 @@ public final class DisruptionPlanner {
     private record Finding(
             Act act, List<AffectedMember> members, List<AffectedMember> leaders, Optional<Failure> failure) {}
 
+    private final CallResolver resolver;
     private final Parallel parallel;
     private final ReservationOutlook reservations;
     private final Map<String, List<Stop>> stoppedByHost = new HashMap<>();
     private final Map<AffectedMember.ClusterKey, List<Stop>> stoppedByCluster = new HashMap<>();
     private final Map<Disruption.Target, Set<String>> startedOn = new HashMap<>();
 
-    public DisruptionPlanner(Parallel parallel, ReservationOutlook reservations) {
+    public DisruptionPlanner(CallResolver resolver, Parallel parallel, ReservationOutlook reservations) {
+        this.resolver = resolver;
         this.parallel = parallel;
         this.reservations = reservations;
     }
@@ -112,21 +103,22 @@ public final class DisruptionPlanner {
      * Returns the plan updated with the guards' results. Unsafe tasks are blocked, the affected clusters are listed,
      * and leaders are ordered last.
      *
-     * @param calls the disruptive calls, by the host that they are planned for
+     * @param steps those of the play, in the order of its tasks
      */
     public PlayPlan guard(
             PlayPlan plan,
             MemberFinder finder,
             HostPartitions partitions,
-            FailurePaths paths,
-            Map<String, List<Call>> calls,
+            List<PlannedStep> steps,
             Access access,
             Order order)
             throws Failure, InterruptedException {
-        if (calls.isEmpty() && stoppedByHost.isEmpty() && plan.repairedFirst().isEmpty()) {
+        if (steps.stream().noneMatch(PlannedStep::controlsService)
+                && stoppedByHost.isEmpty()
+                && plan.repairedFirst().isEmpty()) {
             return plan;
         }
-        return new PlaySimulation(plan, finder, partitions, paths, calls, access).run(order);
+        return new PlaySimulation(plan, finder, partitions, steps, access).run(order);
     }
 
     private List<Stop> stopsOn(String host) {
@@ -149,10 +141,10 @@ public final class DisruptionPlanner {
         private final MemberFinder finder;
         private final Play play;
         private final HostPartitions partitions;
-        private final FailurePaths paths;
-        private final Map<String, List<Call>> calls;
+        private final Map<String, List<PlannedStep>> steps;
+        private final Map<String, List<PlannedStep>> calls;
         private final Access access;
-        private final Map<HostIteration, List<Finding>> findings = new ConcurrentHashMap<>();
+        private final Map<Place, List<Finding>> findings = new ConcurrentHashMap<>();
 
         /** Maps each host to the index of its first task that interrupts a cluster member. */
         private final Map<String, Integer> firstInterruption = new ConcurrentHashMap<>();
@@ -163,33 +155,25 @@ public final class DisruptionPlanner {
         /** The leaders' hosts that wait for the rest of their batch before their first change. */
         private final Set<String> heldBack = ConcurrentHashMap.newKeySet();
 
-        private final Map<HostIteration, PlannedOutcome> blocked = new HashMap<>();
+        private final Map<Place, PlannedOutcome> blocked = new HashMap<>();
 
         /** The run waits for a member that a killed run was restarting, and rolls its host back if it stays down. */
         private final List<Interruption.Member> restarting;
 
         private final SequencedMap<AffectedMember.ClusterKey, ClusterSummary> clusters = new LinkedHashMap<>();
-        private final List<Map<String, List<PlannedOutcome>>> outcomes;
 
         PlaySimulation(
-                PlayPlan plan,
-                MemberFinder finder,
-                HostPartitions partitions,
-                FailurePaths paths,
-                Map<String, List<Call>> calls,
-                Access access) {
+                PlayPlan plan, MemberFinder finder, HostPartitions partitions, List<PlannedStep> steps, Access access) {
             this.plan = plan;
             this.finder = finder;
-            this.restarting = finder.calls().restartingMembers(plan.number());
+            this.restarting = resolver.restartingMembers(plan.number());
             this.play = finder.play();
             this.partitions = partitions;
-            this.paths = paths;
-            this.calls = calls;
+            this.steps = steps.stream().filter(PlannedStep::onPath).collect(Collectors.groupingBy(PlannedStep::host));
+            this.calls = steps.stream()
+                    .filter(PlannedStep::controlsService)
+                    .collect(Collectors.groupingBy(PlannedStep::host));
             this.access = access;
-            this.outcomes = plan.tasks().stream()
-                    .map(task -> task.hostPlans().stream()
-                            .collect(Collectors.toMap(TaskPlan.HostPlan::host, TaskPlan.HostPlan::iterations)))
-                    .toList();
         }
 
         PlayPlan run(Order order) throws Failure, InterruptedException {
@@ -204,8 +188,7 @@ public final class DisruptionPlanner {
                 List<String> members = plan.hosts().stream()
                         .filter(Set.copyOf(partitions.hosts(name))::contains)
                         .toList();
-                HostOrder rules = HostOrder.of(
-                                play.strategy(), members, finder.calls().pinnedBatches(plan.number()))
+                HostOrder rules = HostOrder.of(play.strategy(), members, resolver.pinnedBatches(plan.number()))
                         .with(first, handovers);
                 List<String> partition =
                         hasRoles && plan.rolls() && !play.strategy().keepsOrder()
@@ -227,7 +210,7 @@ public final class DisruptionPlanner {
                     plan.policy(),
                     plan.rolls(),
                     plan.rolls() ? hosts : plan.hosts(),
-                    plan.tasks().stream().map(this::withBlocks).toList(),
+                    plan.withOutcomes(blocked).tasks(),
                     plan.allowsOutage(),
                     clusters.entrySet().stream()
                             .map(entry -> entry.getValue().toPlan(entry.getKey()))
@@ -247,13 +230,13 @@ public final class DisruptionPlanner {
         }
 
         private boolean findMembers(String host) throws Failure, InterruptedException {
-            for (Call call : calls.getOrDefault(host, List.of())) {
+            for (PlannedStep call : calls.getOrDefault(host, List.of())) {
                 List<Finding> found = new ArrayList<>();
                 for (Act act : call.acts()) {
                     Finding finding = find(call, act);
                     found.add(finding);
                     for (AffectedMember member : finding.members()) {
-                        firstInterruption.putIfAbsent(host, call.task());
+                        firstInterruption.putIfAbsent(host, call.number());
                         memberHosts
                                 .computeIfAbsent(member.cluster(), _ -> ConcurrentHashMap.newKeySet())
                                 .add(member.host());
@@ -266,16 +249,16 @@ public final class DisruptionPlanner {
                                 host, leader.member().handover(), BinaryOperator.maxBy(Comparator.naturalOrder()));
                     }
                 }
-                findings.put(new HostIteration(host, call.task(), call.iteration()), found);
+                findings.put(call.place(), found);
             }
             return true;
         }
 
-        private Finding find(Call call, Act act) throws Failure, InterruptedException {
+        private Finding find(PlannedStep call, Act act) throws Failure, InterruptedException {
             try {
-                HostAccess host = access.to(call.ready().on(), call.ready().privileges());
-                List<AffectedMember> members =
-                        finder.affectedBy(act, host, play.tasks().get(call.task()), call.ready());
+                CallResolution.Ready<?, ?> ready = call.call().orElseThrow();
+                HostAccess host = access.to(ready.on(), ready.privileges());
+                List<AffectedMember> members = finder.affectedBy(act, host, call.task(), ready);
                 MemberFinder.requireAttached(act, members);
                 List<AffectedMember> leading = new ArrayList<>();
                 for (AffectedMember member : members) {
@@ -293,45 +276,30 @@ public final class DisruptionPlanner {
         }
 
         private void simulate(String host, boolean serial) throws Failure, InterruptedException {
-            Map<HostIteration, Call> own = new HashMap<>();
-            calls.getOrDefault(host, List.of())
-                    .forEach(call -> own.put(new HostIteration(host, call.task(), call.iteration()), call));
-            for (int task = 0; task < outcomes.size(); task++) {
-                if (paths.isOffPath(play.tasks().get(task), host)) {
-                    continue; // A start in a rescue does not end a stop.
-                }
-                List<PlannedOutcome> iterations = outcomes.get(task).getOrDefault(host, List.of());
-                for (int iteration = 0; iteration < iterations.size(); iteration++) {
-                    HostIteration place = new HostIteration(host, task, iteration);
-                    Call call = own.get(place);
-                    if (call != null) {
-                        for (Finding finding : findings.getOrDefault(place, List.of())) {
-                            simulate(place, call, finding, serial);
-                        }
-                    } else if (iterations.get(iteration) instanceof PlannedOutcome.Later && managesServices(task)) {
-                        forgetStops(host, _ -> true);
-                    } else if (iterations.get(iteration).isUnpredictable()) {
-                        stopsOn(host).forEach(stop -> stop.assumedEnded = true);
+            for (PlannedStep step : steps.getOrDefault(host, List.of())) {
+                PlannedOutcome outcome = plan.outcomeAt(step.place());
+                if (step.controlsService()) {
+                    for (Finding finding : findings.getOrDefault(step.place(), List.of())) {
+                        simulate(step, finding, serial);
                     }
+                } else if (outcome instanceof PlannedOutcome.Later
+                        && resolver.module(step.task()).mayDisrupt(step.task().argumentSources())) {
+                    forgetStops(host, _ -> true);
+                } else if (outcome.isUnpredictable()) {
+                    stopsOn(host).forEach(stop -> stop.assumedEnded = true);
                 }
             }
         }
 
-        private boolean managesServices(int number) {
-            Task task = play.tasks().get(number);
-            return finder.calls().modules().module(task.module()).mayDisrupt(task.argumentSources());
-        }
-
-        private void simulate(HostIteration place, Call call, Finding finding, boolean serial)
-                throws Failure, InterruptedException {
-            String on = call.ready().on();
-            finding.failure().ifPresent(failure -> block(place, call, failure.getMessage(), failure.help()));
-            finding.act().effects(ServiceStart.class).forEach(start -> simulateStart(place, call, start.target()));
+        private void simulate(PlannedStep call, Finding finding, boolean serial) throws Failure, InterruptedException {
+            String on = call.on();
+            finding.failure().ifPresent(failure -> block(call, failure.getMessage(), failure.help()));
+            finding.act().effects(ServiceStart.class).forEach(start -> simulateStart(call, start.target()));
             if (finding.members().isEmpty() && plan.repairedFirst().contains(on)) {
                 // A command that would restart the member may start it while it is down. The run's guard decides.
                 MemberFinder.guardedDisruptions(finding.act()).stream()
                         .filter(disruption -> disruption.extent() != Disruption.Extent.LASTING)
-                        .forEach(disruption -> simulateStart(place, call, disruption.target()));
+                        .forEach(disruption -> simulateStart(call, disruption.target()));
             }
             forgetStops(on, stop -> finding.members().stream().anyMatch(stop.member::isSameMember));
             for (AffectedMember member : finding.members()) {
@@ -353,11 +321,11 @@ public final class DisruptionPlanner {
                 switch (certain.isEmpty() ? reservations.review(finder, verdict, member, host) : verdict) {
                     case GuardVerdict.Allowed allowed -> summary.warnings.addAll(allowed.warnings());
                     case GuardVerdict.Denied denied
-                    when denied.remedy().isEmpty() -> block(place, call, denied.why(), denied.help());
-                    case GuardVerdict.Denied _ -> summary.handsOver(member, place.task(), serial);
+                    when denied.remedy().isEmpty() -> block(call, denied.why(), denied.help());
+                    case GuardVerdict.Denied _ -> summary.handsOver(member, call.number(), serial);
                 }
                 if (certain.size() < stops.size()
-                        && !blocked.containsKey(place)
+                        && !blocked.containsKey(call.place())
                         && member.member().canSpare(host, situation(member, finding.members(), stops, serial))
                                 instanceof GuardVerdict.Denied denied
                         && denied.remedy().isEmpty()) {
@@ -371,7 +339,7 @@ public final class DisruptionPlanner {
             }
             boolean lasting = MemberFinder.guardedDisruptions(finding.act()).stream()
                     .anyMatch(disruption -> disruption.extent() == Disruption.Extent.LASTING);
-            if (lasting && !blocked.containsKey(place)) {
+            if (lasting && !blocked.containsKey(call.place())) {
                 for (AffectedMember member : finding.members()) {
                     Stop stop = new Stop(member, MemberFinder.guardedTargets(finding.act()));
                     stoppedByHost.computeIfAbsent(on, _ -> new ArrayList<>()).add(stop);
@@ -382,12 +350,11 @@ public final class DisruptionPlanner {
             }
         }
 
-        private void simulateStart(HostIteration place, Call call, Disruption.Target target) {
-            String on = call.ready().on();
+        private void simulateStart(PlannedStep call, Disruption.Target target) {
+            String on = call.on();
             for (Stop stop : stopsOn(on)) {
                 if (stop.member.member().isStartedBy(target)) {
                     stop.denialIfDown.ifPresent(denied -> block(
-                            place,
                             call,
                             "the member remains stopped until this task, and in the meantime " + denied.why(),
                             "move this task to the play that stops the member; to accept an outage, set"
@@ -429,19 +396,10 @@ public final class DisruptionPlanner {
                     started);
         }
 
-        private void block(HostIteration place, Call call, String why, String help) {
-            blocked.putIfAbsent(place, new PlannedOutcome.Blocked(call.ready().title(), why, help));
-        }
-
-        private TaskPlan withBlocks(TaskPlan task) {
-            return task.withHostPlans(task.hostPlans().stream()
-                    .map(hostPlan -> hostPlan.withIterations(IntStream.range(
-                                    0, hostPlan.iterations().size())
-                            .mapToObj(iteration -> blocked.getOrDefault(
-                                    new HostIteration(hostPlan.host(), task.number(), iteration),
-                                    hostPlan.iterations().get(iteration)))
-                            .toList()))
-                    .toList());
+        private void block(PlannedStep call, String why, String help) {
+            blocked.putIfAbsent(
+                    call.place(),
+                    new PlannedOutcome.Blocked(call.call().orElseThrow().title(), why, help));
         }
     }
 

@@ -33,7 +33,7 @@ record Downtime(PlannedStep begin, int end, Kind kind, Disruption.Target target,
             case UNKNOWN -> kindOfCommand(step);
         };
         boolean lasts = kind == Kind.STOP || (kind == Kind.POSSIBLE_STOP && member.isPresent());
-        return new Downtime(step, lasts ? OPEN : step.task(), kind, disruption.target(), member);
+        return new Downtime(step, lasts ? OPEN : step.number(), kind, disruption.target(), member);
     }
 
     private static Kind kindOfCommand(PlannedStep step) {
@@ -64,12 +64,12 @@ record Downtime(PlannedStep begin, int end, Kind kind, Disruption.Target target,
     }
 
     private boolean overlaps(Downtime other) {
-        if (begin.on().equals(other.begin.on()) || end < other.begin.task() || other.end < begin.task()) {
+        if (begin.on().equals(other.begin.on()) || end < other.begin.number() || other.end < begin.number()) {
             return false;
         }
-        boolean withinOneTask = end == begin.task() && other.end == other.begin.task();
+        boolean withinOneTask = end == begin.number() && other.end == other.begin.number();
         boolean inTurn = begin.host().equals(other.begin.host())
-                || begin.evaluation().task().throttle().equals(OptionalInt.of(1));
+                || begin.task().throttle().equals(OptionalInt.of(1));
         return !(withinOneTask && inTurn);
     }
 }

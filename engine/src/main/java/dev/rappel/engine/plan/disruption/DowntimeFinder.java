@@ -17,13 +17,16 @@ import dev.rappel.engine.plan.PlayPlan;
 import dev.rappel.engine.plan.observe.AffectedMember;
 import dev.rappel.engine.plan.observe.CommandRules;
 import dev.rappel.engine.plan.observe.HostObserver;
+import dev.rappel.engine.plan.observe.InterruptedServices;
 import dev.rappel.engine.plan.observe.MemberFinder;
 import dev.rappel.engine.plan.resolve.CallResolution;
+import dev.rappel.engine.plan.resolve.CallResolver;
 import dev.rappel.engine.playbook.model.Task;
 import dev.rappel.engine.text.Failure;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * Finds the {@link Downtime}s of the hosts of a play. A task whose condition is known later counts as if it ran, since
@@ -31,11 +34,16 @@ import java.util.Optional;
  *
  * @param plan the play's plan, after the guards have been consulted
  */
-record DowntimeFinder(PlayPlan plan, MemberFinder finder, DisruptionPlanner.Access access) {
+record DowntimeFinder(
+        PlayPlan plan,
+        CallResolver calls,
+        MemberFinder finder,
+        InterruptedServices interrupted,
+        DisruptionPlanner.Access access) {
     /** @param steps the steps that change one host, in order */
     List<Downtime> find(List<PlannedStep> steps) throws Failure, InterruptedException {
         List<Downtime> downtimes = new ArrayList<>();
-        forEachAct(steps, (step, act, tentative) -> {
+        forEachAct(steps, step -> step.call().isEmpty(), (step, act, tentative) -> {
             add(step, act, tentative, downtimes);
             examine(step, act);
         });
@@ -44,30 +52,27 @@ record DowntimeFinder(PlayPlan plan, MemberFinder finder, DisruptionPlanner.Acce
 
     /** Only records what the steps of a host interrupt, for a batch in which no downtimes can coincide. */
     boolean examine(List<PlannedStep> steps) throws Failure, InterruptedException {
-        forEachAct(steps, (step, act, _) -> examine(step, act));
+        forEachAct(steps, step -> step.call().isEmpty(), (step, act, _) -> examine(step, act));
         return true;
     }
 
     private void examine(PlannedStep step, Act act) throws Failure, InterruptedException {
         List<Disruption.Target> targets = MemberFinder.guardedTargets(act);
         if (!targets.isEmpty() && !act.reloadsService()) {
-            finder.interrupted()
-                    .orElseThrow()
-                    .examine(
-                            access.to(step.on(), privileges(step)),
-                            targets,
-                            finder.settings(step.evaluation().task()));
+            interrupted.examine(access.to(step.on(), privileges(step)), targets, finder.settings(step.task()));
         }
     }
 
-    private interface ActVisitor {
+    interface ActVisitor {
         void visit(PlannedStep step, Act act, boolean tentative) throws Failure, InterruptedException;
     }
 
-    private void forEachAct(List<PlannedStep> steps, ActVisitor visitor) throws Failure, InterruptedException {
+    /** @param isTentative selects the steps that get the acts which they would have if they ran */
+    void forEachAct(List<PlannedStep> steps, Predicate<PlannedStep> isTentative, ActVisitor visitor)
+            throws Failure, InterruptedException {
         List<Act> earlier = new ArrayList<>();
         for (PlannedStep planned : steps) {
-            boolean tentative = planned.call().isEmpty();
+            boolean tentative = isTentative.test(planned);
             try {
                 PlannedStep step = tentative ? withTentativeActs(planned, earlier) : planned;
                 earlier.addAll(step.acts());
@@ -96,10 +101,10 @@ record DowntimeFinder(PlayPlan plan, MemberFinder finder, DisruptionPlanner.Acce
         }
         begun.stream()
                 .filter(downtime -> downtime.kind() == Downtime.Kind.RESTART)
-                .forEach(restart -> downtimes.replaceAll(open -> open.afterStart(step.task(), restart.target())));
+                .forEach(restart -> downtimes.replaceAll(open -> open.afterStart(step.number(), restart.target())));
         downtimes.addAll(begun);
         act.effects(ServiceStart.class)
-                .forEach(start -> downtimes.replaceAll(open -> open.afterStart(step.task(), start.target())));
+                .forEach(start -> downtimes.replaceAll(open -> open.afterStart(step.number(), start.target())));
     }
 
     /** Whether a command runs on one host at a time because of a member that it may not even touch. */
@@ -112,18 +117,17 @@ record DowntimeFinder(PlayPlan plan, MemberFinder finder, DisruptionPlanner.Acce
     private RunAs privileges(PlannedStep step) {
         return step.call()
                 .map(CallResolution.Ready::privileges)
-                .orElseGet(() -> finder.calls()
-                        .elevatedPrivileges(finder.play(), step.evaluation().host()));
+                .orElseGet(() -> calls.elevatedPrivileges(
+                        finder.play(), step.evaluation().host()));
     }
 
     private boolean mayBeGuarded(PlannedStep step) {
         return plan.clusters().stream().anyMatch(cluster -> cluster.hosts().contains(step.on()))
-                || plan.tasks().get(step.task()).iterations(step.host()).get(step.iteration())
-                        instanceof PlannedOutcome.Blocked;
+                || plan.outcomeAt(step.place()) instanceof PlannedOutcome.Blocked;
     }
 
     List<AffectedMember> members(PlannedStep step, Act act) throws Failure, InterruptedException {
-        Task task = step.evaluation().task();
+        Task task = step.task();
         RunAs privileges = privileges(step);
         GuardSettings settings =
                 step.call().map(ready -> finder.settings(task, ready)).orElseGet(() -> finder.settings(task));
@@ -131,13 +135,13 @@ record DowntimeFinder(PlayPlan plan, MemberFinder finder, DisruptionPlanner.Acce
     }
 
     /** Returns a step that is known later with the acts that it would have if it ran and controls a unit. */
-    PlannedStep withTentativeActs(PlannedStep planned, List<Act> earlier) throws Failure, InterruptedException {
-        Task task = planned.evaluation().task();
-        Module<?, ?> module = finder.calls().modules().module(task.module());
+    private PlannedStep withTentativeActs(PlannedStep planned, List<Act> earlier) throws Failure, InterruptedException {
+        Task task = planned.task();
+        Module<?, ?> module = calls.module(task);
         if (!(module instanceof UnitController<?, ?>) || !module.mayDisrupt(task.argumentSources())) {
             return planned;
         }
-        PlannedStep step = planned.ignoringConditions(finder.calls());
+        PlannedStep step = planned.ignoringConditions(calls);
         if (step.resolution() instanceof CallResolution.Ready<?, ?> ready) {
             return ready.mayChangeHost() ? step.withActs(acts(ready, earlier)) : planned;
         }
@@ -151,7 +155,7 @@ record DowntimeFinder(PlayPlan plan, MemberFinder finder, DisruptionPlanner.Acce
         return ready.module().diff(predicted, ready.call()) instanceof Change.Some<S> some ? some.acts() : List.of();
     }
 
-    /** Returns an act for each unit that a command names although its other arguments are known later. */
+    /** Finds the units in the source text of a command that cannot be evaluated yet, and returns an act for each. */
     private static List<Act> actsInSource(PlannedStep step) {
         List<Act> acts = new ArrayList<>();
         for (UserCommand command : step.commands()) {

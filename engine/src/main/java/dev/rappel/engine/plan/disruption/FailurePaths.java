@@ -1,6 +1,7 @@
 package dev.rappel.engine.plan.disruption;
 
 import dev.rappel.engine.inventory.Host;
+import dev.rappel.engine.plan.order.BlockFlow;
 import dev.rappel.engine.plan.resolve.IncludeConditionEvaluator;
 import dev.rappel.engine.plan.resolve.LearnedValues;
 import dev.rappel.engine.playbook.model.BlockSection;
@@ -20,7 +21,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Accounts for the blocks with {@code rescue} or {@code always} while a play is planned.
+ * Follows each host's {@link BlockFlow} while a play is planned, and hides the values that depend on it.
  *
  * <p>A plan predicts the path on which no task fails, so a rescue does not affect the predictions of later tasks. Values
  * are the exception: a host may leave a body at any task, so what the body sets is unknown in the block's other parts
@@ -32,14 +33,14 @@ import java.util.stream.Stream;
 public final class FailurePaths {
     private record Variable(String host, String name) {}
 
-    private record BlockOnHost(String block, String host) {}
-
     private final Play play;
     private final List<Host> hosts;
     private final LearnedValues values;
 
-    /** The bodies in which a task fails during planning. */
-    private final Set<BlockOnHost> failing = new HashSet<>();
+    private final Map<String, BlockFlow> flows = new HashMap<>();
+
+    /** The hosts on which the current task fails. */
+    private final Set<String> failing = new HashSet<>();
 
     /** The variables that the body of each block has modified. */
     private final Map<String, Set<Variable>> modified = new HashMap<>();
@@ -54,24 +55,24 @@ public final class FailurePaths {
         this.play = play;
         this.hosts = List.copyOf(hosts);
         this.values = values;
+        hosts.forEach(host -> flows.put(host.name(), new BlockFlow(play.tasks(), 0)));
     }
 
-    /** Whether only the run can tell if a host reaches the task. */
-    public boolean isDeferred(Task task, String host) {
-        return task.isRescue()
-                || blocks(task, BlockSection.Part.BODY)
-                        .anyMatch(block -> failing.contains(new BlockOnHost(block, host)));
+    /** Whether only the run can tell if a host reaches the current task. */
+    public boolean isDeferred(int task, String host) {
+        BlockFlow flow = Objects.requireNonNull(flows.get(host));
+        return play.tasks().get(task).isRescue() || flow.next() != task || flow.isUnwinding();
     }
 
-    /** Whether the task rescues a failure that the plan does not predict. */
-    public boolean isOffPath(Task task, String host) {
-        return blocks(task, BlockSection.Part.RESCUE)
-                .anyMatch(block -> !failing.contains(new BlockOnHost(block, host)));
+    /** Whether the current task rescues a failure that the plan does not predict. */
+    public boolean isOffPath(int task, String host) {
+        return play.tasks().get(task).isRescue()
+                && Objects.requireNonNull(flows.get(host)).next() != task;
     }
 
-    /** Records that a task of a body fails on a host, and is rescued. */
-    public void predictFailure(Task task, String host) {
-        failing.add(new BlockOnHost(play.rescuingBlock(task).orElseThrow(), host));
+    /** Records that the current task fails on a host, and is rescued. */
+    public void predictFailure(String host) {
+        failing.add(host);
     }
 
     /** Prepares the values that a task sees, and evaluates the includes that start at it. */
@@ -99,6 +100,14 @@ public final class FailurePaths {
     /** Records what a task has set, and ends the parts of blocks that end with it. */
     public void leave(int number) {
         Task task = play.tasks().get(number);
+        flows.forEach((host, flow) -> {
+            if (flow.next() == number && failing.contains(host) && flow.canRescue()) {
+                flow.rescue();
+            } else if (flow.next() == number) {
+                flow.succeeded();
+            }
+        });
+        failing.clear();
         before.forEach((variable, value) -> {
             suspended.values().forEach(hidden -> hidden.remove(variable));
             if (!value.equals(find(variable))) {

@@ -1,19 +1,18 @@
 package dev.rappel.engine.plan.disruption;
 
 import dev.rappel.engine.ledger.Interruption;
-import dev.rappel.engine.module.Act;
+import dev.rappel.engine.ledger.Place;
 import dev.rappel.engine.module.ServiceGuard;
 import dev.rappel.engine.plan.PlannedOutcome;
-import dev.rappel.engine.plan.PlayPlan;
 import dev.rappel.engine.plan.RewritingMember;
 import dev.rappel.engine.plan.allowance.Operation;
 import dev.rappel.engine.plan.observe.AffectedMember;
-import dev.rappel.engine.plan.observe.CommandRules;
 import dev.rappel.engine.plan.observe.MemberFinder;
 import dev.rappel.engine.plan.resolve.ResultJudge;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.text.QuantityText;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,24 +21,22 @@ import java.util.stream.Collectors;
 
 /**
  * Finds the {@link RewritingMember}s of a play, and blocks the interruptions before which no host can hand over.
- *
- * @param plan the play's plan, after the guards have been consulted
  */
-record HandoverPlanner(PlayPlan plan, MemberFinder finder, DisruptionPlanner.Access access) {
+record HandoverPlanner(MemberFinder finder, DowntimeFinder downtimes, DisruptionPlanner.Access access) {
 
-    record Result(List<RewritingMember> members, List<RolledOutageCheck.Block> blocks) {}
+    record Result(List<RewritingMember> members, Map<Place, PlannedOutcome> blocks) {}
 
     private record Interrupted(PlannedStep step, AffectedMember member, boolean certain) {
         /** Whether it happens when the member's own host reaches the task. */
         boolean isByOwnHost() {
-            return step.host().equals(step.on()) && !step.evaluation().task().runOnce();
+            return step.host().equals(step.on()) && !step.task().runOnce();
         }
     }
 
     /** @param steps the steps that change one host, in order */
     Result plan(List<PlannedStep> steps) throws Failure, InterruptedException {
         List<RewritingMember> members = new ArrayList<>();
-        List<RolledOutageCheck.Block> blocks = new ArrayList<>();
+        Map<Place, PlannedOutcome> blocks = new HashMap<>();
         Map<Interruption.Member, List<Interrupted>> byMember = interruptions(steps).stream()
                 .collect(Collectors.groupingBy(
                         found -> found.member().identity(), LinkedHashMap::new, Collectors.toList()));
@@ -49,13 +46,17 @@ record HandoverPlanner(PlayPlan plan, MemberFinder finder, DisruptionPlanner.Acc
             if (found.stream().allMatch(Interrupted::isByOwnHost)) {
                 members.add(new RewritingMember(
                         member.identity(),
-                        found.stream().map(one -> one.step().task()).distinct().toList(),
+                        found.stream()
+                                .map(one -> one.step().number())
+                                .distinct()
+                                .toList(),
                         found.stream().anyMatch(Interrupted::certain),
                         leads));
             } else if (leads) {
                 found.stream()
                         .filter(one -> one.certain() && !one.isByOwnHost())
-                        .forEach(one -> block(one, steps).ifPresent(blocks::add));
+                        .forEach(one -> block(one, steps)
+                                .ifPresent(blocked -> blocks.put(one.step().place(), blocked)));
             }
         }
         return new Result(members, blocks);
@@ -65,26 +66,13 @@ record HandoverPlanner(PlayPlan plan, MemberFinder finder, DisruptionPlanner.Acc
         if (finder.guardsOn(steps.getFirst().on()).stream().noneMatch(ServiceGuard::mayRewriteConfig)) {
             return List.of();
         }
-        DowntimeFinder downtimes = new DowntimeFinder(plan, finder, access);
         List<Interrupted> found = new ArrayList<>();
-        List<Act> earlier = new ArrayList<>();
-        for (PlannedStep planned : steps) {
-            boolean certain = !planned.acts().isEmpty();
-            try {
-                PlannedStep step = certain ? planned : downtimes.withTentativeActs(planned, earlier);
-                earlier.addAll(step.acts());
-                for (Act act : step.acts()) {
-                    downtimes.members(step, CommandRules.withInferredEffects(act)).stream()
-                            .filter(member -> member.member().handoverRewritesConfig())
-                            .forEach(member -> found.add(new Interrupted(step, member, certain)));
-                }
-            } catch (Failure failure) {
-                // Any other failure is reported by the task's own plan, or by the run if the task is reached.
-                if (failure.kind() == Failure.Kind.UNREACHABLE) {
-                    throw failure;
-                }
-            }
-        }
+        downtimes.forEachAct(
+                steps,
+                step -> step.acts().isEmpty(),
+                (step, act, tentative) -> downtimes.members(step, act).stream()
+                        .filter(member -> member.member().handoverRewritesConfig())
+                        .forEach(member -> found.add(new Interrupted(step, member, !tentative))));
         return found;
     }
 
@@ -116,23 +104,20 @@ record HandoverPlanner(PlayPlan plan, MemberFinder finder, DisruptionPlanner.Acc
                                 .orElse(true));
     }
 
-    private static Optional<RolledOutageCheck.Block> block(Interrupted leader, List<PlannedStep> steps) {
+    private static Optional<PlannedOutcome> block(Interrupted leader, List<PlannedStep> steps) {
         PlannedStep step = leader.step();
         return steps.stream()
-                .filter(earlier -> earlier.task() < step.task())
+                .filter(earlier -> earlier.number() < step.number())
                 .flatMap(earlier -> earlier.acts().stream())
                 .filter(act -> Operation.of(act) == Operation.OVERWRITE)
                 .findFirst()
-                .map(
-                        edit -> new RolledOutageCheck.Block(
-                                step,
-                                new PlannedOutcome.Blocked(
-                                        step.title(),
-                                        "%s would hand over after the edit of %s, and %s rewrites its configuration files in a handover"
-                                                .formatted(
-                                                        step.on(),
-                                                        edit.subject(),
-                                                        leader.member().service()),
-                                        "let each host interrupt its own member: remove `delegate_to` and `run_once` from this task")));
+                .map(edit -> new PlannedOutcome.Blocked(
+                        step.title(),
+                        "%s would hand over after the edit of %s, and %s rewrites its configuration files in a handover"
+                                .formatted(
+                                        step.on(),
+                                        edit.subject(),
+                                        leader.member().service()),
+                        "let each host interrupt its own member: remove `delegate_to` and `run_once` from this task"));
     }
 }

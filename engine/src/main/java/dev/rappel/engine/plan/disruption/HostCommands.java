@@ -10,7 +10,6 @@ import dev.rappel.engine.plan.observe.AffectedMember;
 import dev.rappel.engine.plan.observe.CommandRules;
 import dev.rappel.engine.plan.observe.HostSurvey;
 import dev.rappel.engine.plan.observe.MemberFinder;
-import dev.rappel.engine.playbook.model.Task;
 import dev.rappel.engine.text.Failure;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -21,18 +20,12 @@ import java.util.Optional;
 import java.util.Set;
 
 /** Applies the {@link CommandRules} to the commands that a play runs on one host, during planning. */
-public final class HostCommands {
-    /**
-     * A task iteration that runs a command, or may do so.
-     *
-     * @param host the host that it is planned for
-     * @param on the host that it runs on
-     * @param call empty if the iteration is known later
-     */
-    public record Command(String host, String on, RunAs privileges, Task task, Optional<DisruptionPlanner.Call> call) {}
+final class HostCommands {
+    /** A step that runs a command, or may do so because it is known later and has no acts yet. */
+    record Command(PlannedStep step, RunAs privileges) {}
 
     /** A call whose inferred effects start members, or take down these. */
-    public record InferredCall(String host, DisruptionPlanner.Call call, List<Serving> interrupted) {}
+    record InferredCall(PlannedStep step, List<Serving> interrupted) {}
 
     /** @param denial why its cluster cannot spare it */
     record Serving(AffectedMember member, boolean leads, Optional<GuardVerdict.Reason> denial) {
@@ -63,7 +56,8 @@ public final class HostCommands {
     /** @param commands all of which run on the same host */
     static HostCommands plan(MemberFinder finder, List<Command> commands, DisruptionPlanner.Access access)
             throws InterruptedException {
-        HostCommands host = new HostCommands(finder, access, commands.getFirst().on());
+        HostCommands host =
+                new HostCommands(finder, access, commands.getFirst().step().on());
         try {
             for (Command command : commands) {
                 if (host.surveys.values().stream().noneMatch(HostSurvey::isEmpty)) {
@@ -77,8 +71,8 @@ public final class HostCommands {
     }
 
     private void add(Command command) throws Failure, InterruptedException {
-        CommandRules rules = new CommandRules(finder, command.task(), name, command.privileges());
-        List<Act> acts = command.call().map(DisruptionPlanner.Call::acts).orElse(List.of());
+        CommandRules rules = new CommandRules(finder, command.step().task(), name, command.privileges());
+        List<Act> acts = command.step().acts();
         if (!rules.needsSurvey(acts)) {
             return;
         }
@@ -87,7 +81,7 @@ public final class HostCommands {
         if (survey.isEmpty()) {
             return;
         }
-        if (command.call().isEmpty()) {
+        if (acts.isEmpty()) {
             takingTurns.addAll(describe(survey.serving(), host));
             return;
         }
@@ -103,14 +97,11 @@ public final class HostCommands {
                 .forEach(member -> warnings.add("a command interrupts " + member.service()
                         + ", which the guard cannot query; "
                         + (decision.takesTurns() ? "the command only takes turns" : "the command is unguarded")));
-        DisruptionPlanner.Call call = command.call().get();
+
         if (!decision.acts().equals(acts) || startsMember(acts, survey)) {
             List<Act> inferred =
                     acts.stream().map(CommandRules::withInferredEffects).toList();
-            inferredCalls.add(new InferredCall(
-                    command.host(),
-                    new DisruptionPlanner.Call(call.task(), call.iteration(), call.ready(), inferred),
-                    describe(guarded, host)));
+            inferredCalls.add(new InferredCall(command.step().withActs(inferred), describe(guarded, host)));
         }
         if (acts.stream().flatMap(act -> act.effects(InferredEffects.class)).anyMatch(InferredEffects::detached)) {
             guarded.forEach(member -> warnings.add("a command interrupts " + member.service()

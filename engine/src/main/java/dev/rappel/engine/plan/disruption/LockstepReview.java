@@ -1,12 +1,14 @@
 package dev.rappel.engine.plan.disruption;
 
+import dev.rappel.engine.ledger.Place;
 import dev.rappel.engine.module.Parallel;
 import dev.rappel.engine.plan.PlannedOutcome;
 import dev.rappel.engine.plan.PlayPlan;
 import dev.rappel.engine.plan.RewritingMember;
-import dev.rappel.engine.plan.TaskPlan;
+import dev.rappel.engine.plan.observe.InterruptedServices;
 import dev.rappel.engine.plan.observe.MemberFinder;
 import dev.rappel.engine.plan.order.HostPartitions;
+import dev.rappel.engine.plan.resolve.CallResolver;
 import dev.rappel.engine.playbook.model.Strategy;
 import dev.rappel.engine.text.Failure;
 import java.util.ArrayList;
@@ -15,9 +17,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Queue;
 import java.util.Set;
-import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -27,8 +27,8 @@ import java.util.stream.Stream;
  * decides whether the play still makes sense. {@link HandoverPlanner} finds the leaders that must leave the lockstep.
  */
 public final class LockstepReview {
+    private final CallResolver calls;
     private final Parallel parallel;
-    private final Queue<PlannedStep> recorded = new ConcurrentLinkedQueue<>();
 
     /** The Ansible steps of earlier plays since the last start or interruption on each host. */
     private final Map<String, List<PlannedStep>> pending = new HashMap<>();
@@ -36,25 +36,25 @@ public final class LockstepReview {
     /** The steps of earlier plays on each host, since a play last interrupted a {@link RewritingMember} there. */
     private final Map<String, List<PlannedStep>> unloaded = new HashMap<>();
 
-    public LockstepReview(Parallel parallel) {
+    public LockstepReview(CallResolver calls, Parallel parallel) {
+        this.calls = calls;
         this.parallel = parallel;
-    }
-
-    /** Records a step of the current play. Thread-safe. */
-    public void record(PlannedStep step) {
-        recorded.add(step);
     }
 
     /** Returns the plan of the current play with its warnings and blocks, and begins the next play. */
     public PlayPlan review(
-            PlayPlan plan, MemberFinder finder, HostPartitions partitions, DisruptionPlanner.Access access)
+            PlayPlan plan,
+            List<PlannedStep> all,
+            MemberFinder finder,
+            InterruptedServices interrupted,
+            HostPartitions partitions,
+            DisruptionPlanner.Access access)
             throws Failure, InterruptedException {
-        List<PlannedStep> steps = recorded.stream()
-                .sorted(Comparator.comparingInt(PlannedStep::task)
-                        .thenComparing(PlannedStep::host)
-                        .thenComparingInt(PlannedStep::iteration))
+        List<PlannedStep> steps = all.stream()
+                .filter(step -> step.onPath()
+                        && step.mayChangeHost(calls)
+                        && (!step.acts().isEmpty() || plan.outcomeAt(step.place()) instanceof PlannedOutcome.Later))
                 .toList();
-        recorded.clear();
         if (plan.allowsOutage()) {
             pending.clear();
             unloaded.clear();
@@ -62,9 +62,10 @@ public final class LockstepReview {
         }
         Map<String, List<PlannedStep>> byTarget = byTarget(steps);
         Map<String, List<PlannedStep>> byHost = steps.stream().collect(Collectors.groupingBy(PlannedStep::host));
-        DowntimeFinder downtimes = new DowntimeFinder(plan, finder, access);
-        UnguardedInterruptions unguarded = new UnguardedInterruptions(finder);
+        DowntimeFinder downtimes = new DowntimeFinder(plan, calls, finder, interrupted, access);
+        UnguardedInterruptions unguarded = new UnguardedInterruptions(calls, finder, interrupted);
         RolledOutageCheck rolled = new RolledOutageCheck(
+                calls,
                 finder,
                 access,
                 host -> byTarget.getOrDefault(host, List.of()),
@@ -73,7 +74,7 @@ public final class LockstepReview {
         for (List<String> batch : batches(plan, finder.play().strategy(), partitions)) {
             Map<String, List<PlannedStep>> own = byTarget(batch.stream()
                     .flatMap(host -> byHost.getOrDefault(host, List.of()).stream())
-                    .sorted(Comparator.comparingInt(PlannedStep::task))
+                    .sorted(Comparator.comparingInt(PlannedStep::number))
                     .toList());
             if (own.size() > 1) {
                 List<Downtime> found = parallel.map(List.copyOf(own.values()), downtimes::find).stream()
@@ -88,7 +89,7 @@ public final class LockstepReview {
         var _ = parallel.map(alone, downtimes::examine);
         steps.forEach(this::carryOver);
         List<HandoverPlanner.Result> handovers =
-                parallel.map(List.copyOf(byTarget.values()), new HandoverPlanner(plan, finder, access)::plan);
+                parallel.map(List.copyOf(byTarget.values()), new HandoverPlanner(finder, downtimes, access)::plan);
         List<RewritingMember> members =
                 handovers.stream().flatMap(host -> host.members().stream()).toList();
         List<String> earlierEdits = members.stream()
@@ -99,12 +100,10 @@ public final class LockstepReview {
         steps.forEach(step ->
                 unloaded.computeIfAbsent(step.on(), _ -> new ArrayList<>()).add(step));
         members.forEach(member -> unloaded.remove(member.host()));
-        return withBlocks(
-                        plan,
-                        Stream.concat(
-                                        handovers.stream().flatMap(host -> host.blocks().stream()),
-                                        rolled.blocks().stream())
-                                .toList())
+        Map<Place, PlannedOutcome> blocks = new HashMap<>();
+        handovers.forEach(host -> blocks.putAll(host.blocks()));
+        blocks.putAll(rolled.blocks());
+        return plan.withOutcomes(blocks)
                 .withRewritingMembers(members)
                 .withAddedWarnings(earlierEdits)
                 .withAddedWarnings(
@@ -113,7 +112,7 @@ public final class LockstepReview {
     }
 
     private void carryOver(PlannedStep step) {
-        if (DisruptionPlanner.Call.isRelevant(step.acts())) {
+        if (step.controlsService()) {
             pending.remove(step.on());
         } else if (step.isAnsible() && !step.acts().isEmpty()) {
             pending.computeIfAbsent(step.on(), _ -> new ArrayList<>()).add(step);
@@ -131,23 +130,5 @@ public final class LockstepReview {
                         .batches(plan.hosts().stream().filter(hosts::contains).toList())
                         .stream())
                 .toList();
-    }
-
-    private static PlayPlan withBlocks(PlayPlan plan, List<RolledOutageCheck.Block> blocks) {
-        List<TaskPlan> tasks = new ArrayList<>(plan.tasks());
-        for (RolledOutageCheck.Block block : blocks) {
-            PlannedStep step = block.step();
-            TaskPlan task = tasks.get(step.task());
-            List<PlannedOutcome> iterations = new ArrayList<>(task.iterations(step.host()));
-            iterations.set(step.iteration(), block.outcome());
-            tasks.set(
-                    step.task(),
-                    task.withHostPlans(task.hostPlans().stream()
-                            .map(hostPlan -> hostPlan.host().equals(step.host())
-                                    ? hostPlan.withIterations(iterations)
-                                    : hostPlan)
-                            .toList()));
-        }
-        return plan.withTasks(tasks);
     }
 }

@@ -3,13 +3,19 @@ package dev.rappel.engine.plan.disruption;
 import dev.rappel.engine.command.DataChanges;
 import dev.rappel.engine.command.DisruptingCommand;
 import dev.rappel.engine.command.UserCommand;
+import dev.rappel.engine.ledger.Place;
 import dev.rappel.engine.module.Act;
+import dev.rappel.engine.module.Disruption;
 import dev.rappel.engine.module.FileContent;
+import dev.rappel.engine.module.Probe;
+import dev.rappel.engine.module.ServiceClient;
+import dev.rappel.engine.module.ServiceStart;
 import dev.rappel.engine.module.Step;
 import dev.rappel.engine.plan.resolve.CallResolution;
 import dev.rappel.engine.plan.resolve.CallResolver;
 import dev.rappel.engine.plan.resolve.TaskEvaluation;
 import dev.rappel.engine.playbook.model.ResultRules;
+import dev.rappel.engine.playbook.model.Task;
 import dev.rappel.engine.playbook.model.TemplatedValueEvaluator;
 import dev.rappel.engine.value.EvaluationResult;
 import dev.rappel.engine.value.NameBindings;
@@ -25,13 +31,13 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * A task iteration that changes a host, or may do so.
+ * A task iteration that changes a host, may do so, or checks its services.
  *
- * @param task the task's index in its play
- * @param acts its acts; for a task that is known later, those that it would have if it ran
+ * @param acts its changing acts; for a task that is known later, those that it would have if it ran
+ * @param onPath false if it rescues a failure that the plan does not predict
  */
 public record PlannedStep(
-        int task, int iteration, TaskEvaluation evaluation, CallResolution resolution, List<Act> acts) {
+        Place place, TaskEvaluation evaluation, CallResolution resolution, List<Act> acts, boolean onPath) {
     private static final Pattern TEMPLATE = Pattern.compile("\\{\\{\\s*(.*?)\\s*}}");
 
     private static final Pattern ARCHIVE_OR_CONTENTS = Pattern.compile(".*(?:/|\\.(?:tar(?:\\.\\w+)?|tgz|zip))");
@@ -44,12 +50,45 @@ public record PlannedStep(
     }
 
     /** The host that the task runs for. */
-    String host() {
-        return evaluation.host().name();
+    public String host() {
+        return place.host();
+    }
+
+    public Task task() {
+        return evaluation.task();
+    }
+
+    /** The task's index in its play. */
+    int number() {
+        return place.task();
+    }
+
+    /** Whether it interrupts or starts something. */
+    boolean controlsService() {
+        return acts.stream()
+                .flatMap(act -> act.effects().stream())
+                .anyMatch(effect -> effect instanceof Disruption || effect instanceof ServiceStart);
+    }
+
+    /** Whether it is a probe, as far as that is known before its arguments are. */
+    public boolean isProbe() {
+        Class<? extends Record> arguments = task().module().schema().record();
+        return call().map(ready -> ready.isProbe(task()))
+                .orElseGet(() -> task().retry().isPresent()
+                        || Probe.class.isAssignableFrom(arguments)
+                        || ServiceClient.isIn(arguments));
+    }
+
+    /** Whether the task has {@code changed_when: false}. */
+    public boolean neverReportsChange() {
+        return task().results().changedWhen().stream()
+                .anyMatch(condition -> condition.evaluate(_ -> new NameBindings.Unknown())
+                                instanceof EvaluationResult.Known(Value.Bool truth)
+                        && !truth.truth());
     }
 
     /** The host that the task changes. */
-    String on() {
+    public String on() {
         return call().map(CallResolution.Ready::on).orElse(host());
     }
 
@@ -57,23 +96,23 @@ public record PlannedStep(
         return resolution instanceof CallResolution.Ready<?, ?> ready ? Optional.of(ready) : Optional.empty();
     }
 
-    boolean isAnsible() {
-        return !evaluation.task().results().equals(ResultRules.NATIVE);
+    public boolean isAnsible() {
+        return !task().results().equals(ResultRules.NATIVE);
     }
 
     String title() {
         return CallResolver.title(evaluation.task(), evaluation.names());
     }
 
-    PlannedStep withActs(List<Act> others) {
-        return new PlannedStep(task, iteration, evaluation, resolution, others);
+    public PlannedStep withActs(List<Act> others) {
+        return new PlannedStep(place, evaluation, resolution, others, onPath);
     }
 
     /** Returns this step as it would be if its conditions were true. */
     PlannedStep ignoringConditions(CallResolver calls) {
         return call().isPresent()
                 ? this
-                : new PlannedStep(task, iteration, evaluation, calls.ignoringConditions(evaluation), acts);
+                : new PlannedStep(place, evaluation, calls.ignoringConditions(evaluation), acts, onPath);
     }
 
     /** Returns the commands that the task runs. If its arguments are known later, their source text stands in. */
@@ -150,7 +189,7 @@ public record PlannedStep(
 
     /** Returns an argument's value if it is a known scalar, and otherwise its source with the known variables filled in. */
     private Optional<String> argument(String name) {
-        return Optional.ofNullable(evaluation.task().arguments().get(name))
+        return Optional.ofNullable(task().arguments().get(name))
                 .map(written -> TemplatedValueEvaluator.evaluate(written, evaluation.names())
                                 instanceof EvaluationResult.Known(Value.Scalar value)
                         ? value.written()
@@ -164,5 +203,10 @@ public record PlannedStep(
                         evaluation.names().find(template.group(1)) instanceof NameBindings.Known(Value.Scalar value)
                                 ? value.written()
                                 : template.group()));
+    }
+
+    public boolean mayChangeHost(CallResolver calls) {
+        return call().map(CallResolution.Ready::mayChangeHost)
+                .orElseGet(() -> !calls.module(task()).isReadOnly());
     }
 }

@@ -2,13 +2,15 @@ package dev.rappel.engine.plan.disruption;
 
 import dev.rappel.engine.command.DataChanges;
 import dev.rappel.engine.command.ResetFinder;
+import dev.rappel.engine.ledger.Place;
 import dev.rappel.engine.module.MemberData;
 import dev.rappel.engine.module.ServiceGuard;
 import dev.rappel.engine.plan.PlannedOutcome;
 import dev.rappel.engine.plan.observe.AffectedMember;
 import dev.rappel.engine.plan.observe.MemberFinder;
+import dev.rappel.engine.plan.resolve.CallResolver;
 import dev.rappel.engine.text.Failure;
-import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -25,24 +27,25 @@ import java.util.stream.Stream;
  * blocked: the first member would lose its data and could not join the others, which still run.
  */
 final class RolledOutageCheck {
+    private final CallResolver calls;
     private final MemberFinder finder;
     private final DisruptionPlanner.Access access;
     private final Function<String, List<PlannedStep>> steps;
     private final Function<String, List<PlannedStep>> earlierPlays;
     private final SequencedSet<String> warnings = new LinkedHashSet<>();
-    private final List<Block> blocks = new ArrayList<>();
-
-    record Block(PlannedStep step, PlannedOutcome.Blocked outcome) {}
+    private final Map<Place, PlannedOutcome> blocks = new HashMap<>();
 
     /**
      * @param steps returns the steps of the play that change a host
      * @param earlierPlays returns the steps of earlier plays that no service on a host has picked up yet
      */
     RolledOutageCheck(
+            CallResolver calls,
             MemberFinder finder,
             DisruptionPlanner.Access access,
             Function<String, List<PlannedStep>> steps,
             Function<String, List<PlannedStep>> earlierPlays) {
+        this.calls = calls;
         this.finder = finder;
         this.access = access;
         this.steps = steps;
@@ -77,14 +80,14 @@ final class RolledOutageCheck {
         PlannedStep stop = downtime.begin();
         return downtime.kind() == Downtime.Kind.STOP
                 && (downtime.end() != Downtime.OPEN
-                        || steps.apply(stop.on()).getLast().task() > stop.task());
+                        || steps.apply(stop.on()).getLast().number() > stop.number());
     }
 
     private void review(Downtime downtime, List<Downtime> cluster) throws Failure, InterruptedException {
         AffectedMember member = downtime.member().orElseThrow();
         List<PlannedStep> own = ownWork(downtime, cluster);
         List<PlannedStep> work = Stream.concat(earlierPlays.apply(member.host()).stream(), own.stream())
-                .map(step -> step.ignoringConditions(finder.calls()))
+                .map(step -> step.ignoringConditions(calls))
                 .toList();
         Optional<MemberData> data = describeData(member);
         if (data.isEmpty()) {
@@ -99,10 +102,10 @@ final class RolledOutageCheck {
         for (int i = 0; i < work.size(); i++) {
             PlannedStep step = work.get(i);
             boolean whileDown = i >= work.size() - own.size()
-                    && step.task() >= downtime.begin().task();
+                    && step.number() >= downtime.begin().number();
             Optional<MemberData.Reset> reset = new ResetFinder(data.get()).find(changes.get(i), whileDown, configured);
             if (reset.isPresent()) {
-                blocks.add(new Block(downtime.begin(), blocked(downtime, step, reset.get())));
+                blocks.put(downtime.begin().place(), blocked(downtime, step, reset.get()));
                 return;
             }
         }
@@ -113,12 +116,12 @@ final class RolledOutageCheck {
         String host = downtime.begin().on();
         int previous = cluster.stream()
                 .filter(other -> other.begin().on().equals(host)
-                        && other.end() < downtime.begin().task())
+                        && other.end() < downtime.begin().number())
                 .mapToInt(Downtime::end)
                 .max()
                 .orElse(-1);
         return steps.apply(host).stream()
-                .filter(step -> previous < step.task() && step.task() <= downtime.end())
+                .filter(step -> previous < step.number() && step.number() <= downtime.end())
                 .toList();
     }
 
@@ -143,7 +146,7 @@ final class RolledOutageCheck {
                 "the task \"%s\" (%s) %s, but the guard takes %s down one member at a time, so the old cluster would keep running"
                         .formatted(
                                 work.title(),
-                                work.evaluation().task().span().at(),
+                                work.task().span().at(),
                                 action,
                                 downtime.member().orElseThrow().service()),
                 "to take the members down together, set `allow_outage: true` on this play"
@@ -156,7 +159,7 @@ final class RolledOutageCheck {
         return List.copyOf(warnings);
     }
 
-    List<Block> blocks() {
-        return List.copyOf(blocks);
+    Map<Place, PlannedOutcome> blocks() {
+        return Map.copyOf(blocks);
     }
 }

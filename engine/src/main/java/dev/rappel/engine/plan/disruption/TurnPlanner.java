@@ -1,18 +1,25 @@
 package dev.rappel.engine.plan.disruption;
 
 import dev.rappel.engine.ledger.Interruption;
+import dev.rappel.engine.ledger.Place;
 import dev.rappel.engine.module.GuardVerdict;
 import dev.rappel.engine.module.Parallel;
 import dev.rappel.engine.plan.CommandTurns;
+import dev.rappel.engine.plan.PlannedOutcome;
+import dev.rappel.engine.plan.PlayPlan;
 import dev.rappel.engine.plan.observe.CommandRules;
 import dev.rappel.engine.plan.observe.MemberFinder;
+import dev.rappel.engine.plan.resolve.CallResolution;
+import dev.rappel.engine.plan.resolve.CallResolver;
 import dev.rappel.engine.playbook.model.Strategy;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SequencedMap;
@@ -26,9 +33,10 @@ import java.util.stream.Stream;
  * nothing.
  */
 public final class TurnPlanner {
-    /** @param guarded the calls that the {@link DisruptionPlanner} must simulate with their inferred effects */
-    public record Result(List<CommandTurns> turns, List<HostCommands.InferredCall> guarded, List<String> warnings) {}
+    /** @param steps the play's, with the inferred effects that the {@link DisruptionPlanner} must simulate */
+    public record Result(List<CommandTurns> turns, List<PlannedStep> steps, List<String> warnings) {}
 
+    private final CallResolver calls;
     private final Parallel parallel;
 
     /** The services with a member that is down, and that a command of this or an earlier play may repair. */
@@ -37,36 +45,40 @@ public final class TurnPlanner {
     /** The members that a killed run has taken down. The resumed run waits for them, so they need no repair. */
     private final List<Interruption.Member> returning = new ArrayList<>();
 
-    public TurnPlanner(Parallel parallel) {
+    public TurnPlanner(CallResolver calls, Parallel parallel) {
+        this.calls = calls;
         this.parallel = parallel;
     }
 
-    /** @param order the play's hosts */
-    public Result plan(
-            int play,
-            MemberFinder finder,
-            List<HostCommands.Command> commands,
-            List<String> order,
-            DisruptionPlanner.Access access)
+    public Result plan(PlayPlan plan, MemberFinder finder, List<PlannedStep> steps, DisruptionPlanner.Access access)
             throws InterruptedException {
-        returning.addAll(finder.calls().restartingMembers(play));
+        returning.addAll(calls.restartingMembers(plan.number()));
+        List<HostCommands.Command> commands = steps.stream()
+                .filter(step -> runsCommand(step, plan.outcomeAt(step.place())))
+                .map(step -> new HostCommands.Command(
+                        step,
+                        step.call()
+                                .map(CallResolution.Ready::privileges)
+                                .orElseGet(() -> calls.privileges(
+                                        step.task(), step.evaluation().host()))))
+                .toList();
         if (commands.isEmpty()) {
-            return new Result(List.of(), List.of(), List.of());
+            return new Result(List.of(), steps, List.of());
         }
         List<HostCommands> hosts =
-                parallel.each(byTarget(finder, commands, order), own -> HostCommands.plan(finder, own, access));
+                parallel.each(byTarget(finder, commands, plan.hosts()), own -> HostCommands.plan(finder, own, access));
         List<String> services = finder.services();
         services.stream().filter(service -> !down(service, hosts).isEmpty()).forEach(underRepair::add);
 
         List<HostCommands.Serving> members = new ArrayList<>();
-        List<HostCommands.InferredCall> guarded = new ArrayList<>();
+        Map<Place, PlannedStep> guarded = new HashMap<>();
         for (HostCommands host : hosts) {
             members.addAll(host.takingTurns());
             for (HostCommands.InferredCall call : host.inferredCalls()) {
                 if (call.interrupted().stream().anyMatch(this::awaitsRepair)) {
                     members.addAll(call.interrupted()); // The guard decides during the run.
                 } else {
-                    guarded.add(call);
+                    guarded.put(call.step().place(), call.step());
                 }
             }
         }
@@ -94,7 +106,20 @@ public final class TurnPlanner {
             }
         }
         Comparator<String> byRole = CommandTurns.order(turns);
-        return new Result(turns.stream().map(cluster -> cluster.sorted(byRole)).toList(), guarded, warnings);
+        return new Result(
+                turns.stream().map(cluster -> cluster.sorted(byRole)).toList(),
+                steps.stream()
+                        .map(step -> guarded.getOrDefault(step.place(), step))
+                        .toList(),
+                warnings);
+    }
+
+    /** One that is known later counts if the host that it runs on is known. */
+    private boolean runsCommand(PlannedStep step, PlannedOutcome outcome) {
+        return outcome instanceof PlannedOutcome.Later
+                ? calls.module(step.task()).mayDisruptAnything(step.task().argumentSources())
+                        && (step.call().isPresent() || step.task().delegateTo().isEmpty())
+                : CommandRules.appliesTo(step.acts());
     }
 
     private static List<List<HostCommands.Command>> byTarget(
@@ -102,13 +127,13 @@ public final class TurnPlanner {
         SequencedMap<String, List<HostCommands.Command>> byTarget = new LinkedHashMap<>();
         Stream.concat(
                         order.stream(),
-                        commands.stream().map(HostCommands.Command::on).sorted())
+                        commands.stream().map(command -> command.step().on()).sorted())
                 .forEach(host -> byTarget.putIfAbsent(host, new ArrayList<>()));
-        commands.forEach(
-                command -> Objects.requireNonNull(byTarget.get(command.on())).add(command));
+        commands.forEach(command ->
+                Objects.requireNonNull(byTarget.get(command.step().on())).add(command));
         return byTarget.values().stream()
                 .filter(own -> !own.isEmpty()
-                        && CommandRules.appliesOn(finder, own.getFirst().on()))
+                        && CommandRules.appliesOn(finder, own.getFirst().step().on()))
                 .toList();
     }
 

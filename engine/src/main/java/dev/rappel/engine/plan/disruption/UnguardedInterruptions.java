@@ -7,6 +7,7 @@ import dev.rappel.engine.module.Parallel;
 import dev.rappel.engine.plan.PlayPlan;
 import dev.rappel.engine.plan.observe.InterruptedServices;
 import dev.rappel.engine.plan.observe.MemberFinder;
+import dev.rappel.engine.plan.resolve.CallResolver;
 import dev.rappel.engine.playbook.model.EnabledGuards;
 import dev.rappel.engine.registry.DeclaredGuard;
 import dev.rappel.engine.registry.LoadedGuardFile;
@@ -30,11 +31,15 @@ final class UnguardedInterruptions {
     private static final int MAX_NAMES = 5;
 
     private final SequencedSet<String> targets = new LinkedHashSet<>();
+    private final CallResolver calls;
     private final MemberFinder finder;
+    private final InterruptedServices interrupted;
     private int mostHosts;
 
-    UnguardedInterruptions(MemberFinder finder) {
+    UnguardedInterruptions(CallResolver calls, MemberFinder finder, InterruptedServices interrupted) {
+        this.calls = calls;
         this.finder = finder;
+        this.interrupted = interrupted;
     }
 
     /** Adds the downtimes of one batch. */
@@ -60,15 +65,13 @@ final class UnguardedInterruptions {
      * preconditions. A suggested guard has its own warning.
      */
     private boolean isKnown(Downtime downtime) {
-        Modules modules = finder.calls().modules();
-        String module = downtime.begin().evaluation().task().module().name();
+        Modules modules = calls.modules();
+        String module = downtime.begin().task().module().name();
         return (module.contains(".")
                         && !module.startsWith(ModuleSpec.THROUGH_ANSIBLE)
                         && modules.findAnsible(module).isEmpty()
                         && !modules.isFromPlugin(module))
-                || finder.interrupted()
-                        .orElseThrow()
-                        .suggestsGuard(downtime.begin().on(), downtime.target())
+                || interrupted.suggestsGuard(downtime.begin().on(), downtime.target())
                 || modules.guards().stream()
                         .anyMatch(guard -> downtime.target().equals(new Disruption.Unit(guard.service() + ".service")));
     }
@@ -79,7 +82,7 @@ final class UnguardedInterruptions {
                 .anyMatch(stop -> stop.member().isPresent()
                         && stop.kind() == Downtime.Kind.STOP
                         && stop.begin().on().equals(downtime.begin().on())
-                        && stop.begin().task() <= downtime.begin().task()
+                        && stop.begin().number() <= downtime.begin().number()
                         && downtime.end() <= stop.end());
     }
 
@@ -94,7 +97,7 @@ final class UnguardedInterruptions {
     List<String> warnings(PlayPlan plan, DisruptionPlanner.Access access, Parallel parallel)
             throws InterruptedException {
         List<String> warnings = new ArrayList<>(notEnabledWarnings().toList());
-        InterruptedServices interrupted = finder.interrupted().orElseThrow();
+
         SortedSet<String> hosts = interrupted.hosts();
         if (!hosts.isEmpty()) {
             hosts.addAll(plan.hosts());
@@ -138,9 +141,8 @@ final class UnguardedInterruptions {
     /** Whether a host runs a member of these services, even one that the play does not interrupt. */
     private boolean hasMember(String host, Set<String> services, DisruptionPlanner.Access access)
             throws InterruptedException {
-        RunAs privileges = finder.calls()
-                .elevatedPrivileges(
-                        finder.play(), finder.play().names().host(host).orElseThrow());
+        RunAs privileges = calls.elevatedPrivileges(
+                finder.play(), finder.play().names().host(host).orElseThrow());
         try {
             return !finder.allOn(access.to(host, privileges), privileges, services::contains)
                     .isEmpty();
@@ -153,7 +155,7 @@ final class UnguardedInterruptions {
     private Stream<String> notEnabledWarnings() {
         record Remedy(List<String> enabled, SortedSet<String> missing) {}
         Map<Remedy, List<String>> hosts = new LinkedHashMap<>();
-        finder.interrupted().orElseThrow().notEnabled().forEach((host, missing) -> {
+        interrupted.notEnabled().forEach((host, missing) -> {
             List<String> enabled = finder.play().guards().entriesOn(host).stream()
                     .map(EnabledGuards.Entry::written)
                     .toList();

@@ -46,7 +46,7 @@ final class LikelyPeers {
         Set<String> seen = new HashSet<>();
         return Stream.concat(Stream.of(named), groups)
                 .map(stage -> stage.stream()
-                        .filter(finder.calls()::mayRunOn)
+                        .filter(finder::mayRunOn)
                         .filter(seen::add)
                         .toList())
                 .filter(stage -> !stage.isEmpty())

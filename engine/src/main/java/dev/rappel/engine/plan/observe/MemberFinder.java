@@ -1,5 +1,6 @@
 package dev.rappel.engine.plan.observe;
 
+import dev.rappel.engine.host.HostClaim;
 import dev.rappel.engine.host.RunAs;
 import dev.rappel.engine.ledger.Entry;
 import dev.rappel.engine.ledger.Interruption;
@@ -37,16 +38,37 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/**
- * Queries every service guard for the members that a disruption in a play takes down.
- *
- * @param interrupted present during planning; its detection shares the guards' round trip
- */
-public record MemberFinder(
-        CallResolver calls, Play play, LearnedValues values, Optional<InterruptedServices> interrupted) {
+/** Queries every service guard for the members that a disruption in a play takes down. */
+public final class MemberFinder {
+    private final CallResolver calls;
+    private final Play play;
+    private final LearnedValues values;
+    private final Optional<InterruptedServices> interrupted;
+
+    /** @param interrupted present during planning; its detection shares the guards' round trip */
+    public MemberFinder(
+            CallResolver calls, Play play, LearnedValues values, Optional<InterruptedServices> interrupted) {
+        this.calls = calls;
+        this.play = play;
+        this.values = values;
+        this.interrupted = interrupted;
+    }
 
     public MemberFinder(CallResolver calls, Play play, LearnedValues values) {
         this(calls, play, values, Optional.empty());
+    }
+
+    public Play play() {
+        return play;
+    }
+
+    boolean mayRunOn(String host) {
+        return calls.mayRunOn(host);
+    }
+
+    /** Whether a claim belongs to a run that this one continues. */
+    boolean continues(HostClaim.Owner owner) {
+        return owner.belongsTo(calls.ledger().origin());
     }
 
     /**

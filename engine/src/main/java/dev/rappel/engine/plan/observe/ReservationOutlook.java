@@ -65,10 +65,8 @@ public record ReservationOutlook(Hosts hosts, Parallel parallel) {
                     MemberHosts.find(hosts, finder, member, cluster, List.of()).names();
             List<ClaimingRun> all = ClaimSurvey.take(hosts, parallel, names, member.privileges())
                     .runs(member.claimed());
-            List<ClaimingRun> others = all.stream()
-                    .filter(run ->
-                            !run.owner().belongsTo(finder.calls().ledger().origin()))
-                    .toList();
+            List<ClaimingRun> others =
+                    all.stream().filter(run -> !finder.continues(run.owner())).toList();
             Optional<String> holder = others.stream()
                     .filter(run ->
                             run.isActiveWithin(MAX_LIVE_AGE) || !run.work().isEmpty())

@@ -38,6 +38,11 @@ public final class BlockFlow {
         return next;
     }
 
+    /** Whether the next task belongs to an {@code always} on the way to a {@code rescue}. */
+    public boolean isUnwinding() {
+        return !unwinding.isEmpty();
+    }
+
     /** Whether a failure has been rescued. */
     public boolean hasRescued() {
         return rescued;

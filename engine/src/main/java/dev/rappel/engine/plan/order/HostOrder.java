@@ -72,7 +72,7 @@ public record HostOrder(
         return last;
     }
 
-    /** Orders hosts that are otherwise equal: also those of one batch, of a command's turns, and of an undo. */
+    /** Orders hosts that are otherwise equal, also within a batch. */
     public static Comparator<String> byRole(Set<String> first, Map<String, Handover> leaders) {
         return Comparator.comparingInt(host -> first.contains(host)
                 ? -1

@@ -10,8 +10,13 @@ import dev.rappel.engine.plan.PlannedOutcome;
 import dev.rappel.engine.plan.resolve.CallResolution;
 import dev.rappel.engine.plan.resolve.CallResolver;
 import dev.rappel.engine.plan.resolve.LearnedValues;
+import dev.rappel.engine.plan.resolve.TaskEvaluation;
+import dev.rappel.engine.playbook.model.Task;
+import dev.rappel.engine.playbook.model.TemplatedValueEvaluator;
 import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.value.EvaluationResult;
 import dev.rappel.engine.value.PlannedFiles;
+import dev.rappel.engine.value.Value;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.Collection;
@@ -74,15 +79,26 @@ final class LocalWrites {
     }
 
     /** Adds a call that may write any file on a host or, without one, on the controller. */
-    void addUnknown(Optional<String> host) {
+    private void addUnknown(Optional<String> host) {
         current.add(new Write(host, Optional.empty()));
     }
 
     /** Adds a call whose arguments are known only as source text. */
-    void addUnknown(String host, Collection<String> arguments) {
-        addUnknown(Optional.of(host));
-        if (calls.isLocal(host)) {
-            addMentions(arguments);
+    void addUnknown(TaskEvaluation call) {
+        Task task = call.task();
+        if (calls.module(task) instanceof LocalFileWriter<?, ?>) {
+            addUnknown(Optional.empty());
+            return;
+        }
+        EvaluationResult on = task.delegateTo()
+                .map(delegate -> TemplatedValueEvaluator.evaluate(delegate, call.names()))
+                .orElse(new EvaluationResult.Known(new Value.Text(call.host().name())));
+        if (on instanceof EvaluationResult.Known(Value.Text(String host))
+                && call.play().names().host(host).isPresent()) {
+            addUnknown(Optional.of(host));
+            if (calls.isLocal(host)) {
+                addMentions(task.argumentSources().values());
+            }
         }
     }
 

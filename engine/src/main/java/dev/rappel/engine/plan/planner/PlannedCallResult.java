@@ -126,7 +126,6 @@ record PlannedCallResult(
     /**
      * Observes the host and computes the required acts.
      *
-     * @param elsewhere whether the call may observe other hosts than its own
      * @param superseded is told up to which change a resumed run skips the call
      */
     static <A extends Record, S> PlannedCallResult plan(
@@ -135,7 +134,6 @@ record PlannedCallResult(
             HostObserver.Host host,
             List<ServiceGuard> guards,
             Before planned,
-            boolean elsewhere,
             Consumer<Entry> superseded)
             throws Failure, InterruptedException {
         Module<A, S> module = ready.module();
@@ -145,6 +143,8 @@ record PlannedCallResult(
                 ? new Before(planned.preceding(), true, true, planned.usesEarlierResults())
                 : planned;
         List<Act> here = before.preceding().stream().map(PrecedingAct::act).toList();
+        boolean elsewhere = judge.iteration().task().runOnce()
+                || !ready.on().equals(judge.iteration().host().name());
         boolean changed = (elsewhere && before.changes()) || changes(here);
         S state;
         Change<S> change;

@@ -4,12 +4,10 @@ import dev.rappel.engine.host.Hosts;
 import dev.rappel.engine.host.RunAs;
 import dev.rappel.engine.inventory.Host;
 import dev.rappel.engine.inventory.Inventory;
-import dev.rappel.engine.ledger.Entry;
 import dev.rappel.engine.ledger.Place;
 import dev.rappel.engine.ledger.TaskOutcome;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.HostAccess;
-import dev.rappel.engine.module.LocalFileWriter;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.ObservationMethod;
 import dev.rappel.engine.module.Parallel;
@@ -19,11 +17,9 @@ import dev.rappel.engine.plan.PlayPlan;
 import dev.rappel.engine.plan.TaskPlan;
 import dev.rappel.engine.plan.disruption.DisruptionPlanner;
 import dev.rappel.engine.plan.disruption.FailurePaths;
-import dev.rappel.engine.plan.disruption.HostCommands;
 import dev.rappel.engine.plan.disruption.LockstepReview;
 import dev.rappel.engine.plan.disruption.PlannedStep;
 import dev.rappel.engine.plan.disruption.TurnPlanner;
-import dev.rappel.engine.plan.observe.CommandRules;
 import dev.rappel.engine.plan.observe.HostAccessWithPeers;
 import dev.rappel.engine.plan.observe.HostObserver;
 import dev.rappel.engine.plan.observe.InterruptedServices;
@@ -45,13 +41,10 @@ import dev.rappel.engine.plan.resolve.SkippedCall;
 import dev.rappel.engine.plan.resolve.TaskEvaluation;
 import dev.rappel.engine.playbook.model.Play;
 import dev.rappel.engine.playbook.model.Playbook;
-import dev.rappel.engine.playbook.model.ResultRules;
 import dev.rappel.engine.playbook.model.Task;
-import dev.rappel.engine.playbook.model.TemplatedValueEvaluator;
 import dev.rappel.engine.registry.ModuleUseErrorCode;
 import dev.rappel.engine.text.Diagnostic;
 import dev.rappel.engine.text.Failure;
-import dev.rappel.engine.value.EvaluationResult;
 import dev.rappel.engine.value.NameBindings;
 import dev.rappel.engine.value.NamedSecrets;
 import dev.rappel.engine.value.Value;
@@ -63,8 +56,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.SequencedSet;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.Stream;
 
@@ -104,15 +96,13 @@ public final class Planner {
     private final LockstepReview lockstep;
     private final LocalWrites localWrites;
 
-    /** The calls of the current play that interrupt or start something, by host. */
-    private final Map<String, List<DisruptionPlanner.Call>> disruptingCalls = new ConcurrentHashMap<>();
-
-    /** The iterations of the current play to which the {@link CommandRules} may apply. */
-    private final Queue<HostCommands.Command> commands = new ConcurrentLinkedQueue<>();
+    /** The steps of the current play, in the order of its tasks. */
+    private final List<PlannedStep> steps = new ArrayList<>();
 
     private final List<ObservedResult> observedResults = new ArrayList<>();
     private final Queue<SkippedCall> skipped = new ConcurrentLinkedQueue<>();
 
+    // What the tasks before the current one do.
     private volatile boolean changes;
     private volatile boolean unpredictable;
     private volatile boolean printsMessages;
@@ -140,12 +130,12 @@ public final class Planner {
         this.forks = forks;
         this.parallel = new Parallel(forks);
         this.predicted = new PredictedValues(calls, values);
-        this.lockstep = new LockstepReview(parallel);
+        this.lockstep = new LockstepReview(calls, parallel);
         this.machines = new Machines(hosts, parallel, unreachable);
         this.allowances = new AllowancePlanner(machines::of);
         this.reservations = new ReservationOutlook(hosts, parallel);
-        this.disruptions = new DisruptionPlanner(parallel, reservations);
-        this.turns = new TurnPlanner(parallel);
+        this.disruptions = new DisruptionPlanner(calls, parallel, reservations);
+        this.turns = new TurnPlanner(calls, parallel);
     }
 
     /**
@@ -160,7 +150,7 @@ public final class Planner {
                 boolean reached = !aborted;
                 Play play = reached ? selected.narrow(written) : written.only(List.of());
                 traits.clear();
-                PlayPlan plan = PointOfNoReturn.mark(play, plan(play, plans.size()));
+                PlayPlan plan = plan(play, plans.size());
                 if (reached
                         && aborted
                         && !written.equals(playbooks.getLast().plays().getLast())) {
@@ -179,8 +169,7 @@ public final class Planner {
 
     private PlayPlan plan(Play play, int number) throws Failure, InterruptedException {
         plays.add(play);
-        disruptingCalls.clear();
-        commands.clear();
+        steps.clear();
         HostPartitions partitions = HostPartitions.of(play, inventory, values);
         List<String> order = play.hosts();
         if (play.strategy().rolls()) {
@@ -197,24 +186,17 @@ public final class Planner {
             int end = Math.min(tasks.size() + TaskPrefetch.TASKS, play.tasks().size());
             List<Task> next = play.tasks().subList(tasks.size(), end);
             try (TaskPrefetch prefetch = new TaskPrefetch(hosts(order), play, next, calls, values, hosts, forks)) {
-                for (Task task : next) {
-                    int index = tasks.size();
+                for (int index = tasks.size(); index < end; index++) {
                     paths.enter(index);
-                    tasks.add(plan(play, task, index, order, partitions, prefetch, paths));
+                    tasks.add(plan(play, index, order, partitions, prefetch, paths));
                     paths.leave(index);
                 }
             }
         }
-        MemberFinder finder = new MemberFinder(calls, play, values, Optional.of(new InterruptedServices(calls, play)));
-        DisruptionPlanner.Access access =
-                (host, privileges) -> PrefetchedHost.empty(hosts(List.of(host)).getFirst())
-                        .wrap(
-                                hosts.to(host, privileges),
-                                privileges,
-                                () -> together(host, privileges, partitions),
-                                unreachable);
-        TurnPlanner.Result commandTurns = turns.plan(number, finder, List.copyOf(commands), order, access);
-        commandTurns.guarded().forEach(inferred -> addDisruptingCall(inferred.host(), inferred.call()));
+        InterruptedServices interrupted = new InterruptedServices(calls, play);
+        MemberFinder finder = new MemberFinder(calls, play, values, Optional.of(interrupted));
+        DisruptionPlanner.Access access = (host, user) ->
+                access(PrefetchedHost.empty(inventory.host(host).orElseThrow()), host, user, partitions);
         PlayPlan plan = new PlayPlan(
                 number,
                 play.title(),
@@ -223,34 +205,12 @@ public final class Planner {
                 order,
                 tasks,
                 play.allowOutage(),
-                List.of(),
-                commandTurns.turns(),
-                List.of(),
-                commandTurns.warnings(),
-                Set.of());
-        PlayPlan guarded = disruptions.guard(
-                plan, finder, partitions, paths, disruptingCalls, access, partition -> tiers(play, partition));
-        return lockstep.review(guarded, finder, partitions, access);
-    }
-
-    private void addDisruptingCall(String host, DisruptionPlanner.Call call) {
-        List<DisruptionPlanner.Call> own = disruptingCalls.computeIfAbsent(host, _ -> new ArrayList<>());
-        own.removeIf(other -> other.task() == call.task() && other.iteration() == call.iteration());
-        own.add(call);
-        own.sort(Comparator.comparingInt(DisruptionPlanner.Call::task));
-    }
-
-    /** Notes a command that is known later, if the host that it runs on is known. */
-    private void recordLaterCommand(Task task, Host host, CallResolution resolved) {
-        if (!calls.modules().module(task.module()).mayDisruptAnything(task.argumentSources())) {
-            return;
-        }
-        if (resolved instanceof CallResolution.Ready<?, ?> ready) {
-            commands.add(new HostCommands.Command(host.name(), ready.on(), ready.privileges(), task, Optional.empty()));
-        } else if (task.delegateTo().isEmpty()) {
-            commands.add(new HostCommands.Command(
-                    host.name(), host.name(), calls.privileges(task, host), task, Optional.empty()));
-        }
+                List.of());
+        TurnPlanner.Result commands = turns.plan(plan, finder, steps, access);
+        plan = plan.withTurns(commands.turns()).withAddedWarnings(commands.warnings());
+        plan = disruptions.guard(
+                plan, finder, partitions, commands.steps(), access, partition -> tiers(play, partition));
+        return PredictedLedger.mark(lockstep.review(plan, steps, finder, interrupted, partitions, access), steps);
     }
 
     /** Finds the hosts that match the strategy's {@code last} condition, if that is known. */
@@ -280,31 +240,41 @@ public final class Planner {
 
     private TaskPlan plan(
             Play play,
-            Task task,
             int number,
             List<String> hosts,
             HostPartitions partitions,
             TaskPrefetch prefetch,
             FailurePaths paths)
             throws Failure, InterruptedException {
+        Task task = play.tasks().get(number);
         List<List<String>> groups = partitions.groups(play, task, hosts);
         List<String> executors = groups.stream()
                 .map(g -> calls.runOnceHost(play, task, hosts(g), values).name())
                 .toList();
-        boolean afterChanges = changes;
+
         predicted.add(play, task, hosts(executors));
         List<TaskEvaluation> started = hosts(executors).stream()
                 .map(host -> new TaskEvaluation(play, task, host, values.bindings(host.name())).withFixedItems())
                 .toList();
         List<HostIterations> hostIterations = parallel.map(
-                executors, host -> planIterations(play, task, number, host, partitions, prefetch, paths, afterChanges));
+                hosts(executors),
+                host -> planIterations(
+                        new TaskEvaluation(play, task, host, values.bindings(host.name())),
+                        number,
+                        partitions,
+                        prefetch.at(host),
+                        paths));
         // Merge only after all hosts are done, so that the plan does not depend on timing.
         recordActs(hostIterations);
-        traits.add(AllowancePlanner.TaskTraits.of(task, removals(executors, hostIterations)));
+        Map<String, List<String>> removals = new HashMap<>();
+        hostIterations.stream()
+                .flatMap(host -> host.steps.stream())
+                .sorted(Comparator.comparing(PlannedStep::host))
+                .forEach(steps::add);
         localWrites.finishTask();
-        aborted |= !hostIterations.isEmpty() && hostIterations.stream().allMatch(HostIterations::aborts);
+        aborted |= !hostIterations.isEmpty() && hostIterations.stream().allMatch(host -> host.aborts);
         List<List<PlannedCallResult>> iterations =
-                hostIterations.stream().map(HostIterations::iterations).toList();
+                hostIterations.stream().map(host -> host.results).toList();
         List<TaskPlan.HostPlan> hostPlans = new ArrayList<>();
         for (int i = 0; i < executors.size(); i++) {
             Host executor = inventory.host(executors.get(i)).orElseThrow();
@@ -313,16 +283,17 @@ public final class Planner {
                     executors.get(i),
                     own.stream().map(PlannedCallResult::outcome).toList()));
             recordMessages(play, task, number, executor.name(), own);
+            removals.put(executor.name(), List.copyOf(hostIterations.get(i).removals));
             List<Value.MapValue> results =
                     own.stream().flatMap(t -> t.result().stream()).toList();
             boolean kept = new TaskEvaluation(play, task, executor, values.bindings(executor.name())).keepsRegistered();
             // A rescue that does not run registers nothing, not even that it was skipped.
-            boolean complete = results.size() == own.size() && !paths.isDeferred(task, executor.name());
-            if (!paths.isOffPath(task, executor.name())) {
+            boolean complete = results.size() == own.size() && !paths.isDeferred(number, executor.name());
+            if (!paths.isOffPath(number, executor.name())) {
                 unpredictable |= own.stream().anyMatch(call -> call.outcome().isUnpredictable());
             }
-            if (hostIterations.get(i).fails()) {
-                groups.get(i).forEach(host -> paths.predictFailure(task, host));
+            if (hostIterations.get(i).fails) {
+                groups.get(i).forEach(host -> paths.predictFailure(host));
                 changes = true;
             }
             for (Host host : hosts(groups.get(i))) {
@@ -334,6 +305,7 @@ public final class Planner {
                 }
             }
         }
+        traits.add(AllowancePlanner.TaskTraits.of(task, removals));
         printsMessages |= iterations.stream().flatMap(List::stream).anyMatch(PlannedCallResult::printsMessage);
         changes |= hostPlans.stream().flatMap(o -> o.iterations().stream()).anyMatch(PlannedOutcome::changes);
         return new TaskPlan(
@@ -341,7 +313,7 @@ public final class Planner {
                 title(task, executors),
                 task.module().name(),
                 task.span().at(),
-                hostIterations.stream().noneMatch(HostIterations::mayChangeHost),
+                hostIterations.stream().noneMatch(host -> host.mayChangeHost),
                 task.isRescue(),
                 FollowUps.followedBy(plays, number),
                 executors.stream()
@@ -352,20 +324,12 @@ public final class Planner {
 
     private void recordActs(List<HostIterations> hostIterations) throws InterruptedException {
         List<Map.Entry<String, List<PrecedingAct>>> byHost = hostIterations.stream()
-                .flatMap(host -> host.acts().entrySet().stream())
+                .flatMap(host -> host.acts.entrySet().stream())
                 .filter(acts -> !acts.getValue().isEmpty())
                 .toList();
         machines.identifyAll(byHost.stream().map(Map.Entry::getKey).toList());
         byHost.forEach(acts -> planned.computeIfAbsent(machines.of(acts.getKey()), _ -> new ArrayList<>())
                 .addAll(acts.getValue()));
-    }
-
-    private static Map<String, List<String>> removals(List<String> executors, List<HostIterations> hostIterations) {
-        Map<String, List<String>> removals = new HashMap<>();
-        for (int i = 0; i < executors.size(); i++) {
-            removals.put(executors.get(i), hostIterations.get(i).removals());
-        }
-        return removals;
     }
 
     private void recordMessages(Play play, Task task, int number, String host, List<PlannedCallResult> iterations) {
@@ -408,79 +372,93 @@ public final class Planner {
         return titles.size() == 1 ? titles.getFirst() : CallResolver.title(task, _ -> new NameBindings.Unknown());
     }
 
-    /**
-     * A task's iterations for one host.
-     *
-     * @param acts the acts, by the host that they run on
-     * @param mayChangeHost whether any iteration is of a kind that can modify a host
-     * @param fails whether an iteration fails during planning, and is rescued
-     * @param aborts whether an iteration is an Ansible assertion that fails, and is not rescued
-     * @param removals what the iterations would remove if they found it
-     */
-    private record HostIterations(
-            List<PlannedCallResult> iterations,
-            Map<String, List<PrecedingAct>> acts,
-            boolean mayChangeHost,
-            boolean fails,
-            boolean aborts,
-            List<String> removals) {}
+    /** A task's iterations for one host, while they are planned. */
+    private static final class HostIterations {
+        private final List<PlannedCallResult> results = new ArrayList<>();
+        private final List<PlannedStep> steps = new ArrayList<>();
+
+        /** The acts, by the host that they run on. */
+        private final Map<String, List<PrecedingAct>> acts = new HashMap<>();
+
+        /** What the iterations would remove if they found it. */
+        private final SequencedSet<String> removals = new LinkedHashSet<>();
+
+        private boolean mayChangeHost;
+
+        /** Whether an iteration fails during planning, and is rescued. */
+        private boolean fails;
+
+        /** Whether an iteration is an Ansible assertion that fails, and is not rescued. */
+        private boolean aborts;
+
+        List<PrecedingAct> actsOn(String host) {
+            return acts.computeIfAbsent(host, _ -> new ArrayList<>());
+        }
+    }
 
     private HostIterations planIterations(
-            Play play,
-            Task task,
-            int number,
-            String name,
-            HostPartitions partitions,
-            TaskPrefetch prefetch,
-            FailurePaths paths,
-            boolean afterChanges)
+            TaskEvaluation start, int number, HostPartitions partitions, PrefetchedHost prefetched, FailurePaths paths)
             throws Failure, InterruptedException {
-        Host host = inventory.host(name).orElseThrow(() -> new IllegalStateException("no host " + name));
-        List<PlannedCallResult> results = new ArrayList<>();
-        Map<String, List<PrecedingAct>> acts = new HashMap<>();
-        boolean mayChangeHost = false;
-        boolean fails = false;
-        boolean aborts = false;
-        Set<String> removals = new LinkedHashSet<>();
-        boolean deferred = paths.isDeferred(task, name);
-        PrefetchedHost prefetched = prefetch.at(host);
-        for (CallResolver.Iteration iteration : prefetched.iterations(play, task, calls)) {
-            NameBindings learned = results.isEmpty()
-                    ? values.bindings(name)
+        Task task = start.task();
+        String name = start.host().name();
+        HostIterations own = new HostIterations();
+        boolean deferred = paths.isDeferred(number, name);
+        for (CallResolver.Iteration iteration : prefetched.iterations(start.play(), task, calls)) {
+            Place place = new Place(plays.size() - 1, number, own.results.size(), name, "");
+            NameBindings learned = own.results.isEmpty()
+                    ? start.learned()
                     : TaskEvaluation.withPreviousResult(
-                            task, values.bindings(name), results.getLast().result());
+                            task, start.learned(), own.results.getLast().result());
             CallResolution resolved = iteration.prepare(learned);
-            TaskEvaluation evaluation = new TaskEvaluation(play, task, host, iteration.bind(learned));
+            TaskEvaluation evaluation = new TaskEvaluation(start.play(), task, start.host(), iteration.bind(learned));
+            PlannedStep step = new PlannedStep(place, evaluation, resolved, List.of(), !paths.isOffPath(number, name));
             PlannedCallResult call =
                     resolved instanceof CallResolution.Ready<?, ?> ready && !deferred && !localWrites.affects(ready)
-                            ? ready(ready, evaluation, number, partitions, prefetched, afterChanges, acts)
-                            : unobserved(resolved, evaluation, deferred, afterChanges);
-            if (resolved instanceof CallResolution.Ready<?, ?> ready
-                    && ready.history().has(CallHistory.Fact.RESULT_LOST)) {
-                skip(ready, number, name, Optional.empty());
-            }
+                            ? observed(ready, step, partitions, prefetched, own)
+                            : unobserved(resolved, evaluation, deferred);
             if (call.outcome() instanceof PlannedOutcome.Blocked failure && isRescued(evaluation, resolved)) {
                 call = deferred ? PlannedCallResult.later(deferredBy(task)) : PlannedCallResult.rescued(failure);
-                fails |= !deferred;
+                own.fails |= !deferred;
             }
             if (call.outcome() instanceof PlannedOutcome.Later later) {
                 call = hasFailedEarlier(resolved) ? call : call.with(calls.notingRepeat(later, task, name));
-                fails |= hasFailedEarlier(resolved) && play.rescuingBlock(task).isPresent();
+                own.fails |= hasFailedEarlier(resolved)
+                        && start.play().rescuingBlock(task).isPresent();
             }
-            PlannedStep step = new PlannedStep(
-                    number, results.size(), evaluation, resolved, call.outcome().changingActs());
-            recordDisruptions(step, call.outcome());
-            if (!paths.isOffPath(task, name)) {
-                recordEffects(step, call.outcome(), fails, acts);
-            }
-            aborts |= call.outcome() instanceof PlannedOutcome.Blocked && isAnsibleAssertion(task, resolved);
-            recordResult(task, name, call);
-            results.add(call);
-            removals.addAll(
-                    new PossibleRemovals(calls, predicted).of(evaluation, resolved, afterChanges || unpredictable));
-            mayChangeHost |= mayChangeHost(task, resolved);
+            record(step.withActs(call.outcome().changingActs()), call, own);
         }
-        return new HostIterations(results, acts, mayChangeHost, fails, aborts, List.copyOf(removals));
+        return own;
+    }
+
+    /** Notes what an iteration may change, for the tasks after it and for the guards of its play. */
+    private void record(PlannedStep step, PlannedCallResult call, HostIterations own) {
+        PlannedOutcome outcome = call.outcome();
+        // Native tasks do not count: saved plans show the tasks after them as known, and must stay valid.
+        boolean hidesLaterTasks =
+                outcome instanceof PlannedOutcome.Later && step.isAnsible() && step.mayChangeHost(calls);
+        if (step.onPath() && (hidesLaterTasks || (own.fails && outcome instanceof PlannedOutcome.Later))) {
+            own.actsOn(step.host()).add(new PrecedingAct(step.place(), UNKNOWN_CHANGE));
+        }
+        if (step.onPath() && step.resolution() instanceof CallResolution.Ready<?, ?> ready) {
+            localWrites.add(ready, outcome);
+        } else if (step.onPath() && hidesLaterTasks) {
+            localWrites.addUnknown(step.evaluation());
+        }
+        if (step.resolution() instanceof CallResolution.Ready<?, ?> ready
+                && ready.history().has(CallHistory.Fact.RESULT_LOST)) {
+            skipped.add(new SkippedCall(step.place(), Optional.empty()));
+        }
+        if (outcome instanceof PlannedOutcome.Acts
+                || outcome instanceof PlannedOutcome.Later
+                || (outcome instanceof PlannedOutcome.Same && step.isProbe())) {
+            own.steps.add(step);
+        }
+        recordResult(step.task(), step.host(), call);
+        own.results.add(call);
+        own.removals.addAll(new PossibleRemovals(calls, predicted)
+                .of(step.evaluation(), step.resolution(), changes || unpredictable));
+        own.mayChangeHost |= step.mayChangeHost(calls);
+        own.aborts |= outcome instanceof PlannedOutcome.Blocked && isAnsibleAssertion(step);
     }
 
     /**
@@ -488,8 +466,7 @@ public final class Planner {
      *
      * @param deferred whether the host reaches the task only after a failure, whose effects are unknown
      */
-    private PlannedCallResult unobserved(
-            CallResolution resolved, TaskEvaluation evaluation, boolean deferred, boolean afterChanges) {
+    private PlannedCallResult unobserved(CallResolution resolved, TaskEvaluation evaluation, boolean deferred) {
         Task task = evaluation.task();
         return switch (resolved) {
             case CallResolution.Skipped(String condition) -> PlannedCallResult.skipped(task, condition);
@@ -500,7 +477,7 @@ public final class Planner {
             case CallResolution.Later(var names) -> later(evaluation, String.join(", ", names));
             case CallResolution.Invalid(var diagnostic) ->
                 // No change on a host can create a missing local file.
-                afterChanges
+                changes
                                 && diagnostic.code() != ModuleUseErrorCode.LOCAL_FILE
                                 && predicted.areUsedBy(evaluation.play(), task, evaluation.host())
                         ? later(evaluation, diagnostic.title())
@@ -513,50 +490,9 @@ public final class Planner {
         return task.isRescue() ? "only on failure" : PlannedCallResult.EARLIER;
     }
 
-    /** Notes the interruptions and commands of an iteration, for the guards of its play. */
-    private void recordDisruptions(PlannedStep step, PlannedOutcome outcome) {
-        Task task = step.evaluation().task();
-        Host host = step.evaluation().host();
-        if (step.resolution() instanceof CallResolution.Ready<?, ?> ready
-                && outcome instanceof PlannedOutcome.Acts acts) {
-            DisruptionPlanner.Call acting =
-                    new DisruptionPlanner.Call(step.task(), step.iteration(), ready, acts.acts());
-            if (DisruptionPlanner.Call.isRelevant(acts.acts())) {
-                addDisruptingCall(host.name(), acting);
-            }
-            if (CommandRules.appliesTo(acts.acts())) {
-                commands.add(new HostCommands.Command(
-                        host.name(), ready.on(), ready.privileges(), task, Optional.of(acting)));
-            }
-        } else if (outcome instanceof PlannedOutcome.Later) {
-            recordLaterCommand(task, host, step.resolution());
-        }
-    }
-
-    /**
-     * Notes what an iteration may change, for the tasks after it.
-     *
-     * @param fails whether the task is known to fail on this host
-     */
-    private void recordEffects(
-            PlannedStep step, PlannedOutcome outcome, boolean fails, Map<String, List<PrecedingAct>> acts) {
-        Task task = step.evaluation().task();
-        String host = step.evaluation().host().name();
-        if (outcome instanceof PlannedOutcome.Later && (fails || makesLaterTasksUnknown(task, step.resolution()))) {
-            acts.computeIfAbsent(host, _ -> new ArrayList<>())
-                    .add(new PrecedingAct(new Place(plays.size() - 1, step.task(), 0, host, ""), UNKNOWN_CHANGE));
-        }
-        recordLocalWrites(step.evaluation(), step.resolution(), outcome);
-        if (outcome.mayChange() && mayChangeHost(task, step.resolution())) {
-            lockstep.record(step);
-        }
-    }
-
     /** Whether the call only judges values, as {@code assert} and {@code fail} do. Native playbooks list every blocker. */
-    private static boolean isAnsibleAssertion(Task task, CallResolution call) {
-        return !task.results().equals(ResultRules.NATIVE)
-                && call instanceof CallResolution.Ready<?, ?> ready
-                && needsNoHost(ready);
+    private static boolean isAnsibleAssertion(PlannedStep step) {
+        return step.isAnsible() && step.resolution() instanceof CallResolution.Ready<?, ?> ready && needsNoHost(ready);
     }
 
     private static <A extends Record> boolean needsNoHost(CallResolution.Ready<A, ?> ready) {
@@ -582,35 +518,6 @@ public final class Planner {
                         .allMatch(error -> error.code().isRescuable());
     }
 
-    private void recordLocalWrites(TaskEvaluation evaluation, CallResolution call, PlannedOutcome outcome) {
-        Task task = evaluation.task();
-        if (call instanceof CallResolution.Ready<?, ?> ready) {
-            localWrites.add(ready, outcome);
-        } else if (outcome instanceof PlannedOutcome.Later && makesLaterTasksUnknown(task, call)) {
-            if (calls.modules().module(task.module()) instanceof LocalFileWriter<?, ?>) {
-                localWrites.addUnknown(Optional.empty());
-            } else if (task.delegateTo().isEmpty()) {
-                localWrites.addUnknown(
-                        evaluation.host().name(), task.argumentSources().values());
-            } else if (TemplatedValueEvaluator.evaluate(task.delegateTo().get(), evaluation.names())
-                            instanceof EvaluationResult.Known(Value.Text(String delegate))
-                    && inventory.host(delegate).isPresent()) {
-                localWrites.addUnknown(delegate, task.argumentSources().values());
-            }
-        }
-    }
-
-    /** Native tasks do not count: saved plans show the tasks after them as known, and must stay valid. */
-    private boolean makesLaterTasksUnknown(Task task, CallResolution call) {
-        return !task.results().equals(ResultRules.NATIVE) && mayChangeHost(task, call);
-    }
-
-    private boolean mayChangeHost(Task task, CallResolution call) {
-        return call instanceof CallResolution.Ready<?, ?> ready
-                ? ready.mayChangeHost()
-                : !calls.modules().module(task.module()).isReadOnly();
-    }
-
     /** Defers a call to the run, unless it may need something unsupported. */
     private static PlannedCallResult later(TaskEvaluation call, String because) {
         return call.task()
@@ -628,55 +535,47 @@ public final class Planner {
         return PlannedOutcome.Blocked.by(what, diagnostic);
     }
 
-    private PlannedCallResult ready(
+    private PlannedCallResult observed(
             CallResolution.Ready<?, ?> ready,
-            TaskEvaluation evaluation,
-            int number,
+            PlannedStep step,
             HostPartitions partitions,
             PrefetchedHost prefetched,
-            boolean afterChanges,
-            Map<String, List<PrecedingAct>> own)
+            HostIterations own)
             throws Failure, InterruptedException {
-        Task task = evaluation.task();
-        Host host = evaluation.host();
-        List<PrecedingAct> here = own.computeIfAbsent(ready.on(), _ -> new ArrayList<>());
+        Task task = step.task();
+        Play play = step.evaluation().play();
         List<PrecedingAct> earlier = new ArrayList<>(
                 planned.isEmpty() ? List.of() : planned.getOrDefault(machines.identify(ready.on()), List.of()));
-        earlier.addAll(here);
+        earlier.addAll(own.actsOn(ready.on()));
         PlannedCallResult.Before before = new PlannedCallResult.Before(
-                earlier, afterChanges, unpredictable, () -> predicted.areUsedBy(evaluation.play(), task, host));
-        HostObserver.Host on = () -> prefetched.wrap(
-                hosts.to(ready.on(), ready.privileges()),
-                ready.privileges(),
-                () -> together(ready.on(), ready.privileges(), partitions),
-                unreachable);
-        ResultJudge judge = new ResultJudge(evaluation);
+                earlier,
+                changes,
+                unpredictable,
+                () -> predicted.areUsedBy(play, task, step.evaluation().host()));
+        HostObserver.Host on = () -> access(prefetched, ready.on(), ready.privileges(), partitions);
+        ResultJudge judge = new ResultJudge(step.evaluation());
         PlannedCallResult call;
         try {
             call = PlannedCallResult.plan(
                     ready,
                     judge,
                     on,
-                    calls.guards(evaluation.play(), ready.on()),
+                    calls.guards(play, ready.on()),
                     before,
-                    task.runOnce() || !ready.on().equals(host.name()),
-                    later -> skip(ready, number, host.name(), Optional.of(later)));
+                    later -> skipped.add(new SkippedCall(step.place(), Optional.of(later))));
         } catch (Failure lost) {
-            return PlannedCallResult.unreachable(judge, lost, afterChanges);
+            return PlannedCallResult.unreachable(judge, lost, changes);
         }
-        if (afterChanges && !task.results().ignoreUnreachable().isEmpty()) {
+        if (changes && !task.results().ignoreUnreachable().isEmpty()) {
             call = call.withUnknownResult(); // An earlier task may take the host down.
         }
         if (call.outcome() instanceof PlannedOutcome.Blocked(String what, String why, String help)) {
             call = call.with(new PlannedOutcome.Blocked(
                     what,
                     why,
-                    reservations.helpFor(
-                            evaluation.play(), ready.on(), calls.ledger().origin(), help)));
-        }
-        if (call.outcome() instanceof PlannedOutcome.Acts(var acts, var _, var _)) {
-            acts.forEach(act ->
-                    here.add(new PrecedingAct(new Place(plays.size() - 1, number, 0, host.name(), ""), act)));
+                    reservations.helpFor(play, ready.on(), calls.ledger().origin(), help)));
+        } else if (call.outcome() instanceof PlannedOutcome.Acts(var acts, var _, var _)) {
+            acts.forEach(act -> own.actsOn(ready.on()).add(new PrecedingAct(step.place(), act)));
         }
         if (task.results().delegateFacts()) {
             recordFacts(task, ready.on(), call.facts());
@@ -684,8 +583,13 @@ public final class Planner {
         return call;
     }
 
-    private List<HostAccess> together(String host, RunAs privileges, HostPartitions partitions) {
-        return HostAccessWithPeers.partitionHosts(hosts, partitions.partitionOf(host), privileges);
+    private HostAccess access(PrefetchedHost prefetched, String host, RunAs user, HostPartitions partitions)
+            throws Failure, InterruptedException {
+        return prefetched.wrap(
+                hosts.to(host, user),
+                user,
+                () -> HostAccessWithPeers.partitionHosts(hosts, partitions.partitionOf(host), user),
+                unreachable);
     }
 
     /** Makes an iteration's facts and variables visible to later iterations and tasks. */
@@ -717,11 +621,6 @@ public final class Planner {
     /** Returns the values on each host after planning, for display. */
     public LearnedValues learnedValues() {
         return values;
-    }
-
-    private void skip(CallResolution.Ready<?, ?> call, int task, String host, Optional<Entry> supersededBy) {
-        skipped.add(new SkippedCall(
-                new Place(plays.size() - 1, task, call.identity().iteration(), host, ""), supersededBy));
     }
 
     /** Returns the calls that the plan skips although the hosts do not show their results. */

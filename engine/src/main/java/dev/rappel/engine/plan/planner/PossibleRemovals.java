@@ -16,7 +16,7 @@ record PossibleRemovals(CallResolver calls, PredictedValues predicted) {
         }
         Task task = iteration.task();
         boolean mayRun = afterChanges
-                && calls.modules().module(task.module()) instanceof Remover<?, ?>
+                && calls.module(task) instanceof Remover<?, ?>
                 && (isHandler(task) || predicted.areUsedBy(iteration.play(), task, iteration.host()));
         return mayRun && calls.ignoringConditions(iteration) instanceof CallResolution.Ready<?, ?> ready
                 ? ready.removals()

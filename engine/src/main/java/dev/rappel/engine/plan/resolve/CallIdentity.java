@@ -26,9 +26,8 @@ public record CallIdentity(int iteration, String item, Supplier<String> digest, 
     /** Whether a recorded call had the same arguments. Returns true if the journal does not say. */
     boolean hasSameArguments(Invocation recorded, String on) {
         return recorded.arguments()
-                .map(stored -> recorded.isLegacy()
-                        ? stored.equals(legacyDigest.get())
-                        : recorded.on().equals(on) && stored.equals(digest.get()))
+                .map(stored ->
+                        (recorded.on().equals(on) && stored.equals(digest.get())) || stored.equals(legacyDigest.get()))
                 .orElse(true);
     }
 }

@@ -211,9 +211,13 @@ public final class CallResolver {
 
     private boolean hasModule(String name, Predicate<Module<?, ?>> property) {
         return modules.find(name)
-                .<Module<?, ?>>map(this::module)
+                .<Module<?, ?>>map(spec -> module(spec))
                 .filter(property)
                 .isPresent();
+    }
+
+    public Module<?, ?> module(Task task) {
+        return module(task.module());
     }
 
     private Module<?, ?> module(ModuleSpec<?> spec) {

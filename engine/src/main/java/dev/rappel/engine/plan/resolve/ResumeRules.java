@@ -238,7 +238,7 @@ public final class ResumeRules {
      */
     private static Optional<Entry> causeOfLoad(Act act, List<Entry> later) {
         List<Entry> sinceLoad = later.reversed().stream()
-                .takeWhile(entry -> !(touches(entry, act) && entry.loadsService() && entry.state() == Entry.State.DONE))
+                .takeWhile(entry -> !(touches(entry, act) && entry.loadsService() && entry.hasSucceeded()))
                 .toList()
                 .reversed();
         return sinceLoad.stream()

@@ -213,7 +213,7 @@ final class ResumedTasks {
     private static boolean isFinished(Entry entry, Task task, CallResolution.Ready<?, ?> call) {
         if (entry.progress().done().isEmpty()
                 || entry.has(Entry.Mark.OUTDATED)
-                || entry.reversal() != Entry.Reversal.NONE
+                || entry.isReverting()
                 || !call.identity().hasSameArguments(entry.invocation(), call.on())) {
             return false;
         }

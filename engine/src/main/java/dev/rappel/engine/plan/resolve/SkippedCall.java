@@ -66,9 +66,8 @@ public record SkippedCall(Place place, Optional<Entry> supersededBy) {
     private boolean encloses(Place work) {
         return place.isBefore(work)
                 && supersededBy
-                        .filter(until -> until.state() == Entry.State.DONE
-                                ? !until.place().isBefore(work)
-                                : work.isBefore(until.place()))
+                        .filter(until ->
+                                until.hasSucceeded() ? !until.place().isBefore(work) : work.isBefore(until.place()))
                         .isPresent();
     }
 

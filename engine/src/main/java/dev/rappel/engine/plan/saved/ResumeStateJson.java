@@ -63,7 +63,7 @@ final class ResumeStateJson {
 
     static ObjectNode write(Ledger ledger, Encoding encoding) {
         List<Finished> finished = ledger.entries().stream()
-                .filter(entry -> entry.state() == Entry.State.DONE && !entry.has(Entry.Mark.OUTDATED))
+                .filter(entry -> entry.hasSucceeded() && !entry.has(Entry.Mark.OUTDATED))
                 .map(ResumeStateJson::finished)
                 .toList();
         return SCHEMA.write(new Summary(finished, ledger.phases(), ledger.batches()), encoding);

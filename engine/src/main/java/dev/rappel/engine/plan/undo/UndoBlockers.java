@@ -1,6 +1,7 @@
 package dev.rappel.engine.plan.undo;
 
 import dev.rappel.engine.ledger.Entry;
+import dev.rappel.engine.ledger.Invocation;
 import dev.rappel.engine.ledger.RollbackScope;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.HostAccess;
@@ -52,7 +53,7 @@ public final class UndoBlockers {
         UndoBlockers finder = new UndoBlockers(access, calls);
         Map<Entry, PlannedOutcome.Blocked> blockers = new LinkedHashMap<>();
         for (Entry entry : entries.reversed()) {
-            if (entry.reversal().hasReached(Entry.Reversal.RESTORED)) {
+            if (entry.state().hasReached(Entry.State.RESTORED)) {
                 finder.coverRestored(entry);
             } else if (entry.undo() instanceof Undo.Steps) {
                 finder.check(entry, entries).ifPresent(blocker -> blockers.put(entry, blocker));
@@ -70,10 +71,10 @@ public final class UndoBlockers {
     }
 
     private Optional<PlannedOutcome.Blocked> check(Entry entry, List<Entry> all) throws Failure, InterruptedException {
-        Optional<String> unrecorded =
-                entry.invocation().isLegacy() && !entry.undoSteps().isEmpty()
-                        ? Optional.of("an older version of rappel made this change, and kept no backups for `undo`")
-                        : RollbackScope.whyUnrecorded(entry, all);
+        Optional<String> unrecorded = entry.invocation().has(Invocation.Trait.UNCHECKED_UNDO)
+                        && !entry.undoSteps().isEmpty()
+                ? Optional.of("an older version of rappel made this change, and kept no backups for `undo`")
+                : RollbackScope.whyUnrecorded(entry, all);
         if (unrecorded.isPresent()) {
             return blocked(entry, unrecorded.get(), "revert this change with a playbook");
         }
@@ -119,7 +120,7 @@ public final class UndoBlockers {
 
     /** Whether the module of a finished change without inspections finds that its result is no longer in place. */
     private boolean hasDrifted(Entry entry) throws Failure, InterruptedException {
-        if (entry.state() != Entry.State.DONE || entry.reversal() != Entry.Reversal.NONE || entry.controlsService()) {
+        if (entry.state() != Entry.State.DONE || entry.controlsService()) {
             return false;
         }
         Optional<CallResolution.Ready<?, ?>> call = calls.apply(entry);

@@ -5,6 +5,7 @@ import dev.rappel.engine.host.Hosts;
 import dev.rappel.engine.host.RunAs;
 import dev.rappel.engine.ledger.Entry;
 import dev.rappel.engine.ledger.Interruption;
+import dev.rappel.engine.ledger.Invocation;
 import dev.rappel.engine.ledger.Place;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.GuardSettings;
@@ -276,7 +277,8 @@ public final class Guards {
         Optional<CallResolution.Ready<?, ?>> call = callOf(change);
         Optional<Act> interruption =
                 change.acts().stream().filter(Act::disrupts).findFirst();
-        return call.isEmpty() || interruption.isEmpty() || change.invocation().isLegacy()
+        // Modules expect the effects that they have declared.
+        return call.isEmpty() || interruption.isEmpty() || change.invocation().has(Invocation.Trait.UNKNOWN_EFFECTS)
                 ? GuardVerdict.UNCONDITIONAL
                 : call.get().guardUndo(hosts.open(change), interruption.get());
     }

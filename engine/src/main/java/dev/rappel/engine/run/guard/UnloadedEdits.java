@@ -247,7 +247,7 @@ public final class UnloadedEdits {
 
     private List<Entry> finished(String host) {
         return log.changesOn(host).stream()
-                .filter(change -> change.state() == Entry.State.DONE && change.reversal() == Entry.Reversal.NONE)
+                .filter(change -> change.state() == Entry.State.DONE)
                 .toList();
     }
 

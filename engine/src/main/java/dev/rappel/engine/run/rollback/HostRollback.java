@@ -53,8 +53,8 @@ public final class HostRollback {
         HostFailure failed = new HostFailure(host, failure);
         List<Entry> open = log.ledger().open(host);
         // An act that lost its connection counts as failed even if the host has reconnected.
-        boolean unreachable = failure.kind() == Failure.Kind.UNREACHABLE
-                && (open.isEmpty() || open.getLast().state() != Entry.State.FAILED);
+        boolean unreachable =
+                failure.kind() == Failure.Kind.UNREACHABLE && (open.isEmpty() || !hasFailed(open.getLast()));
         if (unreachable && !(delegated && open.isEmpty())) {
             log.emit(new Event.HostLost(log.now(), host, failure));
         }
@@ -80,6 +80,10 @@ public final class HostRollback {
         return unreachable && stuck.get().kind() == Failure.Kind.UNREACHABLE
                 ? failed.withPendingChanges(open)
                 : failed.stuck(stuck.get(), open);
+    }
+
+    private static boolean hasFailed(Entry change) {
+        return change.state() != Entry.State.STARTED && !change.hasSucceeded() && !change.has(Entry.Mark.LOST);
     }
 
     /** Handles a host that was partway through a play when another one failed. */
@@ -170,7 +174,7 @@ public final class HostRollback {
 
         boolean back = failed.isEmpty()
                 && Stream.concat(scope.reverted().stream(), scope.irreversible().stream())
-                        .allMatch(entry -> entry.state() == Entry.State.DONE);
+                        .allMatch(entry -> entry.hasSucceeded());
         gate.release(host, back);
         List<Failure> failures =
                 Stream.concat(failed.stream(), remaining.stream()).toList();
@@ -187,7 +191,7 @@ public final class HostRollback {
                 host,
                 stuck,
                 scope.irreversible().stream()
-                        .filter(entry -> entry.state() != Entry.State.DONE)
+                        .filter(entry -> !entry.hasSucceeded())
                         .map(entry -> entry.place().title())
                         .distinct()
                         .toList(),

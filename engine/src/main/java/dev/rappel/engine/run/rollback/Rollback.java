@@ -2,7 +2,7 @@ package dev.rappel.engine.run.rollback;
 
 import dev.rappel.engine.event.Event;
 import dev.rappel.engine.ledger.Entry;
-import dev.rappel.engine.ledger.Entry.Reversal;
+import dev.rappel.engine.ledger.Entry.State;
 import dev.rappel.engine.ledger.Interruption;
 import dev.rappel.engine.ledger.RollbackScope;
 import dev.rappel.engine.module.GuardVerdict;
@@ -86,7 +86,7 @@ final class Rollback {
         this.stuckHosts = stuckHosts;
         this.changes = scope.reverted().stream().filter(Entry::isInEffect).toList();
         this.pending = changes.stream()
-                .filter(change -> !change.reversal().hasReached(Reversal.RESTARTED))
+                .filter(change -> !change.state().hasReached(State.RESTARTED))
                 .toList();
         this.verification = new RollbackVerification(log, hosts, guards, changes);
     }
@@ -134,7 +134,7 @@ final class Rollback {
         if (!failures.isEmpty()) {
             return new Stuck(merge(failures));
         }
-        reached(changes, Reversal.VERIFIED);
+        reached(changes, State.VERIFIED);
         return new Verified();
     }
 
@@ -183,7 +183,7 @@ final class Rollback {
     private void restore() throws Failure, InterruptedException {
         for (int i = changes.size() - 1; i >= 0; i--) {
             Entry change = changes.get(i);
-            if (change.reversal().hasReached(Reversal.RESTORED)) {
+            if (change.state().hasReached(State.RESTORED)) {
                 continue;
             }
             try {
@@ -203,7 +203,7 @@ final class Rollback {
                 }
                 verification.inspect(change);
                 if (!change.undoSteps().isEmpty()) {
-                    reached(List.of(change), Reversal.RESTORED);
+                    reached(List.of(change), State.RESTORED);
                 }
             } catch (Failure failure) {
                 throw failure.kind() == Failure.Kind.UNREACHABLE
@@ -220,7 +220,7 @@ final class Rollback {
             try {
                 if (!change.restartSteps().isEmpty()) {
                     restart(change, change.restartSteps());
-                    reached(List.of(change), Reversal.RESTARTED);
+                    reached(List.of(change), State.RESTARTED);
                 }
             } catch (Failure failure) {
                 if (failure.kind() == Failure.Kind.UNREACHABLE) {
@@ -263,7 +263,7 @@ final class Rollback {
         }
     }
 
-    private void reached(List<Entry> reverted, Reversal phase) {
+    private void reached(List<Entry> reverted, State phase) {
         log.tryEmitDurably(new Event.UndoProgressed(
                 log.now(), reverted.stream().map(Entry::id).toList(), phase));
     }

@@ -109,7 +109,7 @@ public final class RunPlaybook {
     }
 
     public Module<?, ?> module(Task task) {
-        return calls.modules().module(task.module());
+        return calls.module(task);
     }
 
     public Host host(String name) {
