@@ -12,7 +12,7 @@ import dev.rappel.engine.plan.planner.ObservedResult;
 import dev.rappel.engine.plan.planner.Planner;
 import dev.rappel.engine.plan.resolve.CallResolver;
 import dev.rappel.engine.plan.resolve.LearnedValues;
-import dev.rappel.engine.plan.undo.ReversalPlanner;
+import dev.rappel.engine.plan.undo.RollbackPlanner;
 import dev.rappel.engine.playbook.model.Play;
 import dev.rappel.engine.playbook.model.Playbook;
 import dev.rappel.engine.run.PlanRunner;
@@ -61,7 +61,7 @@ public record Session(Inventory inventory, CallResolver calls, Hosts hosts, int 
                     .flatMap(playbook -> playbook.plays().stream())
                     .toList();
             return new Planned(
-                    new ReversalPlanner(plays, inventory, calls, hosts, forks).plan(),
+                    new RollbackPlanner(plays, inventory, calls, hosts, forks).plan(),
                     new LearnedValues(),
                     false,
                     List.of());

@@ -229,6 +229,8 @@ public final class LedgerFold {
             entry = entry.with(Mark.PERMANENT);
         }
         entries.add(entry);
+        // How the call has ended before must not be replayed if this attempt is cut off.
+        outcomes.remove(Key.of(place, entry.invocation()));
         return entry.id();
     }
 

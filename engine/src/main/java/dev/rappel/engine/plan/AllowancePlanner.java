@@ -97,7 +97,7 @@ public final class AllowancePlanner {
     public PlayPlan plan(PlayPlan play, List<TaskTraits> traits) {
         play.rewritingMembers().forEach(member -> rewritten.add(member.host()));
         List<TaskPlan> tasks = play.tasks();
-        // Hosts that take turns can be at any task when another host is at its first.
+        // The hosts of a roll or a wave can be at any task when another host is at its first.
         if (play.rolls() || !play.clusters().isEmpty()) {
             IntStream.range(0, tasks.size())
                     .forEach(i -> sideEffects.addForOtherHosts(
@@ -255,7 +255,7 @@ public final class AllowancePlanner {
                         permit.cause() == Cause.NONE ? Cause.RUN : permit.cause(),
                         permit.iteration())));
         subjects(task.changingActs().toList()).forEach((operation, subjects) -> {
-            // A change that is known later may need the same follow-up as on other hosts, such as a restart.
+            // A change that is known later may need the same acts after it as on other hosts, such as a restart.
             if (knownLater && operation != Operation.OVERWRITE) {
                 permits.add(on(subjects, Set.of(operation), Cause.KNOWN_LATER));
             }

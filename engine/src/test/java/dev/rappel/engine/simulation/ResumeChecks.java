@@ -33,7 +33,7 @@ record ResumeChecks(Trace reference, Trace killed, Trace resumed, Invariant.Repo
                         < work(reference, host, true).size();
     }
 
-    /** A resumed run observes the hosts again and has a plan of its own. In five cases it may rightly end otherwise. */
+    /** A resumed run observes the hosts again and has a plan of its own. In six cases it may rightly end otherwise. */
     private boolean isComparable() {
         // It repairs what has happened from outside, where its plan allows that; the first run may not have.
         if (externalEvents(killed).findAny().isPresent()
@@ -44,6 +44,13 @@ record ResumeChecks(Trace reference, Trace killed, Trace resumed, Invariant.Repo
         }
         // It repeats an edit that a change of leader has reverted; the first run fails there, or does not notice.
         if (killed.initial().hosts().keySet().stream().anyMatch(sinceStart(killed)::hasRevertedEdit)) {
+            return false;
+        }
+        // It cannot tell whether a command or a change of leader has overwritten an edit, and assumes the worse.
+        if (resumed.events(Event.ChangeOverwritten.class).findAny().isPresent()
+                && resumed.operations()
+                        .anyMatch(operation -> operation.kind() == Operation.Kind.COMMAND
+                                && HostState.SERVICE_FILES.stream().anyMatch(operation::writes))) {
             return false;
         }
         // Its plan shows, and so approves, a command's side effect that the first plan could not foresee.

@@ -113,12 +113,17 @@ public final class DisruptionPlanner {
             Access access,
             Order order)
             throws Failure, InterruptedException {
-        if (steps.stream().noneMatch(PlannedStep::controlsService)
+        if (steps.stream().noneMatch(step -> step.controlsService() || (plan.rolls() && mayInterrupt(plan, step)))
                 && stoppedByHost.isEmpty()
                 && plan.repairedFirst().isEmpty()) {
             return plan;
         }
         return new PlaySimulation(plan, finder, partitions, steps, access).run(order);
+    }
+
+    private boolean mayInterrupt(PlayPlan plan, PlannedStep step) {
+        return plan.outcomeAt(step.place()) instanceof PlannedOutcome.Later
+                && resolver.module(step.task()).mayDisrupt(step.task().argumentSources());
     }
 
     private List<Stop> stopsOn(String host) {
@@ -178,9 +183,16 @@ public final class DisruptionPlanner {
 
         PlayPlan run(Order order) throws Failure, InterruptedException {
             var _ = parallel.map(List.copyOf(calls.keySet()), this::findMembers);
+            List<String> undecided = plan.hosts().stream()
+                    .filter(host ->
+                            plan.rolls() && !play.strategy().keepsOrder() && !firstInterruption.containsKey(host))
+                    .filter(host ->
+                            steps.getOrDefault(host, List.of()).stream().anyMatch(step -> mayInterrupt(plan, step)))
+                    .toList();
+            var _ = parallel.each(undecided.size() > 1 ? undecided : List.of(), this::findLeaders);
             Set<String> first = new HashSet<>(plan.repairedFirst());
-            boolean hasRoles = !firstInterruption.isEmpty() || !first.isEmpty();
-            if (hasRoles) {
+            boolean hasRoles = !firstInterruption.isEmpty() || !handovers.isEmpty() || !first.isEmpty();
+            if (!firstInterruption.isEmpty() || !first.isEmpty()) {
                 calls.keySet().stream().filter(this::startsFirst).forEach(first::add);
             }
             List<String> hosts = new ArrayList<>();
@@ -196,6 +208,7 @@ public final class DisruptionPlanner {
                                 : members;
                 hosts.addAll(partition);
                 Comparator<String> inBatch = Comparator.<String, Boolean>comparing(heldBack::contains)
+                        .thenComparing(host -> !runsAhead(host))
                         .thenComparingInt(host -> firstInterruption.getOrDefault(host, -1))
                         .thenComparing(HostOrder.byRole(first, rules.leaders()));
                 for (List<String> batch : rules.batches(partition)) {
@@ -227,6 +240,33 @@ public final class DisruptionPlanner {
                     && calls.getOrDefault(host, List.of()).stream()
                             .flatMap(call -> call.acts().stream())
                             .anyMatch(Act::startsService);
+        }
+
+        /** Whether a kill has cut off the start of a stopped member, which its host now repeats as a restart. */
+        private boolean runsAhead(String host) {
+            return restarting.stream().anyMatch(member -> member.host().equals(host))
+                    && calls.getOrDefault(host, List.of()).stream()
+                            .filter(call -> call.number() == firstInterruption.getOrDefault(host, -1))
+                            .flatMap(call -> call.call().orElseThrow().history().attempts().stream())
+                            .anyMatch(attempt -> !attempt.leavesMemberDown());
+        }
+
+        /** The run puts a leader last also if only a task that is known later may interrupt it. */
+        private boolean findLeaders(String name) throws InterruptedException {
+            RunAs user =
+                    resolver.elevatedPrivileges(play, play.names().host(name).orElseThrow());
+            try {
+                HostAccess host = access.to(name, user);
+                for (AffectedMember member : finder.allOn(host, user, _ -> true)) {
+                    if (member.member().isLeader(host)) {
+                        handovers.merge(
+                                name, member.member().handover(), BinaryOperator.maxBy(Comparator.naturalOrder()));
+                    }
+                }
+            } catch (Failure unknown) {
+                // The order is only a preference.
+            }
+            return true;
         }
 
         private boolean findMembers(String host) throws Failure, InterruptedException {
@@ -282,8 +322,7 @@ public final class DisruptionPlanner {
                     for (Finding finding : findings.getOrDefault(step.place(), List.of())) {
                         simulate(step, finding, serial);
                     }
-                } else if (outcome instanceof PlannedOutcome.Later
-                        && resolver.module(step.task()).mayDisrupt(step.task().argumentSources())) {
+                } else if (mayInterrupt(plan, step)) {
                     forgetStops(host, _ -> true);
                 } else if (outcome.isUnpredictable()) {
                     stopsOn(host).forEach(stop -> stop.assumedEnded = true);

@@ -8,6 +8,7 @@ import dev.rappel.engine.plan.RewritingMember;
 import dev.rappel.engine.plan.allowance.Operation;
 import dev.rappel.engine.plan.observe.AffectedMember;
 import dev.rappel.engine.plan.observe.MemberFinder;
+import dev.rappel.engine.plan.resolve.CallResolver;
 import dev.rappel.engine.plan.resolve.ResultJudge;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.text.QuantityText;
@@ -22,7 +23,8 @@ import java.util.stream.Collectors;
 /**
  * Finds the {@link RewritingMember}s of a play, and blocks the interruptions before which no host can hand over.
  */
-record HandoverPlanner(MemberFinder finder, DowntimeFinder downtimes, DisruptionPlanner.Access access) {
+record HandoverPlanner(
+        CallResolver calls, MemberFinder finder, DowntimeFinder downtimes, DisruptionPlanner.Access access) {
 
     record Result(List<RewritingMember> members, Map<Place, PlannedOutcome> blocks) {}
 
@@ -59,7 +61,30 @@ record HandoverPlanner(MemberFinder finder, DowntimeFinder downtimes, Disruption
                                 .ifPresent(blocked -> blocks.put(one.step().place(), blocked)));
             }
         }
+        if (members.isEmpty()) {
+            members.addAll(returning(steps));
+        }
         return new Result(members, blocks);
+    }
+
+    /** No guard finds a member that a killed run has left down, but the leader must still wait for its interruptions. */
+    private List<RewritingMember> returning(List<PlannedStep> steps) {
+        PlannedStep first = steps.getFirst();
+        List<Integer> tasks = steps.stream()
+                .filter(step -> step.controlsService()
+                        || (step.acts().isEmpty()
+                                && calls.module(step.task())
+                                        .mayDisrupt(step.task().argumentSources())))
+                .map(PlannedStep::number)
+                .distinct()
+                .toList();
+        return calls.restartingMembers(first.place().play()).stream()
+                .filter(member -> member.host().equals(first.on()) && !tasks.isEmpty())
+                .filter(member -> finder.guardsOn(member.host()).stream()
+                        .anyMatch(guard -> guard.service().equals(member.service()) && guard.mayRewriteConfig()))
+                .distinct()
+                .map(member -> new RewritingMember(member, tasks, false, false))
+                .toList();
     }
 
     private List<Interrupted> interruptions(List<PlannedStep> steps) throws Failure, InterruptedException {

@@ -88,8 +88,8 @@ public final class LockstepReview {
         }
         var _ = parallel.map(alone, downtimes::examine);
         steps.forEach(this::carryOver);
-        List<HandoverPlanner.Result> handovers =
-                parallel.map(List.copyOf(byTarget.values()), new HandoverPlanner(finder, downtimes, access)::plan);
+        List<HandoverPlanner.Result> handovers = parallel.map(
+                List.copyOf(byTarget.values()), new HandoverPlanner(calls, finder, downtimes, access)::plan);
         List<RewritingMember> members =
                 handovers.stream().flatMap(host -> host.members().stream()).toList();
         List<String> earlierEdits = members.stream()

@@ -23,7 +23,7 @@ import java.util.stream.Stream;
 
 /**
  * Reviews an Ansible play that takes several members of a cluster down together, which the guard turns into a roll.
- * That is what a plain restart needs. A play that stops the members gets a warning, and one that resets their data is
+ * A play that only restarts them loses nothing by that. A play that stops the members gets a warning, and one that resets their data is
  * blocked: the first member would lose its data and could not join the others, which still run.
  */
 final class RolledOutageCheck {

@@ -177,7 +177,7 @@ public final class MemberFinder {
     }
 
     /** Finds a member that an earlier run has interrupted; empty if it is down and its guard cannot wait for it. */
-    public Optional<AffectedMember> recall(Interruption interruption, HostAccess host, GuardSettings settings)
+    public Optional<AffectedMember> findRecorded(Interruption interruption, HostAccess host, GuardSettings settings)
             throws Failure, InterruptedException {
         Interruption.Member member = interruption.member();
         List<ServiceGuard> guards = guardsOn(host.name()).stream()

@@ -1,4 +1,4 @@
-/** Partitions and sorts the hosts of a play, for both planning and running. Must not contact hosts. */
+/** Orders a play's hosts and the tasks of its blocks, for both planning and running. Must not contact hosts. */
 @NullMarked
 package dev.rappel.engine.plan.order;
 

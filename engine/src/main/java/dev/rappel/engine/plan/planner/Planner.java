@@ -185,7 +185,10 @@ public final class Planner {
         while (tasks.size() < play.tasks().size()) {
             int end = Math.min(tasks.size() + TaskPrefetch.TASKS, play.tasks().size());
             List<Task> next = play.tasks().subList(tasks.size(), end);
-            try (TaskPrefetch prefetch = new TaskPrefetch(hosts(order), play, next, calls, values, hosts, forks)) {
+            List<PrefetchedHost> prefetched = hosts(order).stream()
+                    .map(host -> new PrefetchedHost(host, values))
+                    .toList();
+            try (TaskPrefetch prefetch = new TaskPrefetch(prefetched, play, next, calls, hosts, forks)) {
                 for (int index = tasks.size(); index < end; index++) {
                     paths.enter(index);
                     tasks.add(plan(play, index, order, partitions, prefetch, paths));

@@ -57,6 +57,10 @@ final class PrefetchedHost {
         this.values = values;
     }
 
+    String name() {
+        return host.name();
+    }
+
     /** Returns an instance with nothing prefetched. */
     static PrefetchedHost empty(Host host) {
         PrefetchedHost nothing = new PrefetchedHost(host, new LearnedValues());

@@ -4,7 +4,6 @@ import dev.rappel.engine.host.Hosts;
 import dev.rappel.engine.inventory.Host;
 import dev.rappel.engine.module.Parallel;
 import dev.rappel.engine.plan.resolve.CallResolver;
-import dev.rappel.engine.plan.resolve.LearnedValues;
 import dev.rappel.engine.platform.Threads;
 import dev.rappel.engine.playbook.model.Play;
 import dev.rappel.engine.playbook.model.Task;
@@ -34,20 +33,13 @@ final class TaskPrefetch implements AutoCloseable {
      * @param tasks the next tasks
      * @param forks how many hosts are observed in parallel
      */
-    TaskPrefetch(
-            List<Host> hosts,
-            Play play,
-            List<Task> tasks,
-            CallResolver calls,
-            LearnedValues values,
-            Hosts access,
-            int forks) {
+    TaskPrefetch(List<PrefetchedHost> hosts, Play play, List<Task> tasks, CallResolver calls, Hosts access, int forks) {
         // Skip run_once tasks, which would otherwise be observed on every host, and rescue tasks, which are not
         // observed.
         List<Task> perHost =
                 tasks.stream().filter(t -> !t.runOnce() && !t.isRescue()).toList();
         if (perHost.size() > 1) {
-            hosts.forEach(host -> this.hosts.put(host.name(), new PrefetchedHost(host, values)));
+            hosts.forEach(host -> this.hosts.put(host.name(), host));
         }
         fetcher = Threads.start("prefetch", () -> prefetch(forks, one -> one.prefetch(play, perHost, calls, access)));
     }

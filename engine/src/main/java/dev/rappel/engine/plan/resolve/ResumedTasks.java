@@ -185,7 +185,7 @@ final class ResumedTasks {
                 && !place.isBefore(open.getLast().place());
     }
 
-    /** Whether a killed run has changed any host at or before this task, and had not got past its play. */
+    /** Whether the changes of a killed run begin at or before this task, and end in its play or an earlier one. */
     private boolean followsKilledChange(Place place) {
         return !pinnedTasks.isEmpty()
                 && pinnedTasks.getLast().play() <= place.play()

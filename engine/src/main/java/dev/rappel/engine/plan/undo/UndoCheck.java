@@ -34,38 +34,14 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
 
-/**
- * Asks the hosts and the service guards, during planning, whether an {@code undo} can succeed, and in which order.
- *
- * @param hosts a host with a stopped member first, and leaders last
- * @param blockers what prevents reverting each change
- */
-record UndoCheck(List<String> hosts, Map<Entry, PlannedOutcome.Blocked> blockers, List<GuardedCluster> clusters) {
+/** Asks the hosts and the service guards, during planning, whether an {@code undo} can succeed, and in which order. */
+record UndoCheck(List<Play> plays, Inventory inventory, CallResolver calls, Hosts hosts, LearnedValues values) {
 
-    /** What is needed to query the hosts. */
-    record Environment(List<Play> plays, Inventory inventory, CallResolver calls, Hosts hosts, LearnedValues values) {
-        HostAccess access(Entry entry) throws Failure, InterruptedException {
-            RunAs user = entry.invocation().user();
-            return HostAccessWithPeers.alone(hosts.to(entry.on(), user), hosts, user);
-        }
-
-        Optional<CallResolution.Ready<?, ?>> call(Entry entry) {
-            String host = entry.place().host();
-            return calls.callOf(entry, play(entry), inventory.host(host).orElseThrow(), values.bindings(host));
-        }
-
-        MemberFinder finder(Entry entry) {
-            return new MemberFinder(calls, play(entry), values);
-        }
-
-        GuardSettings settings(Entry entry) {
-            return finder(entry).settings(entry, call(entry));
-        }
-
-        private Play play(Entry entry) {
-            return plays.get(entry.place().play());
-        }
-    }
+    /**
+     * @param order a host with a stopped member first, and leaders last
+     * @param blockers what prevents reverting each change
+     */
+    record Result(List<String> order, Map<Entry, PlannedOutcome.Blocked> blockers, List<GuardedCluster> clusters) {}
 
     /** A member that reverting a change takes down. */
     private record Affected(Entry entry, AffectedMember member, boolean leads) {}
@@ -81,19 +57,18 @@ record UndoCheck(List<String> hosts, Map<Entry, PlannedOutcome.Blocked> blockers
         }
     }
 
-    static UndoCheck of(SequencedMap<String, List<Entry>> changes, Environment environment, Parallel parallel)
-            throws Failure, InterruptedException {
+    Result of(SequencedMap<String, List<Entry>> changes, Parallel parallel) throws Failure, InterruptedException {
         List<HostFindings> findings = parallel
                 .map(
                         List.copyOf(changes.sequencedKeySet().reversed()),
-                        host -> examine(host, changes.getOrDefault(host, List.of()), environment))
+                        host -> examine(host, changes.getOrDefault(host, List.of())))
                 .stream()
                 .sorted(Comparator.comparingInt(HostFindings::rank))
                 .toList();
         Map<Entry, PlannedOutcome.Blocked> blockers = new HashMap<>();
         SequencedMap<AffectedMember.ClusterKey, List<Affected>> clusters = new LinkedHashMap<>();
         Map<AffectedMember.ClusterKey, Set<String>> warnings = new HashMap<>();
-        ReservationOutlook reservations = new ReservationOutlook(environment.hosts(), parallel);
+        ReservationOutlook reservations = new ReservationOutlook(hosts, parallel);
         for (HostFindings host : findings) {
             blockers.putAll(host.blockers());
             for (Affected affected : host.affected()) {
@@ -109,12 +84,9 @@ record UndoCheck(List<String> hosts, Map<Entry, PlannedOutcome.Blocked> blockers
                                 .flatMap(other -> other.restarted().stream())
                                 .filter(member::isStartedBy)
                                 .toList());
-                HostAccess access = environment.access(affected.entry());
+                HostAccess access = access(affected.entry());
                 GuardVerdict verdict = reservations.review(
-                        environment.finder(affected.entry()),
-                        member.canSpare(access, situation),
-                        affected.member(),
-                        access);
+                        finder(affected.entry()), member.canSpare(access, situation), affected.member(), access);
                 if (verdict instanceof GuardVerdict.Denied denied
                         && denied.remedy().isEmpty()) {
                     blockers.putIfAbsent(affected.entry(), blocked(affected.entry(), denied.why(), denied.help()));
@@ -124,7 +96,7 @@ record UndoCheck(List<String> hosts, Map<Entry, PlannedOutcome.Blocked> blockers
                 }
             }
         }
-        return new UndoCheck(
+        return new Result(
                 findings.stream().map(HostFindings::host).toList(),
                 blockers,
                 clusters.entrySet().stream()
@@ -135,27 +107,21 @@ record UndoCheck(List<String> hosts, Map<Entry, PlannedOutcome.Blocked> blockers
                         .toList());
     }
 
-    private static HostFindings examine(String host, List<Entry> entries, Environment environment)
-            throws Failure, InterruptedException {
+    private HostFindings examine(String host, List<Entry> entries) throws Failure, InterruptedException {
         Map<Entry, PlannedOutcome.Blocked> blockers =
-                new HashMap<>(UndoBlockers.find(entries, environment::access, environment::call));
+                new HashMap<>(UndoBlockers.find(entries, this::access, this::call));
         RollbackScope scope = RollbackScope.everything(entries);
         List<Entry> pending =
                 scope.reverted().stream().filter(Entry::isInEffect).toList();
         for (Entry entry : scope.checkpointsFor(pending)) {
-            environment
-                    .finder(entry)
-                    .refusalToRevert(
-                            entry.intent().checkpoint().orElseThrow(),
-                            environment.access(entry),
-                            environment.settings(entry))
+            finder(entry)
+                    .refusalToRevert(entry.intent().checkpoint().orElseThrow(), access(entry), settings(entry))
                     .ifPresent(denied -> blockers.putIfAbsent(entry, blocked(entry, denied.why(), denied.help())));
         }
         List<Affected> affected = new ArrayList<>();
         for (Entry entry : pending) {
-            HostAccess access = environment.access(entry);
-            for (AffectedMember member :
-                    environment.finder(entry).affectedByUndo(entry, access, environment.settings(entry))) {
+            HostAccess access = access(entry);
+            for (AffectedMember member : finder(entry).affectedByUndo(entry, access, settings(entry))) {
                 affected.add(new Affected(entry, member, member.member().isLeader(access)));
                 if (entry.interruptions().stream()
                         .anyMatch(recorded -> isReplaced(recorded.member(), member.identity()))) {
@@ -169,7 +135,7 @@ record UndoCheck(List<String> hosts, Map<Entry, PlannedOutcome.Blocked> blockers
             }
         }
         // A member that is shutting down or catching up is found, but does not serve.
-        List<Interruption.Member> restarting = environment.calls().ledger().restartingMembers(pending::contains);
+        List<Interruption.Member> restarting = calls.ledger().restartingMembers(pending::contains);
         List<Disruption.Target> restarted = pending.stream()
                 .flatMap(entry -> entry.interruptions().stream())
                 .filter(Interruption::ranBefore)
@@ -208,5 +174,27 @@ record UndoCheck(List<String> hosts, Map<Entry, PlannedOutcome.Blocked> blockers
 
     private static PlannedOutcome.Blocked blocked(Entry entry, String why, String help) {
         return new PlannedOutcome.Blocked(entry.place().title(), why, help);
+    }
+
+    private HostAccess access(Entry entry) throws Failure, InterruptedException {
+        RunAs user = entry.invocation().user();
+        return HostAccessWithPeers.alone(hosts.to(entry.on(), user), hosts, user);
+    }
+
+    private Optional<CallResolution.Ready<?, ?>> call(Entry entry) {
+        String host = entry.place().host();
+        return calls.callOf(entry, play(entry), inventory.host(host).orElseThrow(), values.bindings(host));
+    }
+
+    private MemberFinder finder(Entry entry) {
+        return new MemberFinder(calls, play(entry), values);
+    }
+
+    private GuardSettings settings(Entry entry) {
+        return finder(entry).settings(entry, call(entry));
+    }
+
+    private Play play(Entry entry) {
+        return plays.get(entry.place().play());
     }
 }

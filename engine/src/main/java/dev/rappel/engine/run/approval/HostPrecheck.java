@@ -34,8 +34,6 @@ import java.util.stream.Stream;
  * effect of a command.
  */
 public final class HostPrecheck {
-    private static final Predicate<CallResolution.Ready<?, ?>> PENDING =
-            call -> !call.history().hasEnded();
 
     private final RunLog log;
     private final RunControl control;
@@ -75,7 +73,8 @@ public final class HostPrecheck {
             checkIdentity(place);
         }
         try (HostAliases.Hold _ = hosts.hold(place.host())) {
-            requireApproved(lookahead.observe(place, laterTasks(place, plan.rolls() || waited), PENDING));
+            requireApproved(
+                    lookahead.observe(place, laterTasks(place, plan.rolls() || waited), HostPrecheck::isPending));
         }
     }
 
@@ -116,7 +115,8 @@ public final class HostPrecheck {
                             changes.stream().map(Entry::place),
                             log.ledger().lastFailure(place.host()).map(Event.TaskFailed::place).stream())
                     .collect(Collectors.toSet());
-            approvals.recordBaseline(place, new Baseline(earlier, lookahead.observe(place, _ -> true, PENDING)));
+            approvals.recordBaseline(
+                    place, new Baseline(earlier, lookahead.observe(place, _ -> true, HostPrecheck::isPending)));
         }
     }
 
@@ -139,8 +139,7 @@ public final class HostPrecheck {
     public void aroundHandover(Place place, List<String> members, RunControl.Action<Failure> handover)
             throws Failure, InterruptedException {
         List<TaskLookahead.Observed> before = lookahead.observe(place, _ -> true, _ -> true);
-        requireApproved(
-                before.stream().filter(call -> PENDING.test(call.ready())).toList());
+        requireApproved(before.stream().filter(call -> isPending(call.ready())).toList());
         List<ActSignature> known = before.stream()
                 .flatMap(call -> call.acts().stream())
                 .map(ActSignature::of)
@@ -221,6 +220,10 @@ public final class HostPrecheck {
                                 .filter(task -> isDelegated(place.play(), task.number()))
                                 .flatMap(TaskPlan::changingActs)
                                 .noneMatch(sameSubject));
+    }
+
+    private static boolean isPending(CallResolution.Ready<?, ?> call) {
+        return !call.history().hasEnded();
     }
 
     private static boolean overwrites(Act act) {

@@ -1,4 +1,4 @@
-/** Paces a run: its settings, clock, background tasks, prompts and stop request. Must not depend on plans. */
+/** Paces a run: its settings, clock, prompts and stop request. Must not depend on plans. */
 @NullMarked
 package dev.rappel.engine.run.control;
 

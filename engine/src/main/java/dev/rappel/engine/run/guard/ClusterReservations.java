@@ -75,7 +75,7 @@ public final class ClusterReservations {
     }
 
     @FunctionalInterface
-    private interface Try {
+    private interface Acquisition {
         Optional<Reservation.Blocker> make() throws Failure, InterruptedException;
     }
 
@@ -211,7 +211,8 @@ public final class ClusterReservations {
                 .toList();
     }
 
-    private void await(Place place, String host, String cluster, Try attempt) throws Failure, InterruptedException {
+    private void await(Place place, String host, String cluster, Acquisition attempt)
+            throws Failure, InterruptedException {
         Duration timeout =
                 playbook.settings(ReservationSettings.class, place.play(), host).timeout();
 

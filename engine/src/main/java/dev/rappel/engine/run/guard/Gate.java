@@ -195,7 +195,10 @@ public final class Gate {
                 return own;
             }
             if (clusters.isEmpty()) {
-                boolean _ = waitFor(request, () -> lockClusters(request.members()));
+                boolean _ = waitFor(request, () -> {
+                    lockClusters(request.members());
+                    return true;
+                });
             }
             SequencedMap<String, Value> seen = new LinkedHashMap<>(own.seen().fields());
             for (AffectedMember member : request.members()) {
@@ -223,9 +226,8 @@ public final class Gate {
         }
 
         /** A rollback locks the clusters of all its requests at once, so that two rollbacks cannot deadlock. */
-        public boolean lockClusters(List<AffectedMember> members) throws InterruptedException {
+        public void lockClusters(List<AffectedMember> members) throws InterruptedException {
             clusters.lockClusters(members);
-            return !members.isEmpty();
         }
 
         /** Whether the module's last verdict relies on other hosts staying up. */
@@ -284,8 +286,7 @@ public final class Gate {
         log.emitDurably(new Event.ActStarted(log.now(), place, request.number(), remedy, true));
         try {
             if (member.isPresent()) {
-                edits.beforeHandover(place, member.get());
-                guards.prepare(place, member.get(), remedy);
+                edits.handOver(place, member.get(), () -> guards.prepare(place, member.get(), remedy));
             } else {
                 guards.prepare(request.attempt(), remedy);
             }

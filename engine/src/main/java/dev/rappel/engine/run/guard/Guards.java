@@ -175,7 +175,7 @@ public final class Guards {
         AffectedMember known = knownMembers.get(new MemberOfChange(change.id(), interruption.member()));
         return known != null
                 ? Optional.of(known)
-                : finder(change.place().play()).recall(interruption, hosts.open(change), settings(change));
+                : finder(change.place().play()).findRecorded(interruption, hosts.open(change), settings(change));
     }
 
     /** Returns the rules for the commands of an attempt. */

@@ -14,6 +14,7 @@ import dev.rappel.engine.plan.observe.AffectedMember;
 import dev.rappel.engine.plan.observe.HostObserver;
 import dev.rappel.engine.plan.resolve.CallResolution;
 import dev.rappel.engine.run.access.RunHosts;
+import dev.rappel.engine.run.control.RunControl;
 import dev.rappel.engine.run.state.RunLog;
 import dev.rappel.engine.run.state.RunPlaybook;
 import dev.rappel.engine.text.Failure;
@@ -60,6 +61,9 @@ public final class UnloadedEdits {
     /** The later programs that must not be taken for the reason why an edit is gone. */
     private final Set<EditAndProgram> ruledOut = ConcurrentHashMap.newKeySet();
 
+    /** The edits that were seen to be gone right after a handover, which no later program can explain. */
+    private final Set<Long> reverted = ConcurrentHashMap.newKeySet();
+
     /** Who led each cluster after this run's latest handover, if that is known. */
     private final Map<AffectedMember.ClusterKey, AffectedMember> successors = new ConcurrentHashMap<>();
 
@@ -70,27 +74,42 @@ public final class UnloadedEdits {
         this.guards = guards;
     }
 
-    /** Called before a member hands over at a task, to tell the effects of earlier programs from the handover's. */
-    void beforeHandover(Place place, AffectedMember leader) throws Failure, InterruptedException {
+    /** Performs a handover, and tells what it does to the edits from what programs do before and after it. */
+    void handOver(Place place, AffectedMember leader, RunControl.Action<Failure> handover)
+            throws Failure, InterruptedException {
         if (!leader.member().handoverRewritesConfig()) {
+            handover.run();
             return;
         }
-        Set<String> names = new LinkedHashSet<>(List.of(leader.host()));
+        Set<String> names = new LinkedHashSet<>(playbook.play(place.play()).hosts());
+        names.add(leader.host());
         playbook.plan(place.play()).rewritingPeers(leader.identity()).forEach(peer -> names.add(peer.host()));
+        List<Entry> intact = new ArrayList<>();
         for (String host : names) {
             List<Entry> changes = finished(host);
+            long lastStart = lastStart(changes, leader);
             for (Entry edit : changes) {
                 Optional<Entry> program = lastProgramAfter(edit, changes);
-                if (program.isPresent()
+                if (edit.id() > lastStart
                         && !overwritten(edit).isEmpty()
-                        && (revertedFile(edit, changes).isEmpty() || hasFailedOver(place.play(), leader))) {
-                    ruledOut.add(new EditAndProgram(edit.id(), program.get().id()));
+                        && (program.isEmpty()
+                                || revertedFile(edit, changes).isEmpty()
+                                || hasFailedOver(place.play(), leader))) {
+                    intact.add(edit);
+                    program.ifPresent(later -> ruledOut.add(new EditAndProgram(edit.id(), later.id())));
                 }
             }
         }
         long lastChange = log.ledger().all().stream().mapToLong(Entry::id).max().orElse(-1);
         handovers.add(new Attempted(leader.identity(), place, lastChange));
         successors.values().removeIf(leader::mayShareClusterWith);
+        handover.run();
+        for (Entry edit : intact) {
+            if (revertedFile(edit, finished(edit.on())).isPresent()) {
+                reverted.add(edit.id());
+                log.emit(new Event.ChangeOverwritten(log.now(), edit.id()));
+            }
+        }
     }
 
     /** Called after an early handover, so that a later change of leader can be noticed. */
@@ -210,12 +229,13 @@ public final class UnloadedEdits {
         return losses;
     }
 
-    /** Whether a later program, and no change of leader, explains a difference. Of an earlier run, that is not known. */
+    /** Whether a later program, and no change of leader, explains a difference. After a kill, that is not known. */
     private boolean isReplacedByProgram(int play, Entry edit, List<Entry> changes, AffectedMember member)
             throws Failure, InterruptedException {
-        return lastProgramAfter(edit, changes)
-                        .filter(program -> log.ledger().isSincePlan(program)
-                                && !ruledOut.contains(new EditAndProgram(edit.id(), program.id())))
+        return log.ledger().isSincePlan(edit)
+                && !reverted.contains(edit.id())
+                && lastProgramAfter(edit, changes)
+                        .filter(program -> !ruledOut.contains(new EditAndProgram(edit.id(), program.id())))
                         .isPresent()
                 && !hasFailedOver(play, member);
     }
@@ -251,19 +271,27 @@ public final class UnloadedEdits {
                 .toList();
     }
 
-    /** Returns the finished changes on the member's host since the member was last started, oldest first. */
+    /** Returns the finished changes on a member's host that it has not loaded with a start, oldest first. */
     private List<Entry> unloaded(AffectedMember member) {
-        return finished(member.host()).reversed().stream()
-                .takeWhile(change -> !hasStarted(change, member))
-                .filter(change -> !change.has(Entry.Mark.OUTDATED))
-                .toList()
-                .reversed();
+        List<Entry> changes = finished(member.host());
+        long lastStart = lastStart(changes, member);
+        return changes.stream()
+                .filter(change ->
+                        reverted.contains(change.id()) || (change.id() > lastStart && !change.has(Entry.Mark.OUTDATED)))
+                .toList();
     }
 
-    private static boolean hasStarted(Entry change, AffectedMember member) {
-        return change.interruptions().stream()
-                        .anyMatch(interruption -> interruption.member().isSame(member.identity()))
-                || member.isStartedBy(change);
+    /** Returns the ID of the last of a host's changes that has started its member, which is this one or a peer. */
+    private static long lastStart(List<Entry> changes, AffectedMember member) {
+        return changes.stream()
+                .filter(change -> member.isStartedBy(change)
+                        || change.interruptions().stream()
+                                .map(Interruption::member)
+                                .anyMatch(other -> other.service().equals(member.service())
+                                        && other.unit().equals(member.member().unit())))
+                .mapToLong(Entry::id)
+                .max()
+                .orElse(-1);
     }
 
     /** Another service counts as a program, because it may rewrite a file of its own when it starts. */

@@ -155,13 +155,14 @@ final class Rollback {
         for (Entry change : pending) {
             affected.put(change, guards.affectedByUndo(change));
         }
-        boolean hasMembers = pass.lockClusters(
-                affected.values().stream().flatMap(List::stream).toList());
+        List<AffectedMember> members =
+                affected.values().stream().flatMap(List::stream).toList();
+        pass.lockClusters(members);
         for (Entry change : pending) {
             boolean asksModule = change.isGuarded() || (change.disrupts() && change.undo() instanceof Undo.Steps);
             pass.check(new Request.ForRollback(change, membersOf(change), asksModule));
         }
-        if (hasMembers) {
+        if (!members.isEmpty()) {
             requireDataUsable(); // The answer may have changed while the guards waited or transferred leadership.
         }
     }

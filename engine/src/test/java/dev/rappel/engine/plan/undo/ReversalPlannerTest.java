@@ -14,7 +14,7 @@ final class ReversalPlannerTest {
         Act interruption = new Act(Act.Kind.INTERRUPT, "db.service", "signal", Optional.empty(), true, List.of());
         Act reload = interruption.withAddedEffects(List.of(new Disruption.Reload()));
 
-        assertThat(ReversalPlanner.reversed(reload).description()).isEqualTo("reload");
-        assertThat(ReversalPlanner.reversed(interruption).description()).isEqualTo("restart");
+        assertThat(RollbackPlanner.reversed(reload).description()).isEqualTo("reload");
+        assertThat(RollbackPlanner.reversed(interruption).description()).isEqualTo("restart");
     }
 }

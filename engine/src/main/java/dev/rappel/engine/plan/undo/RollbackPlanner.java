@@ -44,36 +44,43 @@ import org.jspecify.annotations.Nullable;
  * Plans a run that reverts changes: an {@code undo}, or the rest of a rollback that was killed. The plan has the plays and
  * tasks of the playbook, and shows under each task how its changes are reverted.
  */
-public final class ReversalPlanner {
-    private final UndoCheck.Environment environment;
+public final class RollbackPlanner {
+    private final List<Play> plays;
+    private final Inventory inventory;
+    private final CallResolver calls;
+    private final Hosts hosts;
+    private final LearnedValues values = new LearnedValues();
     private final Ledger ledger;
     private final Parallel parallel;
 
     /** The outcomes by play, task and host. */
     private final Map<Integer, Map<Integer, SequencedMap<String, List<PlannedOutcome>>>> outcomes = new HashMap<>();
 
-    public ReversalPlanner(List<Play> plays, Inventory inventory, CallResolver calls, Hosts hosts, int forks) {
-        this.environment = new UndoCheck.Environment(plays, inventory, calls, hosts, new LearnedValues());
+    public RollbackPlanner(List<Play> plays, Inventory inventory, CallResolver calls, Hosts hosts, int forks) {
+        this.plays = plays;
+        this.inventory = inventory;
+        this.calls = calls;
+        this.hosts = hosts;
         this.ledger = calls.ledger();
         this.parallel = new Parallel(forks);
     }
 
     public List<PlayPlan> plan() throws Failure, InterruptedException {
-        ReplayedValues.restore(environment.plays(), ledger, environment.inventory(), environment.values());
+        ReplayedValues.restore(plays, ledger, inventory, values);
         return ledger.undoing().isEmpty() ? rollback() : undo();
     }
 
     private List<PlayPlan> undo() throws Failure, InterruptedException {
         SequencedMap<String, List<Entry>> changes = ledger.undoable();
         changes.keySet().retainAll(Set.copyOf(ledger.undoing()));
-        UndoCheck check = UndoCheck.of(changes, environment, parallel);
+        UndoCheck.Result check = new UndoCheck(plays, inventory, calls, hosts, values).of(changes, parallel);
         for (List<Entry> entries : changes.values()) {
             for (Entry entry : entries) {
                 PlannedOutcome blocker = check.blockers().get(entry);
                 add(entry.place(), blocker != null ? blocker : reversed(entry));
             }
         }
-        return plays(check.hosts(), "undo: one host at a time, newest change first", check.clusters());
+        return plays(check.order(), "undo: one host at a time, newest change first", check.clusters());
     }
 
     private List<PlayPlan> rollback() {
@@ -93,16 +100,10 @@ public final class ReversalPlanner {
                         .flatMapToInt(block -> IntStream.range(block.always(), block.end()))
                         .forEach(task -> add(
                                 new Place(failure.play(), task, 0, host.host(), ""),
-                                environment
-                                        .calls()
-                                        .notingRepeat(
-                                                new PlannedOutcome.Later("the rollback"),
-                                                environment
-                                                        .plays()
-                                                        .get(failure.play())
-                                                        .tasks()
-                                                        .get(task),
-                                                host.host())));
+                                calls.notingRepeat(
+                                        new PlannedOutcome.Later("the rollback"),
+                                        plays.get(failure.play()).tasks().get(task),
+                                        host.host())));
             }
         }
         String culprit = ledger.failures().getFirst().culprit();
@@ -123,7 +124,7 @@ public final class ReversalPlanner {
         return entry.isInEffect() && entry.undo() instanceof Undo.Steps
                 ? new PlannedOutcome.Acts(
                         entry.acts().reversed().stream()
-                                .map(ReversalPlanner::reversed)
+                                .map(RollbackPlanner::reversed)
                                 .toList(),
                         Optional.empty(),
                         new TreeSet<>())
@@ -155,7 +156,7 @@ public final class ReversalPlanner {
 
     private List<PlayPlan> plays(List<String> hosts, String policy, List<GuardedCluster> clusters) {
         List<PlayPlan> plans = new ArrayList<>();
-        for (Play play : environment.plays()) {
+        for (Play play : plays) {
             Map<Integer, SequencedMap<String, List<PlannedOutcome>>> byTask =
                     outcomes.getOrDefault(plans.size(), Map.of());
             List<TaskPlan> tasks = new ArrayList<>();
