@@ -148,6 +148,10 @@ public final class DisruptionPlanner {
         private final HostPartitions partitions;
         private final Map<String, List<PlannedStep>> steps;
         private final Map<String, List<PlannedStep>> calls;
+
+        /** The hosts that a task which is known later, or which runs only after a failure, may interrupt. */
+        private final Set<String> interruptedLater;
+
         private final Access access;
         private final Map<Place, List<Finding>> findings = new ConcurrentHashMap<>();
 
@@ -178,6 +182,10 @@ public final class DisruptionPlanner {
             this.calls = steps.stream()
                     .filter(PlannedStep::controlsService)
                     .collect(Collectors.groupingBy(PlannedStep::host));
+            this.interruptedLater = steps.stream()
+                    .filter(step -> mayInterrupt(plan, step))
+                    .map(PlannedStep::host)
+                    .collect(Collectors.toSet());
             this.access = access;
         }
 
@@ -186,10 +194,10 @@ public final class DisruptionPlanner {
             List<String> undecided = plan.hosts().stream()
                     .filter(host ->
                             plan.rolls() && !play.strategy().keepsOrder() && !firstInterruption.containsKey(host))
-                    .filter(host ->
-                            steps.getOrDefault(host, List.of()).stream().anyMatch(step -> mayInterrupt(plan, step)))
+                    .filter(interruptedLater::contains)
                     .toList();
-            var _ = parallel.each(undecided.size() > 1 ? undecided : List.of(), this::findLeaders);
+            var _ = parallel.each(
+                    undecided.size() + firstInterruption.size() > 1 ? undecided : List.of(), this::findLeaders);
             Set<String> first = new HashSet<>(plan.repairedFirst());
             boolean hasRoles = !firstInterruption.isEmpty() || !handovers.isEmpty() || !first.isEmpty();
             if (!firstInterruption.isEmpty() || !first.isEmpty()) {

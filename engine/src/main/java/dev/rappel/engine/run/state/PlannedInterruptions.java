@@ -80,9 +80,10 @@ public final class PlannedInterruptions {
      * cluster.
      */
     public boolean hasPeerIn(List<String> hosts, String host) {
-        Set<String> candidates = peers.getOrDefault(host, undecided);
-        return candidates.contains(host)
-                && hosts.stream().anyMatch(other -> !other.equals(host) && candidates.contains(other));
+        Set<String> known = peers.getOrDefault(host, peers.keySet());
+        return (peers.containsKey(host) || undecided.contains(host))
+                && hosts.stream()
+                        .anyMatch(other -> !other.equals(host) && (known.contains(other) || undecided.contains(other)));
     }
 
     /** Returns the hosts of {@link PlayPlan#startsFirst} and {@link PlayPlan#repairedFirst}. */
