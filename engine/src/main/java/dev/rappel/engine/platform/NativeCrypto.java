@@ -8,14 +8,19 @@ import org.conscrypt.Conscrypt;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Routes SHA-256 and AES-GCM, used for hashing large files and for snapshots over TLS, to
- * Conscrypt's native code throughout the JVM. Native code needs no warm-up, whereas the JDK's
- * implementations are fast only after C2 compilation, which Rappel's commands disable.
+ * Routes the hashing of files, the decryption of snapshots and the curve arithmetic of TLS handshakes to Conscrypt's
+ * native code throughout the JVM. Native code needs no warm-up, whereas the JDK's implementations are fast only after C2
+ * compilation, which Rappel's commands disable.
  */
 public final class NativeCrypto extends Provider {
     private static final long serialVersionUID = 1L;
 
-    private static final Set<String> BULK = Set.of("Cipher AES/GCM/NoPadding", "MessageDigest SHA-256");
+    private static final Set<String> SERVICES = Set.of(
+            "Cipher AES/GCM/NoPadding",
+            "MessageDigest SHA-256",
+            "KeyPairGenerator EC",
+            "Signature SHA256withECDSA",
+            "Signature SHA384withECDSA");
 
     /** Holds the provider, which is initialized lazily because loading it takes tens of milliseconds. */
     private static final class Loaded {
@@ -35,7 +40,7 @@ public final class NativeCrypto extends Provider {
     private final transient Provider conscrypt;
 
     private NativeCrypto(Provider conscrypt) {
-        super("RappelNative", "1", "native bulk hashing and encryption");
+        super("RappelNative", "1", "native hashing, encryption and signatures");
         this.conscrypt = conscrypt;
     }
 
@@ -49,6 +54,6 @@ public final class NativeCrypto extends Provider {
 
     @Override
     public @Nullable Service getService(String type, String algorithm) {
-        return BULK.contains(type + " " + algorithm) ? conscrypt.getService(type, algorithm) : null;
+        return SERVICES.contains(type + " " + algorithm) ? conscrypt.getService(type, algorithm) : null;
     }
 }

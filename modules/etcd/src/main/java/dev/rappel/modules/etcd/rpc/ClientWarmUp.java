@@ -1,5 +1,6 @@
 package dev.rappel.modules.etcd.rpc;
 
+import dev.rappel.engine.platform.NativeCrypto;
 import dev.rappel.engine.platform.Threads;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.net.NettyBridge;
@@ -28,12 +29,12 @@ public final class ClientWarmUp {
 
     private static void run() {
         GrpcLogSilencer.silence();
+        var _ = NativeCrypto.get();
         var _ = VersionResponseParser.cluster("{}");
         try (NettyBridge bridge = new NettyBridge(Optional.empty(), ClientWarmUp::refuse)) {
             GrpcConnection.channelBuilder(bridge, "localhost").build().shutdownNow();
             SSLEngine tls =
                     new EtcdClientTls(List.of(), Optional.empty()).forGrpc().newEngine(ByteBufAllocator.DEFAULT);
-            // The ClientHello needs key pairs, for which the JDK first computes its curve tables.
             tls.wrap(
                     ByteBuffer.allocate(0), ByteBuffer.allocate(tls.getSession().getPacketBufferSize()));
         } catch (Failure | SSLException _) {
