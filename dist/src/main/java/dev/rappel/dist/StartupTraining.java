@@ -24,9 +24,9 @@ import org.apache.sshd.server.forward.AcceptAllForwardingFilter;
 import org.apache.sshd.server.shell.ProcessShellFactory;
 
 /**
- * Runs the finished image so that the JVM writes its AOT caches. {@code rappel.aot} comes from a run over SSH against
- * this machine and a fake etcd member. The JVM loads all classes of a cache at startup, so commands that only print
- * help have the smaller {@code help.aot}.
+ * Runs the finished image so that the JVM writes its AOT caches. The JVM loads all classes of a cache at startup, so there
+ * are three: {@code help.aot}, {@code rappel.aot} from a run over SSH against this machine, and {@code etcd.aot} from one
+ * that also queries a fake etcd member.
  */
 final class StartupTraining {
     private static final Duration TIMEOUT = Duration.ofMinutes(5);
@@ -34,7 +34,15 @@ final class StartupTraining {
     private StartupTraining() {}
 
     /** Creates the caches. If a run fails, the image is broken. */
-    static void run(Path playbook, Path image) throws IOException, Failure, InterruptedException {
+    static void run(Path playbooks, Path image) throws IOException, Failure, InterruptedException {
+        run(playbooks, image, "help.aot", "--help");
+        run(playbooks, image, "rappel.aot", "run", "--yes", "-i", "hosts.yml", "playbook.yml");
+        run(playbooks, image, "etcd.aot", "run", "--yes", "-i", "hosts.yml", "playbook.yml", "etcd.yml");
+    }
+
+    /** Runs a command in a new copy of the playbooks' directory, so that it finds something to change. */
+    private static void run(Path playbook, Path image, String cache, String... arguments)
+            throws IOException, Failure, InterruptedException {
         Path stage = Files.createTempDirectory("rappel-training");
         // Not in the temporary directory, which may be mounted noexec.
         Path memberFiles = Files.createTempDirectory(image, "member");
@@ -52,9 +60,8 @@ final class StartupTraining {
             Files.setPosixFilePermissions(key, PosixFilePermissions.fromString("rw-------"));
             try (SshServer server = server(user, host, member, stage)) {
                 server.start();
-                Path hosts = inventory(stage, server.getPort(), host.getPublic(), member.ca());
-                train(image, stage, "help.aot", "--help");
-                train(image, stage, "rappel.aot", "run", "--yes", stage + "/playbook.yml", "-i", hosts.toString());
+                writeInventory(stage, server.getPort(), host.getPublic(), member.ca());
+                train(image, stage, cache, arguments);
             }
         } catch (GeneralSecurityException e) {
             throw new IOException(e);
@@ -83,10 +90,10 @@ final class StartupTraining {
         return server;
     }
 
-    private static Path inventory(Path stage, int port, PublicKey key, Path ca) throws IOException {
+    private static void writeInventory(Path stage, int port, PublicKey key, Path ca) throws IOException {
         Path known = stage.resolve("known_hosts");
         Files.writeString(known, "[127.0.0.1]:" + port + " " + PublicKeyEntry.toString(key) + "\n");
-        return Files.writeString(stage.resolve("hosts.yml"), """
+        Files.writeString(stage.resolve("hosts.yml"), """
                     all:
                       hosts:
                         here: {ansible_host: 127.0.0.1, ansible_port: %1$d}
@@ -107,9 +114,14 @@ final class StartupTraining {
         // For this run only, the launcher writes the cache instead of reading it.
         String text = Files.readString(launcher);
         // Method profiles from this one run would slow other commands down.
-        Files.writeString(launcher, text.replace("-XX:AOTCache=", "-XX:-AOTRecordTraining -XX:AOTCacheOutput="));
-        ProcessBuilder builder = new ProcessBuilder(Stream.concat(Stream.of(launcher.toString()), Stream.of(arguments))
-                        .toList())
+        Files.writeString(
+                launcher,
+                text.replace("-XX:AOTCache=", "-XX:-AOTRecordTraining -XX:AOTCacheOutput=")
+                        .replace("$cache", cache));
+        ProcessBuilder builder = new ProcessBuilder(
+                        Stream.concat(Stream.of(launcher.toAbsolutePath().toString()), Stream.of(arguments))
+                                .toList())
+                .directory(stage.toFile())
                 .redirectErrorStream(true)
                 .redirectOutput(log.toFile());
         builder.environment().remove("RAPPEL_JAVA_OPTS");

@@ -18,7 +18,7 @@ import java.util.Optional;
 /** Predicts, without changing anything, whether a run will be able to reserve a cluster. */
 public record ReservationOutlook(Hosts hosts, Parallel parallel) {
     /** A reservation that was renewed longer ago may be that of a killed run, whose member can stay down. */
-    private static final Duration MAX_LIVE_AGE = HostClaim.RENEWAL.multipliedBy(3);
+    private static final Duration MAX_LIVE_AGE = Duration.ofSeconds(3 * HostClaim.RENEWAL.toSeconds());
 
     /** By default, a run that is paused for longer loses its hosts' locks. */
     private static final Duration MAX_PAUSE = Duration.ofMinutes(2);
