@@ -2,7 +2,7 @@
 # Whole commands, measured side by side and in turn: rappel, the same work as one script over plain ssh, and the peers
 # that are on the PATH (ansible-playbook, pyinfra). Prints medians and what each takes in proportion to rappel.
 #
-#   bench/run.sh [idle] [more] [push] [roll] [health] [many] [fleet]   the first four without words   RUNS=5 by default
+#   bench/run.sh [idle] [more] [push] [roll] [health] [latency] [many] [fleet]   the first four without words; RUNS=5
 #   ANSIBLE_RS=FILE bench/run.sh many                    also measures this `ansible` of ansible-core-rs
 #   OTHER=DIR bench/run.sh …                             the rappel of a second checkout is measured in turn with this one
 #
@@ -12,9 +12,11 @@ set -euo pipefail
 bench=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 # shellcheck source=lib.sh
 . "$bench/lib.sh"
+# shellcheck source=latency.sh
+. "$bench/latency.sh"
 [ $# -gt 0 ] || set -- idle more push roll
 
-case " $* " in *" idle "* | *" more "* | *" push "* | *" roll "*) lab_up ;; esac
+case " $* " in *" idle "* | *" more "* | *" push "* | *" roll "* | *" latency "*) lab_up ;; esac
 for scenario; do
     "scenario_$scenario"
 done

@@ -1,0 +1,5 @@
+# Stages the release, so that the downgrade's time does not include its upload.
+- hosts: etcd
+  become: true
+  tasks:
+    - etcd.binary: {version: 3.6.14, archive: "{{etcd_archive}}", stage: true}
