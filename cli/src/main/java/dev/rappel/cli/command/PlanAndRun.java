@@ -31,6 +31,7 @@ import dev.rappel.engine.text.KnownSecrets;
 import dev.rappel.engine.value.Value;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -52,6 +53,9 @@ final class PlanAndRun {
 
     /** The commands to suggest if the command fails before the run starts. */
     private List<NextCommand> next = List.of();
+
+    /** When the run has begun, if it locks its hosts before it is planned. */
+    private Optional<Instant> lockedAt = Optional.empty();
 
     /**
      * Creates an instance for one invocation of a command.
@@ -89,6 +93,17 @@ final class PlanAndRun {
     /** Sets the commands to suggest if the plan turns out to be blocked or stale. */
     void suggest(List<NextCommand> commands) {
         next = List.copyOf(commands);
+    }
+
+    /**
+     * Lets the run of an approved plan start with what is observed to check that plan. Only a plan that interrupts a
+     * member is certain to need the locks.
+     */
+    void lockFirst(Plan saved) {
+        if (runOptions.yes()
+                && saved.plays().stream().anyMatch(play -> !play.clusters().isEmpty())) {
+            lockedAt = Optional.of(Instant.now());
+        }
     }
 
     /** Prints which run the command is about. */
@@ -146,6 +161,7 @@ final class PlanAndRun {
             throws Failure, InterruptedException {
         Duration reconnect = runOptions.reconnect();
         try (PlanCreation planning = new PlanCreation(output, work, work.become() || become, continuation)) {
+            lockedAt.ifPresent(planning::lockFirst);
             return switch (step.plan(planning)) {
                 case PlanCreation.Result.Failed failed -> {
                     if (!failed.unreachable().isEmpty()) {
@@ -209,7 +225,8 @@ final class PlanAndRun {
         RunExecution execution =
                 new RunExecution(output, work.verbose(), interruption(), reconnect, runOptions.rollsBack(), metrics);
         Event.RunEnded ended;
-        try (RunFiles files = RunFiles.create(StateDirectory.ofThisUser(), made, resumed)) {
+        try (RunFiles files =
+                RunFiles.create(StateDirectory.ofThisUser(), lockedAt.orElseGet(Instant::now), made, resumed)) {
             ended = resultsOnly ? execution.runForResults(made, files) : execution.run(made, files);
         }
         if (resultsOnly && !plan.isReadOnly() && ended.failure().isEmpty()) {

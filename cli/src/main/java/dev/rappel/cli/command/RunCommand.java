@@ -133,6 +133,7 @@ public final class RunCommand implements Callable<Integer> {
                     .why("--each and --cluster apply when the plan is created")
                     .help("rappel run " + plan.file() + ", or plan again");
         }
+        run.lockFirst(plan.plan());
         return run.execute(
                 plan.playbooks(),
                 plan.options(options, run.secrets()),

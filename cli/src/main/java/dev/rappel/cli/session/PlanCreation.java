@@ -24,6 +24,7 @@ import dev.rappel.engine.value.NamedSecrets;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -46,6 +47,7 @@ public final class PlanCreation implements AutoCloseable {
     private Optional<SharedConnections> shared = Optional.empty();
     private Optional<SharedConnections> owned = Optional.empty();
     private Optional<PlaybookSession> site = Optional.empty();
+    private Optional<Instant> locksFirst = Optional.empty();
 
     /** Supplies the ledger that a plan continues. */
     @FunctionalInterface
@@ -167,6 +169,15 @@ public final class PlanCreation implements AutoCloseable {
         return creation;
     }
 
+    /**
+     * Locks the hosts before they are observed, so that the run can start with the plan's observations.
+     *
+     * @param start the time after which the run will be named
+     */
+    public void lockFirst(Instant start) {
+        locksFirst = Optional.of(start);
+    }
+
     public Result plan(List<Path> files, PlaybookOptions options) throws Failure, InterruptedException {
         return plan(load(files, options), files, options);
     }
@@ -255,6 +266,9 @@ public final class PlanCreation implements AutoCloseable {
             return new Result.Failed(new LinkedHashMap<>());
         }
         PlaybookSession opened = valid.get();
+        if (locksFirst.isPresent()) {
+            opened.connections().expectLocks();
+        }
         SequencedMap<String, Failure> unreachable = opened.connect();
         if (!unreachable.isEmpty()) {
             boolean continues = opened.canContinueWithout(unreachable.keySet());
@@ -265,8 +279,12 @@ public final class PlanCreation implements AutoCloseable {
             }
             opened = opened.without(unreachable.keySet());
         }
+        String id = newId();
+        if (locksFirst.isPresent()) {
+            opened.tryLock(RunExecution.lockHolder(StateDirectory.name(locksFirst.get(), id)));
+        }
         long start = System.nanoTime();
-        PlaybookSession.Planned planned = opened.plan(newId(), request, List.copyOf(unreachable.keySet()));
+        PlaybookSession.Planned planned = opened.plan(id, request, List.copyOf(unreachable.keySet()));
         return new Result.Created(
                 planned.plan(),
                 planned.learnedValues(),

@@ -113,6 +113,19 @@ public record PlaybookSession(
         }
     }
 
+    /** Locks the hosts of the plays. The run tries again where that fails, and reports why. */
+    void tryLock(String holder) throws InterruptedException {
+        var _ = new Parallel(forks)
+                .each(loaded.hosts().stream().filter(hosts::contains).toList(), host -> {
+                    try {
+                        connections.lock(host, holder);
+                        return true;
+                    } catch (Failure refused) {
+                        return false;
+                    }
+                });
+    }
+
     private Set<RunAs> privileges(String name) {
         Set<RunAs> all = new LinkedHashSet<>();
         inventory

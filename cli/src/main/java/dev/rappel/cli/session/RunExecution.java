@@ -158,7 +158,7 @@ public record RunExecution(
     }
 
     /** Returns the description of this run that other runs display when they find a host locked by it. */
-    private static String lockHolder(String run) {
+    static String lockHolder(String run) {
         return operator()
                 + ", run "
                 + run

@@ -30,7 +30,8 @@ public record RunFiles(String name, Optional<Path> directory, Journal journal) i
 
     /** Creates the files of a new run. A run that changes no host goes without them if they cannot be written. */
     public static RunFiles create(
-            StateDirectory state, PlanCreation.Result.Created made, Optional<RunHistory.Entry> resumed) throws Failure {
+            StateDirectory state, Instant start, PlanCreation.Result.Created made, Optional<RunHistory.Entry> resumed)
+            throws Failure {
         WriteScope planned = made.scope();
         // A run and its continuations are listed and kept together.
         WriteScope scope = resumed.map(RunHistory.Entry::scope)
@@ -44,7 +45,7 @@ public record RunFiles(String name, Optional<Path> directory, Journal journal) i
             if (scope == WriteScope.NOTHING) {
                 RunRetention.prune(state.runs());
             }
-            Path directory = state.newRun(Instant.now(), made.plan().id(), scope);
+            Path directory = state.newRun(start, made.plan().id(), scope);
             created = Optional.of(directory);
             if (resumed.isPresent()) {
                 resumed.get().markResumedBy(directory);

@@ -6,6 +6,7 @@ import dev.rappel.engine.text.Failure;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -19,15 +20,30 @@ import java.util.stream.Stream;
 record RunNotes(Path runs) {
     /** The events so far; empty if there is no journal yet. */
     private List<Event> journal() throws Failure, IOException {
+        Optional<Path> file = latest("journal.jsonl");
+        return file.isPresent() ? JournalReader.read(file.get()) : List.of();
+    }
+
+    private Optional<Path> latest(String name) throws IOException {
         if (!Files.isDirectory(runs)) {
-            return List.of();
+            return Optional.empty();
         }
         try (Stream<Path> all = Files.list(runs)) {
-            Optional<Path> file = all.max(Path::compareTo)
-                    .map(run -> run.resolve("journal.jsonl"))
-                    .filter(Files::exists);
-            return file.isPresent() ? JournalReader.read(file.get()) : List.of();
+            return all.max(Path::compareTo).map(run -> run.resolve(name)).filter(Files::exists);
         }
+    }
+
+    List<String> debugLog() throws IOException {
+        return Files.readAllLines(latest("debug.log").orElseThrow());
+    }
+
+    /** The start and the end of each batch of the given play. */
+    List<List<Instant>> batches(int play) throws Exception {
+        return journal().stream()
+                .flatMap(event -> event instanceof Event.BatchEnded batch && batch.play() == play
+                        ? Stream.of(List.of(batch.at().minus(batch.took()), batch.at()))
+                        : Stream.empty())
+                .toList();
     }
 
     /** Whether the second play, the roll, has begun with its first batch. */

@@ -104,4 +104,9 @@ public interface Hosts {
      * @throws Failure of kind UNREACHABLE if it does not
      */
     default void logIn(String host) throws Failure, InterruptedException {}
+
+    /** Returns the answers that the users of these hosts share. By default, they share none. */
+    default Observations observations() {
+        return new Observations();
+    }
 }

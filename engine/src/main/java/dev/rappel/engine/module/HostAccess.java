@@ -49,6 +49,34 @@ public interface HostAccess {
     }
 
     /**
+     * Announces read-only scripts that are about to be run and small files that are about to be read, so that one round
+     * trip answers them all. Nothing else depends on the announcement.
+     */
+    default void prefetch(List<Script> scripts, List<String> files) throws Failure, InterruptedException {}
+
+    /**
+     * Like {@link #prefetch}, for what will be asked right after a step: the step's round trip then brings the answers.
+     *
+     * @param step a step that is about to be performed through this object
+     */
+    default void prefetchAfter(Step step, List<Script> scripts) {}
+
+    /**
+     * Returns a recent answer that any task, guard or approval check of this command has obtained as this user, or asks.
+     * No answer is older than the run's last act or pause, and a guard gets none from before the reservation.
+     *
+     * @param question names what is asked, and of which hosts; equal questions must have answers of one type
+     * @param lifetime how old the answer may be; zero to ask anew, and share the result
+     */
+    default <T> T share(Object question, Duration lifetime, Parallel.Piece<T> ask)
+            throws Failure, InterruptedException {
+        return ask.run();
+    }
+
+    /** Makes all later queries ask anew, as a health check must. A {@link #pause} does so too. */
+    default void expireObservations() {}
+
+    /**
      * Runs a command line whose standard input and output are connected to the peer, until the command exits. The
      * caller then closes the peer.
      *

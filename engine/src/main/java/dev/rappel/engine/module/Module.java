@@ -3,6 +3,7 @@ package dev.rappel.engine.module;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
 import java.util.LinkedHashMap;
+import java.util.Optional;
 import java.util.SequencedMap;
 
 /**
@@ -25,6 +26,13 @@ public interface Module<A extends Record, S>
 
     /** Returns how to read the current state, without changing anything. */
     ObservationMethod<S> observe(ModuleCall<A> call);
+
+    /** Returns the read-only script with which an observation begins, so that it can be sent ahead. */
+    default Optional<Script> firstQuery(ModuleCall<A> call) {
+        return observe(call) instanceof ObservationMethod.Scripted<S> scripted
+                ? Optional.of(scripted.script())
+                : Optional.empty();
+    }
 
     /**
      * Computes the change that brings the host to the desired state. Must be deterministic and have no side effects.

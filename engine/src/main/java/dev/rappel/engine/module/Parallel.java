@@ -10,6 +10,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorCompletionService;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.Semaphore;
 
 /**
@@ -174,6 +175,39 @@ public final class Parallel {
                 case RuntimeException bug -> throw bug;
                 case Error error -> throw error;
                 case null, default -> throw new IllegalStateException(e);
+            }
+        }
+    }
+
+    /** Starts a task that runs beside the caller, such as a query that need not wait for another. */
+    public static <R> Pending<R> start(Piece<R> piece) {
+        FutureTask<R> task = new FutureTask<>(piece::run);
+        return new Pending<>(task, Threads.start("parallel", task));
+    }
+
+    /** A task that has been started. Closing it interrupts the task unless it has finished, and waits for its end. */
+    public static final class Pending<R> implements AutoCloseable {
+        private final Future<R> task;
+        private final Thread thread;
+
+        private Pending(Future<R> task, Thread thread) {
+            this.task = task;
+            this.thread = thread;
+        }
+
+        /** See {@link Parallel#result}. */
+        public R get() throws Failure, InterruptedException {
+            return result(task);
+        }
+
+        @Override
+        public void close() {
+            if (task.cancel(true)) {
+                try {
+                    thread.join();
+                } catch (InterruptedException e) {
+                    Thread.currentThread().interrupt();
+                }
             }
         }
     }

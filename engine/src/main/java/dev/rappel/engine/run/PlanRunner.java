@@ -89,7 +89,8 @@ public final class PlanRunner {
         this.events = new EventLog(journal, listener);
         this.settings = settings;
         // Flush pending events first, so that a prompt appears below them.
-        this.control = new RunControl(settings.with(settings.prompt().beforeEachPrompt(events::flush)));
+        this.control =
+                new RunControl(settings.with(settings.prompt().beforeEachPrompt(events::flush)), hosts.observations());
         this.background = new BackgroundTasks(settings.time(), events::emit);
     }
 
@@ -263,6 +264,7 @@ public final class PlanRunner {
 
         private void lock() throws Failure, InterruptedException {
             if (log.scope() != WriteScope.HOSTS) {
+                control.expireObservations(); // as taking a lock does
                 locks.reportOtherRuns(playbook.hosts());
                 return;
             }

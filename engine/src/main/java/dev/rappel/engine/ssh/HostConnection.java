@@ -1,6 +1,7 @@
 package dev.rappel.engine.ssh;
 
 import dev.rappel.engine.host.HostClaim;
+import dev.rappel.engine.host.Observations;
 import dev.rappel.engine.host.RunAs;
 import dev.rappel.engine.module.ConnectionCache;
 import dev.rappel.engine.module.OutputListener;
@@ -72,12 +73,14 @@ final class HostConnection {
     private final Map<RunAs, ArrayDeque<RemoteShell>> idle = new HashMap<>();
     private final Map<RunAs, RemoteShell> newest = new ConcurrentHashMap<>();
     private final Map<RunAs, ConnectionCache> caches = new ConcurrentHashMap<>();
-    private final ObservationCache observations = new ObservationCache();
+    private final Observations observations;
+    private final SpareShell spare = new SpareShell();
     private final ShellReaper reaper = new ShellReaper();
     private @Nullable Connection connection;
     private @Nullable HostLock held;
     private Optional<String> holder = Optional.empty();
     private boolean closed;
+    private volatile boolean expectsLock;
     private volatile @Nullable String machineId;
     private final Deque<Unfinished> unfinished = new ConcurrentLinkedDeque<>();
 
@@ -98,7 +101,13 @@ final class HostConnection {
      * @param connecting limits concurrent connection attempts
      * @param locks the run's locks on all hosts
      */
-    HostConnection(SshTarget target, ConnectionFactory connector, Semaphore connecting, RunLocks locks) {
+    HostConnection(
+            SshTarget target,
+            ConnectionFactory connector,
+            Semaphore connecting,
+            RunLocks locks,
+            Observations observations) {
+        this.observations = observations;
         this.target = target;
         this.connector = connector;
         this.connecting = connecting;
@@ -154,6 +163,9 @@ final class HostConnection {
             }
             LOG.debug("{}: {} ms to log in", target.name(), (System.nanoTime() - began) / 1_000_000);
             connection = current;
+            if (expectsLock) {
+                spare.prepare(current);
+            }
             if (holder.isPresent()) {
                 // The lock was lost with the old connection; check that no other run has taken it.
                 reacquireLock(current, holder.get());
@@ -219,7 +231,7 @@ final class HostConnection {
     private void reacquireLock(Connection current, String who) throws Failure, InterruptedException {
         boolean taken = false;
         try {
-            held = locks.take(current, Objects.requireNonNull(machineId), Optional.ofNullable(held), who);
+            held = locks.take(current, spare, Objects.requireNonNull(machineId), Optional.ofNullable(held), who);
             taken = true;
         } finally {
             if (!taken) {
@@ -237,8 +249,8 @@ final class HostConnection {
         }
         stale.forEach(RemoteShell::close);
         caches.values().forEach(k -> pendingCleanup.add(k.release()));
-        observations.invalidate();
         if (connection != null) {
+            observations.changed(target.name());
             connection.close();
             connection = null;
         }
@@ -347,10 +359,11 @@ final class HostConnection {
         return SudoShell.needed(connection, privileges) ? privileges : RunAs.LOGIN;
     }
 
-    /** Logs the duration of each script at debug level. */
+    /** Logs the duration of each script at debug level, with a plus sign if it was sent with the one before. */
     private final class Stopwatch {
         private final Iterator<Script> scripts;
         private long began = System.nanoTime();
+        private String mark = "";
 
         Stopwatch(List<Script> scripts) {
             this.scripts = scripts.iterator();
@@ -360,12 +373,14 @@ final class HostConnection {
             return output -> {
                 long current = System.nanoTime();
                 LOG.debug(
-                        "{}: {} ms, status {}: {}",
+                        "{}: {}{} ms, status {}: {}",
                         target.name(),
+                        mark,
                         (current - began) / 1_000_000,
                         output.status(),
                         ShellQuoting.title(scripts.next().text()));
                 began = current;
+                mark = "+";
                 next.accept(output);
             };
         }
@@ -438,6 +453,11 @@ final class HostConnection {
         return new UploadShell(current, privileges, shell);
     }
 
+    /** Opens the shells for the lock and for a first claim as early as possible. */
+    void expectLock() {
+        expectsLock = true;
+    }
+
     /** Locks the host for this run. The lock is reacquired after every reconnect. */
     void lock(String who) throws Failure, InterruptedException {
         if (isLockFree()) {
@@ -448,7 +468,11 @@ final class HostConnection {
         try {
             Connection current = connection();
             if (held == null || !held.isHeld()) {
-                held = locks.take(current, id, Optional.ofNullable(held), who);
+                held = locks.take(current, spare, id, Optional.ofNullable(held), who);
+                observations.expire(); // another run may have been at work until now
+                if (expectsLock) {
+                    spare.prepare(current);
+                }
             }
             holder = Optional.of(who);
         } finally {
@@ -480,10 +504,13 @@ final class HostConnection {
     }
 
     private String queryMachineId() throws Failure, InterruptedException {
-        // Any user gets the same answer, so use a shell that is already open.
-        RunAs user = newest.keySet().stream().findAny().orElse(RunAs.LOGIN);
-        ScriptOutput output = run(user, MachineIdScript.SCRIPT, RemoteShell.MAX_OUTPUT_BYTES);
+        ScriptOutput output = run(anyUser(), MachineIdScript.SCRIPT, RemoteShell.MAX_OUTPUT_BYTES);
         return output.status() == 0 ? output.outText().strip() : target.name();
+    }
+
+    /** Returns a user whose shell is open already, for a query that gives all users the same answer. */
+    RunAs anyUser() {
+        return newest.keySet().stream().findAny().orElse(RunAs.LOGIN);
     }
 
     /** Kills processes left behind by dead runs. The host must be locked. */
@@ -491,7 +518,11 @@ final class HostConnection {
         mutex.lockInterruptibly();
         try {
             Connection current = connection();
-            return held == null ? List.of() : held.clear(current);
+            List<String> killed = held == null ? List.of() : held.clear(current);
+            if (!killed.isEmpty()) {
+                observations.expire();
+            }
+            return killed;
         } finally {
             unlock();
         }
@@ -515,7 +546,7 @@ final class HostConnection {
     }
 
     HostClaim claim(HostClaim.Cluster cluster, HostClaim.Owner owner) throws Failure, InterruptedException {
-        return RemoteClaim.write(connection(CLAIM_CONNECT_TIMEOUT), cluster, owner);
+        return RemoteClaim.write(connection(CLAIM_CONNECT_TIMEOUT), spare, cluster, owner);
     }
 
     /** Tests that a new login works and can start a shell. */
@@ -544,7 +575,7 @@ final class HostConnection {
         }
     }
 
-    ObservationCache observations() {
+    Observations observations() {
         return observations;
     }
 

@@ -2,6 +2,7 @@ package dev.rappel.engine.ssh;
 
 import dev.rappel.engine.host.HostClaim;
 import dev.rappel.engine.host.Hosts;
+import dev.rappel.engine.host.Observations;
 import dev.rappel.engine.host.RunAs;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.Script;
@@ -40,6 +41,7 @@ public final class HostConnections implements Hosts, AutoCloseable {
     private final Function<String, Optional<HostConnection>> onDemand;
 
     private final UploadPriority uploadPriority = new UploadPriority();
+    private final Observations observations = new Observations();
     private final Runnable onClose;
 
     HostConnections(List<SshTarget> targets, ConnectionFactory connector, Runnable onClose) {
@@ -56,10 +58,10 @@ public final class HostConnections implements Hosts, AutoCloseable {
         this.onClose = onClose;
         Semaphore connecting = new Semaphore(MAX_CONCURRENT_CONNECTS);
         RunLocks locks = new RunLocks(lockTimeout);
-        this.onDemand =
-                name -> others.apply(name).map(target -> new HostConnection(target, connector, connecting, locks));
+        this.onDemand = name -> others.apply(name)
+                .map(target -> new HostConnection(target, connector, connecting, locks, observations));
         for (SshTarget target : targets) {
-            connections.put(target.name(), new HostConnection(target, connector, connecting, locks));
+            connections.put(target.name(), new HostConnection(target, connector, connecting, locks, observations));
         }
     }
 
@@ -96,10 +98,15 @@ public final class HostConnections implements Hosts, AutoCloseable {
         connection(host).lock(holder);
     }
 
+    /** Announces, before they are connected, that all hosts will be locked and then claimed. */
+    public void expectLocks() {
+        connections.values().forEach(HostConnection::expectLock);
+    }
+
     @Override
     public Optional<String> lockHolder(String host) throws InterruptedException {
         try {
-            return HostLock.holder(to(host, RunAs.LOGIN)).map(LockHolder::who);
+            return HostLock.holder(to(host, connection(host).anyUser())).map(LockHolder::who);
         } catch (Failure unknown) {
             return Optional.empty();
         }
@@ -165,6 +172,11 @@ public final class HostConnections implements Hosts, AutoCloseable {
     @Override
     public void logIn(String host) throws Failure, InterruptedException {
         connection(host).logIn();
+    }
+
+    @Override
+    public Observations observations() {
+        return observations;
     }
 
     private HostConnection connection(String host) throws Failure {

@@ -1,6 +1,5 @@
 package dev.rappel.engine.ssh;
 
-import dev.rappel.engine.host.RunAs;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.ShellResource;
@@ -96,9 +95,10 @@ final class HostLock {
      *
      * @param machine the inventory name under which this run first locked the machine
      */
-    static HostLock begin(Connection connection, String machine) throws Failure, InterruptedException {
+    static HostLock begin(Connection connection, SpareShell shells, String machine)
+            throws Failure, InterruptedException {
         try {
-            return new HostLock(connection, machine, SudoShell.shell(connection, RunAs.LOGIN));
+            return new HostLock(connection, machine, shells.take(connection));
         } catch (IOException e) {
             Optional<SshConnection> unresponsive =
                     connection instanceof SshConnection ssh ? ssh.firstUnresponsive() : Optional.empty();
@@ -115,7 +115,8 @@ final class HostLock {
 
     /** Returns the holder of a host's lock without trying to acquire it, which could make another run fail. */
     static Optional<LockHolder> holder(HostAccess host) throws Failure, InterruptedException {
-        String out = host.run(Script.of(HOLDER_FUNCTIONS + "find_holders; describe_holder lock", TIMEOUT))
+        String out = host.run(Script.of(HOLDER_FUNCTIONS + "find_holders; describe_holder lock", TIMEOUT)
+                        .withImpact(Script.Impact.NONE))
                 .out();
         return LockHolder.of(
                 after("lock " + HOLDER_PREFIX, out.lines().toList()).toList());

@@ -1,7 +1,6 @@
 package dev.rappel.engine.ssh;
 
 import dev.rappel.engine.host.HostClaim;
-import dev.rappel.engine.host.RunAs;
 import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.ShellResource;
 import dev.rappel.engine.platform.Threads;
@@ -45,6 +44,7 @@ final class RemoteClaim implements HostClaim {
     private final String file;
     private final String machine;
     private final boolean contested;
+    private final Runnable prepareNext;
     private final CountDownLatch ended = new CountDownLatch(1);
     private final Lock sending = new ReentrantLock();
     private volatile boolean lapsed;
@@ -52,7 +52,9 @@ final class RemoteClaim implements HostClaim {
     /** By the wall clock, because the monotonic clock stands still while the control machine is suspended. */
     private volatile Instant renewed = Instant.now();
 
-    private RemoteClaim(RemoteCommand process, String nonce, String file, String machine, boolean contested) {
+    private RemoteClaim(
+            RemoteCommand process, String nonce, String file, String machine, boolean contested, Runnable prepareNext) {
+        this.prepareNext = prepareNext;
         this.process = process;
         this.nonce = nonce;
         this.file = file;
@@ -60,10 +62,11 @@ final class RemoteClaim implements HostClaim {
         this.contested = contested;
     }
 
-    static RemoteClaim write(Connection connection, Cluster cluster, Owner owner) throws Failure, InterruptedException {
+    static RemoteClaim write(Connection connection, SpareShell shells, Cluster cluster, Owner owner)
+            throws Failure, InterruptedException {
         RemoteCommand process;
         try {
-            process = SudoShell.shell(connection, RunAs.LOGIN);
+            process = shells.take(connection);
         } catch (IOException e) {
             throw failure(connection).why(String.valueOf(e.getMessage())).cause(e);
         }
@@ -80,7 +83,13 @@ final class RemoteClaim implements HostClaim {
             boolean contested = listing.claims().stream()
                     .anyMatch(rival -> rival.cluster().mayBe(cluster)
                             && !rival.owner().token().equals(owner.token()));
-            RemoteClaim claim = new RemoteClaim(process, nonce, reply.get().group(2), listing.machine(), contested);
+            RemoteClaim claim = new RemoteClaim(
+                    process,
+                    nonce,
+                    reply.get().group(2),
+                    listing.machine(),
+                    contested,
+                    () -> shells.prepare(connection));
             Threads.start("claim", claim::keepRenewing);
             return claim;
         } catch (InterruptedException e) {
@@ -209,8 +218,13 @@ final class RemoteClaim implements HostClaim {
     public boolean release() throws InterruptedException {
         try {
             boolean connected = !process.ended();
+            ended.countDown(); // a renewal would now look like a lost connection
             command("release");
-            return connected && process.endInput(RELEASE_TIMEOUT) && !process.broken();
+            boolean released = connected && process.endInput(RELEASE_TIMEOUT) && !process.broken();
+            if (released) {
+                prepareNext.run();
+            }
+            return released;
         } finally {
             abandon();
         }

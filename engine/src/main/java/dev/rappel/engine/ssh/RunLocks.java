@@ -44,7 +44,7 @@ final class RunLocks {
      * @param holder describes this run to others that find the host locked
      * @throws Failure of kind LOCKED if another run holds the lock; names the holder and start time
      */
-    HostLock take(Connection connection, String machineId, Optional<HostLock> before, String holder)
+    HostLock take(Connection connection, SpareShell shells, String machineId, Optional<HostLock> before, String holder)
             throws Failure, InterruptedException {
         Lock first = acquiring.computeIfAbsent(machineId, _ -> new ReentrantLock());
         Optional<HostLock> ofOtherName;
@@ -52,7 +52,7 @@ final class RunLocks {
         try {
             ofOtherName = Optional.ofNullable(byMachine.get(machineId)).filter(HostLock::isHeld);
             if (ofOtherName.isEmpty()) {
-                HostLock lock = acquire(connection, before, holder, ofOtherName);
+                HostLock lock = acquire(connection, shells, before, holder, ofOtherName);
                 byMachine.put(machineId, lock);
                 return lock;
             }
@@ -60,16 +60,20 @@ final class RunLocks {
             first.unlock();
         }
         // Clones of a running machine have its ID, so the host must confirm that it is locked.
-        return acquire(connection, before, holder, ofOtherName);
+        return acquire(connection, shells, before, holder, ofOtherName);
     }
 
     private HostLock acquire(
-            Connection connection, Optional<HostLock> before, String holder, Optional<HostLock> ofOtherName)
+            Connection connection,
+            SpareShell shells,
+            Optional<HostLock> before,
+            String holder,
+            Optional<HostLock> ofOtherName)
             throws Failure, InterruptedException {
         String machine =
                 before.map(HostLock::machine).orElse(connection.target().name());
         for (int tries = 1; ; tries++) {
-            HostLock lock = HostLock.begin(connection, machine);
+            HostLock lock = HostLock.begin(connection, shells, machine);
             // Register before acquiring: another name for the machine may encounter the lock
             // immediately.
             held.put(lock.word(), lock);

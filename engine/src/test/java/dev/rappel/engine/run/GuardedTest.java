@@ -141,7 +141,7 @@ final class GuardedTest {
 
     @Test
     void a_waiting_host_reports_the_lock_holder() throws Exception {
-        DisruptionMutex locks = new DisruptionMutex();
+        DisruptionMutex locks = new DisruptionMutex(() -> {});
         CountDownLatch said = new CountDownLatch(1);
         DisruptionMutex.Locks first = locks.locks(_ -> {});
         first.lock(List.of("h1", "h2"), "h1");

@@ -5,8 +5,10 @@ import dev.rappel.engine.host.RunAs;
 import dev.rappel.engine.module.ConnectionCache;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.OutputListener;
+import dev.rappel.engine.module.Parallel;
 import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.ScriptResult;
+import dev.rappel.engine.module.Step;
 import dev.rappel.engine.module.Upload;
 import dev.rappel.engine.text.Failure;
 import java.nio.channels.ByteChannel;
@@ -131,5 +133,25 @@ public class HostAccessWithPeers implements HostAccess {
     public HostAccess excludedHost(String name, Duration connectTimeout) throws Failure, InterruptedException {
         // The peers have the run's connections and the task's user.
         return peers.hosts().getFirst().excludedHost(name, connectTimeout);
+    }
+
+    @Override
+    public void prefetch(List<Script> scripts, List<String> files) throws Failure, InterruptedException {
+        host.prefetch(scripts, files);
+    }
+
+    @Override
+    public void prefetchAfter(Step step, List<Script> scripts) {
+        host.prefetchAfter(step, scripts);
+    }
+
+    @Override
+    public <T> T share(Object question, Duration lifetime, Parallel.Piece<T> ask) throws Failure, InterruptedException {
+        return host.share(question, lifetime, ask);
+    }
+
+    @Override
+    public void expireObservations() {
+        host.expireObservations();
     }
 }

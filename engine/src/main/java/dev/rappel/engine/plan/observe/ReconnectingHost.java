@@ -4,12 +4,14 @@ import dev.rappel.engine.host.Hosts;
 import dev.rappel.engine.host.RunAs;
 import dev.rappel.engine.module.ConnectionCache;
 import dev.rappel.engine.module.HostAccess;
+import dev.rappel.engine.module.Parallel;
 import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.ScriptResult;
 import dev.rappel.engine.module.Upload;
 import dev.rappel.engine.text.Failure;
 import java.nio.channels.ByteChannel;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -66,5 +68,26 @@ public final class ReconnectingHost implements HostAccess {
     @Override
     public ConnectionCache connectionCache() throws Failure, InterruptedException {
         return hosts.to(name, privileges).connectionCache();
+    }
+
+    @Override
+    public void prefetch(List<Script> scripts, List<String> files) throws Failure, InterruptedException {
+        hosts.to(name, privileges).prefetch(scripts, files);
+    }
+
+    @Override
+    public <T> T share(Object question, Duration lifetime, Parallel.Piece<T> ask) throws Failure, InterruptedException {
+        return hosts.observations().share(privileges, question, lifetime, ask);
+    }
+
+    @Override
+    public void expireObservations() {
+        hosts.observations().expire();
+    }
+
+    @Override
+    public void pause(Duration time) throws InterruptedException {
+        HostAccess.super.pause(time);
+        expireObservations();
     }
 }

@@ -28,7 +28,9 @@ public final class GuardVerdictExpiry {
     /** How long the first verdict is valid. The period doubles with each check, to allow for slow clusters. */
     private static final int BASE_VALIDITY_SECONDS = 3;
 
-    private static final Duration UPTIME_TIMEOUT = Duration.ofSeconds(30);
+    /** May be prefetched, because an older reading only makes a verdict expire sooner. */
+    public static final Script UPTIME =
+            Script.of(Hosts.UPTIME_SCRIPT, Duration.ofSeconds(30)).withImpact(Script.Impact.NONE);
 
     /**
      * The exit status that, together with {@link #EXPIRED_MESSAGE} on stderr, identifies an expired verdict.
@@ -70,8 +72,7 @@ public final class GuardVerdictExpiry {
      */
     public static GuardVerdictExpiry from(TaskHostAccess host, int attempt, List<Step> steps)
             throws Failure, InterruptedException {
-        ScriptResult reply =
-                host.run(Script.of(Hosts.UPTIME_SCRIPT, UPTIME_TIMEOUT).withImpact(Script.Impact.NONE));
+        ScriptResult reply = host.run(UPTIME);
         AtomicLong extensions = host.verdictExtensionMillis();
         long earlier = extensions.get();
         return new GuardVerdictExpiry(

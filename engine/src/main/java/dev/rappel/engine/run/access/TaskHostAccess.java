@@ -6,6 +6,7 @@ import dev.rappel.engine.module.BackgroundTask;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.ScriptResult;
+import dev.rappel.engine.module.Step;
 import dev.rappel.engine.plan.observe.AffectedMember;
 import dev.rappel.engine.plan.observe.HostAccessWithPeers;
 import dev.rappel.engine.run.control.RunControl;
@@ -14,6 +15,7 @@ import dev.rappel.engine.text.Failure;
 import java.nio.channels.ByteChannel;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
@@ -38,6 +40,7 @@ public final class TaskHostAccess extends HostAccessWithPeers {
     private final RunControl control;
     private final RunHosts hosts;
     private final Place place;
+    private Map<Step, List<Script>> followUps = Map.of();
     private List<AffectedMember> interrupted = List.of();
     private UnaryOperator<Script> binding = UnaryOperator.identity();
     private Check check = Check.NONE;
@@ -82,7 +85,18 @@ public final class TaskHostAccess extends HostAccessWithPeers {
 
     @Override
     public ScriptResult run(Script script) throws Failure, InterruptedException {
-        return check.run(checked -> super.run(binding.apply(checked)), script);
+        return check.run(
+                checked -> {
+                    Script bound = binding.apply(checked);
+                    super.prefetchAfter(new Step.Run(bound), followUps.getOrDefault(new Step.Run(script), List.of()));
+                    return super.run(bound);
+                },
+                script);
+    }
+
+    @Override
+    public void prefetchAfter(Step step, List<Script> scripts) {
+        followUps = Map.of(step, scripts);
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.rappel.engine.run.control;
 
+import dev.rappel.engine.host.Observations;
 import dev.rappel.engine.ledger.Place;
 import dev.rappel.engine.module.Parallel;
 import dev.rappel.engine.text.Failure;
@@ -17,6 +18,7 @@ import java.util.Set;
  */
 public final class RunControl {
     private final RunSettings settings;
+    private final Observations observations;
     private final Parallel parallel;
     private final SharedPrompts prompts;
     private final Set<Thread> interruptible = new HashSet<>();
@@ -40,7 +42,8 @@ public final class RunControl {
         void on(String host) throws Failure, InterruptedException;
     }
 
-    public RunControl(RunSettings settings) {
+    public RunControl(RunSettings settings, Observations observations) {
+        this.observations = observations;
         this.settings = settings;
         this.prompts = new SharedPrompts(settings.prompt());
         this.parallel = new Parallel(settings.forks());
@@ -50,12 +53,23 @@ public final class RunControl {
         return settings;
     }
 
+    /** Makes whatever is observed from now on be asked anew. */
+    public void expireObservations() {
+        observations.expire();
+    }
+
+    /** See {@link Observations#during}. */
+    public <T> T act(String host, Parallel.Piece<T> act) throws Failure, InterruptedException {
+        return observations.during(host, act);
+    }
+
     public TimeSource.Stopwatch stopwatch() {
         return settings.time().stopwatch();
     }
 
     public void pause(Duration time) throws InterruptedException {
         settings.time().pause(time);
+        observations.expire();
     }
 
     /** Works on as many items at once as the run has forks. */

@@ -20,6 +20,13 @@ public final class DisruptionMutex {
 
     private final Map<Object, Scope> scopes = new ConcurrentHashMap<>();
 
+    private final Runnable beforeUnlock;
+
+    /** @param beforeUnlock ends what the hosts that are waiting have observed meanwhile */
+    public DisruptionMutex(Runnable beforeUnlock) {
+        this.beforeUnlock = beforeUnlock;
+    }
+
     private static final class Scope {
         private final ReentrantLock lock = new ReentrantLock(true);
         private volatile String holder = "";
@@ -72,6 +79,9 @@ public final class DisruptionMutex {
 
         @Override
         public void close() {
+            if (!held.isEmpty()) {
+                beforeUnlock.run();
+            }
             held.reversed().forEach(scope -> scope.lock.unlock());
             held.clear();
         }

@@ -6,6 +6,7 @@ import dev.rappel.engine.ledger.Place;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.GuardVerdict;
 import dev.rappel.engine.module.Handover;
+import dev.rappel.engine.module.Parallel;
 import dev.rappel.engine.module.Step;
 import dev.rappel.engine.plan.observe.AffectedMember;
 import dev.rappel.engine.run.access.GuardVerdictExpiry;
@@ -27,8 +28,8 @@ import java.util.SequencedMap;
  *
  * <ol>
  *   <li>The members' clusters are reserved, which excludes other runs.
- *   <li>The play's and the module's guards are asked, and then each member's. A remedy that a guard requires, such as a
- *       leadership transfer, is performed.
+ *   <li>The play's and the module's guards are asked, and then each member's. They share only answers from after this
+ *       point. A remedy that a guard requires, such as a leadership transfer, is performed.
  *   <li>While a verdict depends on other hosts staying up, the partition or the cluster stays locked, because two hosts
  *       that were checked concurrently would each see the other as up.
  *   <li>The host rejects the interruption if the verdict has expired or the reservation has lapsed. It all starts over
@@ -48,7 +49,7 @@ public final class Gate {
     private final Guards guards;
     private final ClusterReservations reservations;
     private final UnloadedEdits edits;
-    private final DisruptionMutex mutex = new DisruptionMutex();
+    private final DisruptionMutex mutex;
     private final SurveyedMembers surveys = new SurveyedMembers();
 
     /** Performs what the guards have allowed, on hosts that are {@linkplain TaskHostAccess#checkedBy checked}. */
@@ -63,6 +64,7 @@ public final class Gate {
         this.guards = guards;
         this.reservations = reservations;
         this.edits = edits;
+        this.mutex = new DisruptionMutex(control::expireObservations);
     }
 
     public Pass open(Attempt<?, ?> attempt) {
@@ -144,7 +146,13 @@ public final class Gate {
         public void run(Request request, List<Step> steps, TaskHostAccess host, Allowed allowed)
                 throws Failure, InterruptedException {
             for (int checks = 1; ; checks++) {
-                reserve(request);
+                try (var uptime = Parallel.start(() -> {
+                    host.prefetch(List.of(GuardVerdictExpiry.UPTIME), List.of());
+                    return host;
+                })) {
+                    reserve(request);
+                    var _ = uptime.get();
+                }
                 GuardVerdictExpiry expiry =
                         GuardVerdictExpiry.from(host.checkedBy(TaskHostAccess.Check.NONE), checks, steps);
                 require(request, withEditsLoaded(request, verdict(request)));
@@ -183,6 +191,7 @@ public final class Gate {
                 clusters.close();
                 control.runInterruptibly(() -> lockPartition(request));
             }
+            control.expireObservations();
             GuardVerdict own = withRemedies(request, Optional.empty());
             if (!(own instanceof GuardVerdict.Allowed allowed)) {
                 return own;

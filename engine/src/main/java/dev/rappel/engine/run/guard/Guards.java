@@ -300,12 +300,15 @@ public final class Guards {
 
     /** Performs the remedy that a member's guard requires. */
     void prepare(Place place, AffectedMember member, Act remedy) throws Failure, InterruptedException {
-        member.member().prepare(open(place, member), remedy);
+        var _ = control.act(member.host(), () -> {
+            member.member().prepare(open(place, member), remedy);
+            return remedy;
+        });
     }
 
     /** Performs the remedy that a module's guard requires. */
     <A extends Record> void prepare(Attempt<A, ?> attempt, Act remedy) throws Failure, InterruptedException {
-        var _ = attempt.module().act(hosts.open(attempt), attempt.call(), remedy);
+        var _ = control.act(attempt.on(), () -> attempt.module().act(hosts.open(attempt), attempt.call(), remedy));
     }
 
     /** Returns what the guards need to judge a later rollback to the host's present state. */

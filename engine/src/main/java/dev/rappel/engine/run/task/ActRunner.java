@@ -6,6 +6,7 @@ import dev.rappel.engine.ledger.Place;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Change;
 import dev.rappel.engine.module.HostAccess;
+import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.Step;
 import dev.rappel.engine.module.StepRunner;
 import dev.rappel.engine.plan.observe.AffectedMember;
@@ -48,20 +49,42 @@ public record ActRunner(RunLog log, RunControl control, RunHosts hosts, Guards g
         return control.stopwatch();
     }
 
-    /** @param inTurn the members that the act may take down without declaring it */
-    TaskHostAccess connect(Request.ForAct request, List<AffectedMember> inTurn) throws Failure, InterruptedException {
-        return hosts.open(request.attempt())
-                .applying(request.attempt().changeId(), request.act().disrupts() ? request.members() : inTurn);
+    /**
+     * Connects for an act. The last step of a change also brings the answer that verifies it, unless an interruption must be
+     * awaited first, or the acts of other hosts would end that answer.
+     *
+     * @param all the acts of the change
+     * @param inTurn the members that the act may take down without declaring it
+     */
+    TaskHostAccess connect(Request.ForAct request, List<Request.ForAct> all, List<AffectedMember> inTurn)
+            throws Failure, InterruptedException {
+        Attempt<?, ?> attempt = request.attempt();
+        Act act = request.act();
+        TaskHostAccess host =
+                hosts.open(attempt).applying(attempt.changeId(), act.disrupts() ? request.members() : inTurn);
+        if (request.number() == all.size() - 1
+                && !act.disrupts()
+                && !act.steps().isEmpty()
+                && attempt.plan().rolls()) {
+            host.prefetchAfter(
+                    act.steps().getLast(), firstQuery(attempt).stream().toList());
+        }
+        return host;
+    }
+
+    private static <A extends Record> Optional<Script> firstQuery(Attempt<A, ?> attempt) {
+        return attempt.module().firstQuery(attempt.call());
     }
 
     /** An act that changes nothing can be interrupted and repeated. */
     <A extends Record> void perform(Attempt<A, ?> attempt, Act act, HostAccess host)
             throws Failure, InterruptedException {
-        attempt.addResult(
-                act.kind().changes() || act.disrupts()
+        attempt.addResult(control.act(
+                attempt.on(),
+                () -> act.kind().changes() || act.disrupts()
                         ? attempt.module().act(host, attempt.call(), act)
                         : RunHosts.retryOnce(() -> control.interruptibly(
-                                () -> attempt.module().act(hosts.open(attempt), attempt.call(), act))));
+                                () -> attempt.module().act(hosts.open(attempt), attempt.call(), act)))));
     }
 
     /** Waits until the disruptions that follow an act with a delay have begun. */

@@ -93,7 +93,7 @@ public final class ChangePipeline {
                 TimeSource.Stopwatch watch = runner.begin();
                 try {
                     // Connect first: a verdict would be stale after waiting for a reconnect.
-                    TaskHostAccess host = runner.connect(act, turn.members());
+                    TaskHostAccess host = runner.connect(act, admitted.get(), turn.members());
                     pass.run(
                             act,
                             host,
@@ -108,7 +108,7 @@ public final class ChangePipeline {
                 journal.actEnded(act, admitted.get(), watch.elapsed());
                 pass.awaitMembers(act);
             }
-            return verification.afterActs(attempt);
+            return verification.afterActs(attempt, before, needed);
         }
     }
 

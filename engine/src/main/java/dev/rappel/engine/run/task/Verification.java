@@ -34,12 +34,12 @@ public record Verification(
         RestartedUnitCheck units,
         StartedServicesCheck services) {
 
-    <A extends Record, S> TaskResult afterActs(Attempt<A, S> attempt)
+    <A extends Record, S> TaskResult afterActs(Attempt<A, S> attempt, S before, Change.Some<S> done)
             throws Failure, AttemptFailure, InterruptedException {
         Optional<Entry> change = log.ledger().current(attempt.place());
         TaskResult result;
         try {
-            S after = observeConverged(attempt);
+            S after = onlyInformed(attempt, before, done) ? before : observeConverged(attempt);
             if (change.isPresent()) {
                 watch(attempt, change.get(), after);
                 verifyUnits(attempt, change.get(), after);
@@ -104,6 +104,17 @@ public record Verification(
                 verifyMembers(change);
             }
         }
+    }
+
+    /** Whether the acts were notices: they have touched nothing, and were not meant to find out anything either. */
+    private static <A extends Record, S> boolean onlyInformed(Attempt<A, S> attempt, S before, Change.Some<S> done) {
+        return done.acts().stream()
+                        .allMatch(act -> !act.kind().changes()
+                                && !act.disrupts()
+                                && act.steps().isEmpty())
+                && done.unknown().isEmpty()
+                && done.promised().equals(before)
+                && attempt.module().diff(before, attempt.call()) instanceof Change.None<S>;
     }
 
     private <A extends Record, S> S observeConverged(Attempt<A, S> attempt)

@@ -108,11 +108,10 @@ public final class NettyBridge implements AutoCloseable {
         var _ = group.shutdownGracefully(0, 1, TimeUnit.SECONDS);
     }
 
-    /** Returns the initial connection if it is still unused, or else opens a new one. */
+    /** Opens a new connection. */
     ByteChannel open() throws Failure, InterruptedException {
-        Optional<ByteChannel> waiting = Objects.requireNonNull(opened.getAndSet(Optional.empty()));
         try {
-            ByteChannel channel = waiting.isPresent() ? waiting.get() : dial.open();
+            ByteChannel channel = dial.open();
             lastConnectError.set(Optional.empty());
             return channel;
         } catch (Failure e) {
@@ -173,7 +172,8 @@ public final class NettyBridge implements AutoCloseable {
 
         private void pumpInbound(ChannelHandlerContext context) {
             try {
-                ByteChannel channel = open();
+                Optional<ByteChannel> first = Objects.requireNonNull(opened.getAndSet(Optional.empty()));
+                ByteChannel channel = first.isPresent() ? first.get() : open();
                 remote = Optional.of(channel);
                 if (closed) {
                     NettyBridge.end(channel);

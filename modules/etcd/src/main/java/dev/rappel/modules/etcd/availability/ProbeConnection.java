@@ -5,6 +5,7 @@ import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.etcd.cluster.MemberAccess;
 import dev.rappel.modules.etcd.cluster.MemberConnector;
 import dev.rappel.modules.etcd.rpc.EtcdClient;
+import dev.rappel.modules.etcd.rpc.MemberStatus;
 import dev.rappel.modules.etcd.rpc.RevisionAndTerm;
 import dev.rappel.modules.etcd.rpc.RpcReason;
 import java.time.Duration;
@@ -22,6 +23,7 @@ final class ProbeConnection {
     private final AtomicReference<Optional<EtcdClient>> open = new AtomicReference<>(Optional.empty());
     private final AtomicLong cluster;
     private volatile boolean healthy;
+    private volatile boolean learner;
     private volatile boolean closed;
 
     /**
@@ -80,7 +82,7 @@ final class ProbeConnection {
         }
         try {
             RevisionAndTerm answer = rpc.read(deadline);
-            if (!healthy && !isOurs(rpc, deadline)) {
+            if (!healthy && !rpc.isOriginalConnection() && !isOurs(rpc, deadline)) {
                 disconnect(rpc);
                 throw wrongCluster();
             }
@@ -102,8 +104,9 @@ final class ProbeConnection {
      */
     private boolean isOurs(EtcdClient rpc, Duration deadline) throws Failure, InterruptedException {
         try {
-            long clusterId = rpc.status(deadline).cluster();
-            return cluster.compareAndSet(0, clusterId) || cluster.get() == clusterId;
+            MemberStatus status = rpc.status(deadline);
+            learner = status.learner();
+            return cluster.compareAndSet(0, status.cluster()) || cluster.get() == status.cluster();
         } catch (Failure e) {
             if (e.kind() == Failure.Kind.REFUSED) {
                 return true;
@@ -135,13 +138,9 @@ final class ProbeConnection {
         }
     }
 
-    /** Whether the member is a learner, which clients do not read from. */
-    boolean isLearner() throws InterruptedException {
-        try {
-            return client().status().learner();
-        } catch (Failure e) {
-            return false;
-        }
+    /** Whether the member was a learner, which clients do not read from, when the connection was opened. */
+    boolean isLearner() {
+        return learner;
     }
 
     void write(String key, String value, Duration deadline) throws Failure, InterruptedException {

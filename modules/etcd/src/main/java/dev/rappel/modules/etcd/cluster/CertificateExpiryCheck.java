@@ -73,7 +73,7 @@ public final class CertificateExpiryCheck {
         List<ExpiringCertificate> earliest = new ArrayList<>();
         List<String> errors = new ArrayList<>();
         try {
-            for (String path : paths(RunningMemberOptions.of(host, access.unit()))) {
+            for (String path : paths(RunningMemberOptions.of(host, access.unit(), CertificateExpiryCheck::paths))) {
                 Optional<byte[]> text = host.read(path, MAX_FILE_SIZE);
                 if (text.isEmpty()) {
                     errors.add(path + " does not exist");
@@ -89,11 +89,11 @@ public final class CertificateExpiryCheck {
         return new Certificates(earliest, errors);
     }
 
-    private static Set<String> paths(RunningMemberOptions running) {
+    private static List<String> paths(RunningMemberOptions running) {
         Set<String> paths = new LinkedHashSet<>();
         running.certificate().ifPresent(paths::add);
         running.peerCertificate().ifPresent(paths::add);
         CERTIFICATE_OPTIONS.forEach(name -> running.path(name).ifPresent(paths::add));
-        return paths;
+        return List.copyOf(paths);
     }
 }

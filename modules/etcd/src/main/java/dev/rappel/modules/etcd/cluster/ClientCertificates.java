@@ -10,6 +10,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The TLS material for connecting to one member. Files that the user did not supply default to the
@@ -28,6 +29,25 @@ record ClientCertificates(EtcdClientTls client, Optional<X509Certificate> servin
         } catch (Failure e) {
             throw e.is(Failure.Reason.UNKNOWN) ? e.reason(MemberReason.TLS) : e;
         }
+    }
+
+    /** Returns the files on the member's host that {@link #of} reads. */
+    static List<String> files(MemberAccess access, RunningMemberOptions running) {
+        Stream<Optional<String>> trusted = access.cacert().isPresent()
+                ? Stream.empty()
+                : Stream.of(running.path("trusted-ca-file"), running.certificate());
+        Stream<Optional<String>> own = access.cert().isPresent()
+                ? Stream.empty()
+                : Stream.of(own(running, "cert-file"), own(running, "key-file"));
+        return Stream.concat(trusted, own).flatMap(Optional::stream).toList();
+    }
+
+    /**
+     * Since 3.5 a member may have a separate client certificate, because its serving certificate may be for server use
+     * only (client/pkg/transport/listener.go, TLSInfo).
+     */
+    private static Optional<String> own(RunningMemberOptions running, String option) {
+        return running.path((running.path("client-cert-file").isPresent() ? "client-" : "") + option);
     }
 
     private static ClientCertificates load(HostAccess host, MemberAccess access, RunningMemberOptions running)
@@ -92,12 +112,8 @@ record ClientCertificates(EtcdClientTls client, Optional<X509Certificate> servin
                     PemReader.read(access.cert().get()).certificates(),
                     PemReader.read(access.key().get()).privateKey()));
         }
-        // Since 3.5 a member may have a separate client certificate, because its serving
-        // certificate may be
-        // for server use only (client/pkg/transport/listener.go, TLSInfo).
-        String kind = running.path("client-cert-file").isPresent() ? "client-" : "";
-        Optional<String> cert = running.path(kind + "cert-file");
-        Optional<String> key = running.path(kind + "key-file");
+        Optional<String> cert = own(running, "cert-file");
+        Optional<String> key = own(running, "key-file");
         if (cert.isEmpty() || key.isEmpty()) {
             return Optional.empty();
         }

@@ -14,19 +14,24 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.locks.ReentrantLock;
 
-/** Queries all members of a cluster in parallel. */
+/** Queries all members of a cluster in parallel, in one round trip. Recent answers are shared. */
 public final class ClusterQuery {
-    private static final Duration PLAN_CACHE_TTL = Duration.ofSeconds(3);
+    /** How long the members' answers are {@linkplain HostAccess#share shared}. */
+    private static final Duration LIFETIME = Duration.ofSeconds(3);
+
     private static final Duration READ_TIMEOUT = Duration.ofSeconds(3);
     private static final MinorVersion LINEARIZABLE_LIST_SINCE = new MinorVersion(3, 5);
+
+    private static final String REPORT = "report";
+    private static final String STATUS = "status";
+    private static final String VERSION = "cluster version";
 
     private ClusterQuery() {}
 
     /**
      * Queries the cluster formed by the hosts in this host's partition, which is the group of hosts that the play
-     * treats as one cluster. During planning, a recently cached result is reused.
+     * treats as one cluster.
      */
     public static ClusterState at(HostAccess host, MemberAccessByHost connections)
             throws Failure, InterruptedException {
@@ -53,20 +58,10 @@ public final class ClusterQuery {
                 && DefaultMembers.ignoringEmpty(state).on(host.name()).isEmpty();
     }
 
-    /**
-     * Like {@link #at}, but reports the empty member started by a distribution's etcd package as a separate cluster.
-     */
+    /** Like {@link #at}, but reports the empty member started by a distribution's etcd package as a separate cluster. */
     static ClusterState includingDefaultMembers(HostAccess host, MemberAccessByHost connections)
             throws Failure, InterruptedException {
-        if (!host.isPlanning()) {
-            return of(host.partitionHosts(), connections);
-        }
-        List<String> names =
-                host.partitionHosts().stream().map(HostAccess::name).toList();
-        List<MemberAccess> each =
-                host.partitionHosts().stream().map(connections::of).toList();
-        Recent recent = host.connectionCache().get(new RecentKey(each), names, Recent.class, _ -> true, Recent::new);
-        return recent.of(() -> of(host.partitionHosts(), connections));
+        return of(host.partitionHosts(), connections);
     }
 
     /**
@@ -77,45 +72,75 @@ public final class ClusterQuery {
         return MemberConnector.open(at(host, connections).voterHost(host), connections);
     }
 
-    private record RecentKey(List<MemberAccess> each) {}
-
     /** A query of the cluster's state. */
     @FunctionalInterface
     public interface StateQuery {
         ClusterState query() throws Failure, InterruptedException;
     }
 
-    /** Caches the latest cluster state for the tasks of one plan. */
-    private static final class Recent implements AutoCloseable {
-        private final ReentrantLock lock = new ReentrantLock();
-        private Optional<ClusterState> seen = Optional.empty();
-        private long at;
-
-        ClusterState of(StateQuery stateQuery) throws Failure, InterruptedException {
-            lock.lockInterruptibly();
-            try {
-                if (seen.isEmpty() || System.nanoTime() - at > PLAN_CACHE_TTL.toNanos()) {
-                    at = System.nanoTime();
-                    seen = Optional.of(stateQuery.query());
-                }
-                return seen.get();
-            } finally {
-                lock.unlock();
-            }
-        }
-
-        @Override
-        public void close() {}
-    }
-
-    /** Queries the members on these hosts. */
+    /** Queries the members on these hosts. Several members are always asked together, so that their answers compare. */
     public static ClusterState of(List<HostAccess> hosts, MemberAccessByHost connections)
             throws Failure, InterruptedException {
-        return new ClusterState(
-                Parallel.all(
-                        hosts,
-                        h -> queryMember(h.name(), () -> MemberConnector.open(h, connections), Optional.empty())),
-                units(hosts, connections));
+        Map<String, String> units = hosts.stream()
+                .collect(toMap(HostAccess::name, h -> connections.of(h).unit()));
+        if (hosts.size() <= 1) {
+            return new ClusterState(Parallel.all(hosts, h -> report(h, connections, LIFETIME)), units);
+        }
+        List<Question> questions =
+                hosts.stream().map(h -> Question.of(REPORT, h, connections)).toList();
+        return hosts.getFirst()
+                .share(
+                        questions,
+                        LIFETIME,
+                        () -> new ClusterState(Parallel.all(hosts, h -> report(h, connections, Duration.ZERO)), units));
+    }
+
+    /** Returns the status of the host's member, which needs no quorum. */
+    public static MemberStatus status(HostAccess host, MemberAccessByHost connections)
+            throws Failure, InterruptedException {
+        return ask(STATUS, host, connections, EtcdClient::status);
+    }
+
+    /** Returns the cluster version as the host's member knows it, which needs no quorum. */
+    public static String clusterVersion(HostAccess host, MemberAccessByHost connections)
+            throws Failure, InterruptedException {
+        return ask(VERSION, host, connections, EtcdClient::clusterVersion);
+    }
+
+    private static <T> T ask(
+            String what, HostAccess host, MemberAccessByHost connections, Parallel.Work<EtcdClient, T> call)
+            throws Failure, InterruptedException {
+        return host.share(Question.of(what, host, connections), LIFETIME, () -> {
+            try (EtcdClient rpc = MemberConnector.open(host, connections)) {
+                return call.of(rpc);
+            }
+        });
+    }
+
+    /** Keeps a run's health check from using earlier answers. A plan may, because its run asks again. */
+    public static void anew(HostAccess host) {
+        if (!host.isPlanning()) {
+            host.expireObservations();
+        }
+    }
+
+    private record Question(String what, String host, MemberAccess access) {
+        static Question of(String what, HostAccess host, MemberAccessByHost connections) {
+            return new Question(what, host.name(), connections.of(host));
+        }
+    }
+
+    private static MemberReport report(HostAccess host, MemberAccessByHost connections, Duration lifetime)
+            throws Failure, InterruptedException {
+        return host.share(
+                Question.of(REPORT, host, connections),
+                lifetime,
+                () -> queryMember(
+                        host.name(),
+                        () -> MemberConnector.open(host, connections),
+                        rpc -> host.share(Question.of(STATUS, host, connections), Duration.ZERO, rpc::status),
+                        rpc -> host.share(
+                                Question.of(VERSION, host, connections), Duration.ZERO, rpc::clusterVersion)));
     }
 
     /**
@@ -124,12 +149,8 @@ public final class ClusterQuery {
     static MemberReport remote(
             HostAccess via, MemberAccess access, ListedMember member, String url, String clusterVersion)
             throws InterruptedException {
-        return queryMember(member.name(), () -> MemberConnector.remote(via, access, url), Optional.of(clusterVersion));
-    }
-
-    private static Map<String, String> units(List<HostAccess> hosts, MemberAccessByHost connections) {
-        return hosts.stream()
-                .collect(toMap(HostAccess::name, h -> connections.of(h).unit()));
+        return queryMember(
+                member.name(), () -> MemberConnector.remote(via, access, url), EtcdClient::status, _ -> clusterVersion);
     }
 
     /**
@@ -146,11 +167,19 @@ public final class ClusterQuery {
      * Queries one member, returning a {@link MemberReport.Unresponsive} instead of throwing if it fails.
      */
     private static MemberReport queryMember(
-            String host, Parallel.Piece<EtcdClient> connector, Optional<String> clusterVersion)
+            String host,
+            Parallel.Piece<EtcdClient> connector,
+            Parallel.Work<EtcdClient, MemberStatus> askStatus,
+            Parallel.Work<EtcdClient, String> askVersion)
             throws InterruptedException {
-        try (EtcdClient rpc = connector.run()) {
-            MemberStatus status = rpc.status();
-            String version = clusterVersion.isPresent() ? clusterVersion.get() : rpc.clusterVersion();
+        try (EtcdClient rpc = connector.run();
+                Parallel.Pending<String> clusterVersion = Parallel.start(() -> askVersion.of(rpc));
+                Parallel.Pending<List<ListedMember>> listed = Parallel.start(() -> {
+                    rpc.awaitConnection(); // which must not count against the timeout of the read
+                    return rpc.members(READ_TIMEOUT);
+                })) {
+            MemberStatus status = askStatus.of(rpc);
+            String version = clusterVersion.get();
             List<ListedMember> members = List.of();
             List<MemberAlarm> alarms = List.of();
             Optional<MemberReport.ReadFailure> readFailure = Optional.empty();
@@ -159,10 +188,11 @@ public final class ClusterQuery {
                     // A learner serves only local requests.
                     var _ = rpc.serializableRead(READ_TIMEOUT);
                 } else if (listsWithQuorum(status)) {
-                    members = rpc.members(READ_TIMEOUT);
+                    members = listed.get();
                     // Listing alarms is a Raft proposal, which every member writes to disk.
                     alarms = status.errors().isEmpty() ? List.of() : rpc.alarms();
                 } else {
+                    // The list is local, and only current after a linearizable read.
                     rpc.linearizableRead(READ_TIMEOUT);
                     members = rpc.members();
                     alarms = rpc.alarms();

@@ -9,7 +9,6 @@ import dev.rappel.engine.value.DefaultValue;
 import dev.rappel.engine.value.Doc;
 import dev.rappel.engine.value.ExampleValue;
 import dev.rappel.engine.value.Value;
-import dev.rappel.modules.etcd.rpc.EtcdClient;
 import dev.rappel.modules.etcd.rpc.EtcdCredentials;
 import dev.rappel.modules.etcd.rpc.MemberStatus;
 import java.nio.file.Path;
@@ -108,9 +107,7 @@ public record MemberAccess(
 
     @Override
     public ServiceIdentity identify(HostAccess host) throws Failure, InterruptedException {
-        try (EtcdClient rpc = MemberConnector.open(host, this)) {
-            MemberStatus status = rpc.status();
-            return new ServiceIdentity("etcd", MemberStatus.hex(status.cluster()), status.leader() != 0);
-        }
+        MemberStatus status = ClusterQuery.status(host, this);
+        return new ServiceIdentity("etcd", MemberStatus.hex(status.cluster()), status.leader() != 0);
     }
 }

@@ -1,6 +1,7 @@
 package dev.rappel.modules.etcd.cluster;
 
 import dev.rappel.engine.module.HostAccess;
+import dev.rappel.engine.module.Script;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.CommaSeparated;
 import dev.rappel.modules.etcd.rpc.Endpoint;
@@ -47,6 +48,11 @@ public final class MemberConnector {
                         EtcdClient::isReady,
                         () -> EtcdClient.open(host, endpoint(host, access, running), Optional.empty()))
                 .borrow();
+    }
+
+    /** Returns the script with which connecting to a member begins. */
+    public static Script firstQuery(MemberAccess access) {
+        return RunningMemberOptions.query(access.unit());
     }
 
     /** Opens an uncached connection to the member on this host. The caller must close it. */
@@ -117,7 +123,9 @@ public final class MemberConnector {
         boolean complete = access.endpoint().isPresent()
                 && (!Endpoint.Url.parse(access.endpoint().get()).tls()
                         || (access.cacert().isPresent() && access.cert().isPresent()));
-        return complete ? RunningMemberOptions.NONE : RunningMemberOptions.of(host, access.unit());
+        return complete
+                ? RunningMemberOptions.NONE
+                : RunningMemberOptions.of(host, access.unit(), running -> ClientCertificates.files(access, running));
     }
 
     private static Endpoint endpoint(HostAccess host, MemberAccess access, RunningMemberOptions running)

@@ -3,6 +3,7 @@ package dev.rappel.modules.etcd.cluster;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.ScriptFactory;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -14,7 +15,15 @@ import java.util.stream.Stream;
 public record PeerTlsFiles(String certificate, String key, Optional<String> trustedCa) {
     /** Reads the paths from the member's options; empty if it presents no certificate. */
     public static Optional<PeerTlsFiles> of(HostAccess host, String unit) throws Failure, InterruptedException {
-        RunningMemberOptions options = RunningMemberOptions.of(host, unit);
+        return of(RunningMemberOptions.of(
+                host, unit, options -> of(options).map(PeerTlsFiles::all).orElse(List.of())));
+    }
+
+    private List<String> all() {
+        return Stream.concat(Stream.of(certificate, key), trustedCa.stream()).toList();
+    }
+
+    private static Optional<PeerTlsFiles> of(RunningMemberOptions options) {
         String prefix = options.path("peer-client-cert-file").isPresent() ? "peer-client-" : "peer-";
         return options.path(prefix + "cert-file")
                 .flatMap(certificate -> options.path(prefix + "key-file")

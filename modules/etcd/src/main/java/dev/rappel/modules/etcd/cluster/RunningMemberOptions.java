@@ -14,6 +14,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.yaml.snakeyaml.LoaderOptions;
 import org.yaml.snakeyaml.Yaml;
@@ -49,7 +51,9 @@ record RunningMemberOptions(
 
     private static final long MAX_FILE_SIZE = 1 << 20;
 
-    private static final String FIND = ScriptFactory.text(RunningMemberOptions.class, "running-options.sh");
+    private static final String FIND =
+            "# Reads the options of the running member\n" + EtcdProcessScript.SCRIPT + EtcdProcessScript.CONTAINERS
+                    + EtcdProcessScript.EMBEDDED + ScriptFactory.text(RunningMemberOptions.class, "running-options.sh");
 
     RunningMemberOptions {
         options = Map.copyOf(options);
@@ -63,11 +67,51 @@ record RunningMemberOptions(
     }
 
     static RunningMemberOptions of(HostAccess host, String unit) throws Failure, InterruptedException {
-        ScriptResult reply = host.run(Script.of(
-                        EtcdProcessScript.SCRIPT + EtcdProcessScript.CONTAINERS + EtcdProcessScript.EMBEDDED + FIND,
-                        SCRIPT,
-                        new Value.Text(unit))
-                .withImpact(new Script.Impact.Shared("how runs " + unit, CACHE_TTL)));
+        return of(host, unit, _ -> List.of());
+    }
+
+    /**
+     * Reads the options, and prefetches files that they name. The files that they named last time come with the same
+     * round trip, and are usually the right ones.
+     */
+    static RunningMemberOptions of(HostAccess host, String unit, Function<RunningMemberOptions, List<String>> files)
+            throws Failure, InterruptedException {
+        Script script = query(unit);
+        Latest latest =
+                host.connectionCache().get(List.of(Latest.class, unit), unit, Latest.class, _ -> true, Latest::new);
+        List<String> expected = Stream.concat(
+                        latest.configFile.stream(),
+                        latest.options.map(files).stream().flatMap(List::stream))
+                .toList();
+        if (!expected.isEmpty()) {
+            host.prefetch(List.of(script), expected);
+        }
+        RunningMemberOptions running = parse(host, unit, host.run(script));
+        Optional<String> file = running.path("config-file");
+        latest.configFile = file;
+        if (file.isPresent()) {
+            running = running.with(fromFile(host, file.get()));
+        }
+        latest.options = Optional.of(running);
+        host.prefetch(List.of(), files.apply(running));
+        return running;
+    }
+
+    static Script query(String unit) {
+        return Script.of(FIND, SCRIPT, new Value.Text(unit))
+                .withImpact(new Script.Impact.Shared("how runs " + unit, CACHE_TTL));
+    }
+
+    /** What was found for a unit most recently. It only tells which files to prefetch. */
+    private static final class Latest implements AutoCloseable {
+        private volatile Optional<String> configFile = Optional.empty();
+        private volatile Optional<RunningMemberOptions> options = Optional.empty();
+
+        @Override
+        public void close() {}
+    }
+
+    private static RunningMemberOptions parse(HostAccess host, String unit, ScriptResult reply) throws Failure {
         if (reply.status() == 3) {
             List<String> lines = reply.out().lines().toList();
             String found = lines.isEmpty() || lines.getFirst().equals(unit)
@@ -115,7 +159,7 @@ record RunningMemberOptions(
                 lines.subList(arguments + 1, lines.size()), lines.subList(environment + 1, arguments));
         int described = lines.subList(0, environment).indexOf("container");
         List<String> description = described < 0 ? List.of() : lines.subList(described, environment);
-        RunningMemberOptions running = new RunningMemberOptions(
+        return new RunningMemberOptions(
                 lines.getFirst(),
                 options,
                 directory,
@@ -124,8 +168,6 @@ record RunningMemberOptions(
                         .toList(),
                 EtcdContainer.parse(String.join("\n", description)),
                 description.contains("isolated"));
-        Optional<String> file = running.path("config-file");
-        return file.isEmpty() ? running : running.with(fromFile(host, file.get()));
     }
 
     private RunningMemberOptions with(Map<String, String> other) {

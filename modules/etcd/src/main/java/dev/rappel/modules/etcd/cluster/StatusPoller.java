@@ -7,6 +7,7 @@ import dev.rappel.modules.etcd.rpc.EtcdClient;
 import dev.rappel.modules.etcd.rpc.MemberStatus;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.function.Predicate;
 
@@ -46,29 +47,28 @@ public final class StatusPoller implements AutoCloseable {
         return poller;
     }
 
-    /** Waits up to one second for the status of every member to satisfy the condition. */
+    /** Waits up to one second for a member to satisfy the condition, and next time for another. */
     public void awaitMatch() throws InterruptedException {
         Countdown countdown = new Countdown(host, MAX_WAIT);
         do {
             host.pause(POLL_INTERVAL);
-        } while (!countdown.isOver() && !allMatch());
+        } while (!countdown.isOver() && !nextMatches());
     }
 
     /**
-     * Whether the status of every member satisfies the condition. Stops at the first mismatch, because the awaited
-     * change reaches all members at about the same time.
+     * Whether one more member satisfies the condition. Only one is asked, because the awaited change reaches all members at
+     * about the same time.
      */
-    private boolean allMatch() throws InterruptedException {
+    private boolean nextMatches() throws InterruptedException {
         try {
-            for (EtcdClient client : clients) {
-                if (!wanted.test(client.status())) {
-                    return false;
-                }
+            if (!clients.isEmpty() && !wanted.test(clients.getFirst().status())) {
+                return false;
             }
-            return true;
+            Collections.rotate(clients, -1);
         } catch (Failure ignored) {
-            return true; // let the caller's full query investigate
+            // The caller's full query investigates.
         }
+        return true;
     }
 
     @Override

@@ -1,6 +1,7 @@
 package dev.rappel.modules.etcd.consistency;
 
 import dev.rappel.engine.module.HostAccess;
+import dev.rappel.engine.module.Parallel;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.etcd.cluster.ClusterProblem;
 import dev.rappel.modules.etcd.cluster.ClusterState;
@@ -21,6 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.SequencedMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 
 /**
@@ -52,13 +54,21 @@ record HashRound(HostAccess host, MemberAccessByHost connections, ClusterState c
     Optional<DataComparison> run(List<MemberReport.Answered> voters) throws InterruptedException {
         List<ClusterProblem> obstacles = new ArrayList<>();
         SequencedMap<MemberReport.Answered, Long> revisions = new LinkedHashMap<>();
-        for (MemberReport.Answered voter : voters) {
+        Map<MemberReport.Answered, Failure> failures = new ConcurrentHashMap<>();
+        List<Long> hashable = new Parallel(voters.size()).each(voters, voter -> {
             try (EtcdClient rpc = connect(voter)) {
                 long current = rpc.linearizableRead(EtcdClient.CALL_TIMEOUT);
-                revisions.put(voter, rpc.isCompacted(current - 1) ? NEWEST : current);
+                return rpc.isCompacted(current - 1) ? NEWEST : current;
             } catch (Failure failure) {
-                obstacles.add(obstacle(voter, failure));
+                failures.put(voter, failure);
+                return NEWEST;
             }
+        });
+        for (MemberReport.Answered voter : voters) {
+            Optional.ofNullable(failures.get(voter))
+                    .ifPresentOrElse(
+                            failure -> obstacles.add(obstacle(voter, failure)),
+                            () -> revisions.put(voter, hashable.get(voters.indexOf(voter))));
         }
         long revision = revisions.values().stream().min(Long::compare).orElse(NEWEST);
         SequencedMap<MemberReport.Answered, DataHash> hashes = new LinkedHashMap<>();

@@ -9,6 +9,7 @@ import dev.rappel.modules.etcd.cluster.ClusterQuery;
 import dev.rappel.modules.etcd.cluster.ClusterState;
 import dev.rappel.modules.etcd.cluster.MemberAccessByHost;
 import dev.rappel.modules.etcd.cluster.MemberConnector;
+import dev.rappel.modules.etcd.cluster.MemberReport;
 import dev.rappel.modules.etcd.cluster.StatusPoller;
 import dev.rappel.modules.etcd.health.Poller;
 import dev.rappel.modules.etcd.rpc.DowngradeAction;
@@ -19,6 +20,7 @@ import dev.rappel.modules.etcd.version.MinorVersion;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** Enables or cancels a downgrade, and polls until every member reflects the change. */
 record DowngradeSwitch(HostAccess host, MemberAccessByHost connections, Duration timeout) {
@@ -42,12 +44,14 @@ record DowngradeSwitch(HostAccess host, MemberAccessByHost connections, Duration
 
     void enable(MinorVersion target) throws Failure, InterruptedException {
         List<HostAccess> all = host.partitionHosts();
-        List<Long> before = Parallel.all(all, h -> NewestRaftSnapshot.newest(h, connections));
+        List<NewestRaftSnapshot> before = Parallel.all(all, h -> NewestRaftSnapshot.of(h, connections));
         boolean alreadyEnabled = false;
-        HostAccess speaker = requestHost(ClusterQuery.at(host, connections));
+        ClusterState seen = ClusterQuery.at(host, connections);
+        HostAccess speaker = requestHost(seen);
         try (EtcdClient rpc = MemberConnector.open(speaker, connections);
                 StatusPoller poller = StatusPoller.of(host, connections, s -> DowngradeProgress.isLowered(s, target))) {
-            MemberStatus status = rpc.status();
+            Optional<MemberReport.Answered> answer = seen.on(speaker.name());
+            MemberStatus status = answer.isPresent() ? answer.get().status() : rpc.status();
             if (!DowngradeProgress.reportsStorageVersion(status.version())) {
                 throw Failure.of(Failure.Kind.REFUSED, "cannot enable the downgrade")
                         .why(speaker.name() + " runs " + status.version() + ", which never responds to this request")
@@ -80,7 +84,7 @@ record DowngradeSwitch(HostAccess host, MemberAccessByHost connections, Duration
                         new ArrayList<>(DowngradeProgress.untilEnabled(ClusterQuery.at(host, connections), target));
                 String awaited = missing.isEmpty() ? "a raft snapshot" : "cluster and storage version " + target;
                 if (missing.isEmpty() && !alreadyEnabled) {
-                    missing.addAll(withoutNewSnapshot(all, before));
+                    missing.addAll(withoutNewSnapshot(before));
                 }
                 if (missing.isEmpty()) {
                     return;
@@ -141,17 +145,19 @@ record DowngradeSwitch(HostAccess host, MemberAccessByHost connections, Duration
     }
 
     /** Reports members whose newest Raft snapshot predates the downgrade. */
-    private List<ClusterProblem> withoutNewSnapshot(List<HostAccess> all, List<Long> before)
+    private static List<ClusterProblem> withoutNewSnapshot(List<NewestRaftSnapshot> before)
             throws Failure, InterruptedException {
-        List<Long> now = Parallel.all(all, h -> NewestRaftSnapshot.newest(h, connections));
-        List<ClusterProblem> found = new ArrayList<>();
-        for (int i = 0; i < all.size(); i++) {
-            if (now.get(i) <= before.get(i)) {
-                found.add(new ClusterProblem(
-                        all.get(i).name(), "has not written a raft snapshot since the downgrade was enabled", ""));
-            }
-        }
-        return found;
+        return Parallel.all(
+                        before,
+                        old -> old.isSuperseded()
+                                ? List.<ClusterProblem>of()
+                                : List.of(new ClusterProblem(
+                                        old.host().name(),
+                                        "has not written a raft snapshot since the downgrade was enabled",
+                                        "")))
+                .stream()
+                .flatMap(List::stream)
+                .toList();
     }
 
     /**

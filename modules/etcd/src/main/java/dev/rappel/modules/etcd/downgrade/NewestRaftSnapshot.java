@@ -12,17 +12,24 @@ import java.time.Duration;
  * Finds the newest Raft snapshot on a member's disk. An older server replays the log from that
  * snapshot, so it can start only if the snapshot was written after the downgrade was enabled.
  */
-final class NewestRaftSnapshot {
+record NewestRaftSnapshot(HostAccess host, String dataDir, long index) {
     private static final String NEWEST = """
         ls "$1/member/snap" >/dev/null || exit 1
         ls "$1/member/snap" | sed -n 's/^[0-9a-f]*-\\([0-9a-f]\\{16\\}\\)\\.snap$/\\1/p' | sort | tail -n 1
         """;
 
-    private NewestRaftSnapshot() {}
+    static NewestRaftSnapshot of(HostAccess host, MemberAccessByHost connections) throws Failure, InterruptedException {
+        String dataDir = MemberConnector.dataDir(host, connections);
+        return new NewestRaftSnapshot(host, dataDir, newest(host, dataDir));
+    }
+
+    /** Whether the member has written a newer one since. */
+    boolean isSuperseded() throws Failure, InterruptedException {
+        return newest(host, dataDir) > index;
+    }
 
     /** Returns the log index of the newest snapshot; 0 if there is none. */
-    static long newest(HostAccess host, MemberAccessByHost connections) throws Failure, InterruptedException {
-        String dataDir = MemberConnector.dataDir(host, connections);
+    private static long newest(HostAccess host, String dataDir) throws Failure, InterruptedException {
         ScriptResult reply = host.run(ScriptFactory.reading(NEWEST, Duration.ofSeconds(15), dataDir));
         if (!reply.ok()) {
             throw Failure.of(Failure.Kind.REFUSED, "the raft snapshots of etcd on " + host.name() + " cannot be listed")

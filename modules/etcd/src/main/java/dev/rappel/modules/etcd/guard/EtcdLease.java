@@ -1,8 +1,10 @@
 package dev.rappel.modules.etcd.guard;
 
+import dev.rappel.engine.host.HostClaim;
 import dev.rappel.engine.module.ClusterLease;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.text.Failure;
+import dev.rappel.modules.Countdown;
 import dev.rappel.modules.etcd.cluster.ClusterState;
 import dev.rappel.modules.etcd.cluster.ClusterSurvey;
 import dev.rappel.modules.etcd.cluster.MemberAccessByHost;
@@ -26,7 +28,12 @@ final class EtcdLease implements ClusterLease {
     /** "rappel" in ASCII. Runs of all versions must use the same ID. */
     static final long ID = 0x72617070656cL;
 
+    /** How long an answer of the cluster saves asking again. A lease is renewed more often. */
+    private static final Duration RECENT = HostClaim.RENEWAL.plusSeconds(1);
+
     private final boolean available;
+    private final Countdown sinceSurvey = Countdown.realTime(RECENT);
+    private volatile Countdown sinceAnswer = Countdown.realTime(Duration.ZERO);
 
     /** The ways to reach a voter. One that fails goes to the back. */
     private final Deque<Route> routes;
@@ -102,7 +109,7 @@ final class EtcdLease implements ClusterLease {
     @Override
     public boolean grant(Duration timeToLive) throws Failure, InterruptedException {
         // A member without space raises its alarm again for each grant.
-        if (!call(EtcdClient::alarms).isEmpty()) {
+        if (!(available && !sinceSurvey.isOver()) && !call(EtcdClient::alarms).isEmpty()) {
             throw Failure.of(Failure.Kind.FAILED, "etcd grants no lease while an alarm is raised");
         }
         return call(client -> client.leases().grant(ID, timeToLive));
@@ -116,7 +123,8 @@ final class EtcdLease implements ClusterLease {
     /** Is not repeated at another voter: the first call may have succeeded, and the lease be another run's by now. */
     @Override
     public void revoke() throws Failure, InterruptedException {
-        if (remaining().isPositive()) {
+        // Unless the first route has just worked, the question finds one that does.
+        if (!sinceAnswer.isOver() || remaining().isPositive()) {
             try (EtcdClient client = routes.getFirst().open()) {
                 client.leases().revoke(ID);
             }
@@ -132,7 +140,9 @@ final class EtcdLease implements ClusterLease {
         Failure last = Failure.of(Failure.Kind.FAILED, "no voter of the etcd cluster is healthy");
         for (Route route : List.copyOf(routes)) {
             try (EtcdClient client = route.open()) {
-                return call.on(client);
+                R answer = call.on(client);
+                sinceAnswer = Countdown.realTime(RECENT);
+                return answer;
             } catch (Failure failure) {
                 last = failure;
                 routes.addLast(route);

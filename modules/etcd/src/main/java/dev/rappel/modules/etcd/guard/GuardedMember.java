@@ -6,6 +6,7 @@ import dev.rappel.engine.module.Disruption;
 import dev.rappel.engine.module.GuardVerdict;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.ModuleCall;
+import dev.rappel.engine.module.Parallel;
 import dev.rappel.engine.module.ServiceCluster;
 import dev.rappel.engine.module.ServiceMember;
 import dev.rappel.engine.text.Failure;
@@ -84,13 +85,15 @@ record GuardedMember(
             throws Failure, InterruptedException {
         Countdown time = new Countdown(host, settings.quorumTimeout());
         while (true) {
-            ClusterState state = ClusterQuery.of(List.of(host), connections);
-            if (state.listed().isEmpty()) {
-                state = ClusterSurvey.of(host, connections);
+            ClusterState state;
+            Optional<MemberStatus> status;
+            Optional<String> refusal;
+            try (Parallel.Pending<Optional<String>> read = Parallel.start(() -> refusal(host, connections))) {
+                ClusterState own = ClusterQuery.of(List.of(host), connections);
+                state = own.listed().isEmpty() ? ClusterSurvey.of(host, connections) : own;
+                status = state.on(host.name()).map(MemberReport.Answered::status);
+                refusal = status.isPresent() && !state.listed().isEmpty() ? read.get() : Optional.empty();
             }
-            Optional<MemberStatus> status = state.on(host.name()).map(MemberReport.Answered::status);
-            Optional<String> refusal =
-                    status.isPresent() && !state.listed().isEmpty() ? refusal(host, connections) : Optional.empty();
             GuardedMember found = new GuardedMember(
                     member.unit(),
                     member.owner(),
@@ -220,8 +223,8 @@ record GuardedMember(
         if (!mustServe && (status.isEmpty() || host.isPlanning())) {
             return status.filter(MemberStatus::isLeader).isPresent();
         }
-        try (EtcdClient rpc = MemberConnector.open(host, connections)) {
-            return rpc.status().isLeader();
+        try {
+            return ClusterQuery.status(host, connections).isLeader();
         } catch (Failure unknown) {
             return false;
         }
@@ -274,7 +277,11 @@ record GuardedMember(
                     ModuleCall.nothing());
         }
         peers.set(before);
-        return evaluate(host, situation, fresh.isOver() ? ClusterSurvey.of(host, connections) : state);
+        if (fresh.isOver()) {
+            host.expireObservations();
+            state = ClusterSurvey.of(host, connections);
+        }
+        return evaluate(host, situation, state);
     }
 
     private GuardVerdict evaluate(HostAccess host, Situation situation, ClusterState state)
@@ -396,7 +403,7 @@ record GuardedMember(
         Countdown time = new Countdown(host, settings.startDeadline());
 
         long reported = 0;
-        while (true) {
+        for (boolean first = true; ; first = false) {
             HostMembers.State state = HostMembers.query(host, unit)
                     .find(unit)
                     // A wrapper unit is active before its container has started.
@@ -408,13 +415,9 @@ record GuardedMember(
                 return false;
             }
             Optional<String> problem = state == HostMembers.State.ACTIVE
-                    ? whyNotServing(host)
+                    ? whyNotBack(host, first)
                     : Optional.of(unit + " is starting or stopping");
             if (problem.isEmpty()) {
-                PeerConnections before = peers.get();
-                if (before != null) {
-                    before.verify(host, settings.quorumTimeout());
-                }
                 return true;
             }
             checkStartup(host);
@@ -433,6 +436,30 @@ record GuardedMember(
                 host.reportProgress("waiting for the member to be back " + time + ": " + problem.get());
             }
             host.pause(POLL_INTERVAL);
+        }
+    }
+
+    /**
+     * Returns why the member is not serving; once it is, verifies its peer connections.
+     *
+     * @param likely whether it probably serves, so that the connections are worth probing meanwhile
+     */
+    private Optional<String> whyNotBack(HostAccess host, boolean likely) throws Failure, InterruptedException {
+        PeerConnections before = peers.get();
+        if (before == null) {
+            return whyNotServing(host);
+        }
+        try (Parallel.Pending<Boolean> connected = Parallel.start(() -> likely && before.allWork(host));
+                // Opens the other connections that the next query of the cluster needs.
+                var warm = Parallel.start(() -> ClusterQuery.of(likely ? List.of(host) : List.of(), connections))) {
+            Optional<String> problem = whyNotServing(host);
+            if (problem.isEmpty()) {
+                var _ = warm.get();
+            }
+            if (!connected.get() && problem.isEmpty()) {
+                before.verify(host, settings.quorumTimeout());
+            }
+            return problem;
         }
     }
 

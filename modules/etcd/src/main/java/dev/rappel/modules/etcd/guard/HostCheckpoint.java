@@ -6,7 +6,6 @@ import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
 import dev.rappel.modules.ResultBuilder;
-import dev.rappel.modules.ScriptFactory;
 import dev.rappel.modules.etcd.cluster.ClusterState;
 import dev.rappel.modules.etcd.cluster.ClusterSurvey;
 import dev.rappel.modules.etcd.cluster.MemberReport;
@@ -18,17 +17,14 @@ import java.util.Optional;
 
 /** The members of a host as a rollback would restore them, and the check that they could still serve their data. */
 record HostCheckpoint(List<MemberCheckpoint> members) {
-    private static final String PRESENT = ScriptFactory.text(HostCheckpoint.class, "present.sh");
+
     private static final String MEMBERS = "members";
 
     static HostCheckpoint observe(HostAccess host, GuardSettings settings) throws Failure, InterruptedException {
         String unit = EtcdGuardSettings.unit(settings, host.name());
         List<MemberCheckpoint> members = new ArrayList<>();
-        if (host.run(ScriptFactory.reading(PRESENT, HostMembers.withoutSuffix(unit)))
-                .ok()) {
-            for (HostMembers.Member member : HostMembers.query(host, unit).members()) {
-                members.add(MemberCheckpoint.observe(host, member, unit));
-            }
+        for (HostMembers.Member member : HostMembers.ifAny(host, unit).members()) {
+            members.add(MemberCheckpoint.observe(host, member, unit));
         }
         return new HostCheckpoint(members);
     }

@@ -27,9 +27,11 @@ import java.util.stream.Stream;
  * @param contained the units of the members that run in a Docker or Podman container
  */
 record HostMembers(List<Member> members, Set<String> affectedUnits, Set<String> contained) {
-    private static final String SCRIPT = ProcessFinder.WITH_MANIFESTS
+    private static final String SCRIPT = "# Lists the etcd members\n" + ProcessFinder.WITH_MANIFESTS
             + EtcdProcessScript.EMBEDDED
             + ScriptFactory.text(HostMembers.class, "members.sh");
+
+    private static final String IF_ANY = ScriptFactory.text(HostMembers.class, "present.sh") + SCRIPT;
 
     /** How a member is supervised. */
     enum Kind {
@@ -72,6 +74,11 @@ record HostMembers(List<Member> members, Set<String> affectedUnits, Set<String> 
 
     static HostMembers query(HostAccess host, String configuredUnit) throws Failure, InterruptedException {
         return read(host.name(), host.run(script(configuredUnit, List.of())));
+    }
+
+    /** Like {@link #query}, but cheap on a host without a trace of etcd. */
+    static HostMembers ifAny(HostAccess host, String configuredUnit) throws Failure, InterruptedException {
+        return read(host.name(), host.run(ScriptFactory.reading(IF_ANY, configuredUnit, "")));
     }
 
     /** Returns the query's script, which also lists the units that go down with the targets. */

@@ -60,6 +60,7 @@ public final class HealthModule implements ReadOnlyModule<HealthArguments, Healt
     @Override
     public ObservationMethod<State> observe(ModuleCall<HealthArguments> call) {
         return new ObservationMethod.Direct<>(host -> {
+            ClusterQuery.anew(host);
             ClusterState cluster = call.args().timeout().isZero()
                     ? ElectionWait.settled(host, () -> query(host, call))
                     : query(host, call);

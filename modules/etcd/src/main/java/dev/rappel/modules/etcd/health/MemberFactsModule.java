@@ -6,14 +6,15 @@ import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.ModuleSpec;
 import dev.rappel.engine.module.ObservationMethod;
+import dev.rappel.engine.module.Parallel;
 import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
 import dev.rappel.engine.value.VersionNumber;
 import dev.rappel.modules.ResultBuilder;
 import dev.rappel.modules.ResultlessModule;
-import dev.rappel.modules.etcd.cluster.MemberConnector;
-import dev.rappel.modules.etcd.rpc.EtcdClient;
+import dev.rappel.modules.etcd.cluster.ClusterQuery;
+import dev.rappel.modules.etcd.cluster.MemberAccess;
 import dev.rappel.modules.etcd.rpc.MemberStatus;
 import java.util.Optional;
 
@@ -35,8 +36,9 @@ public final class MemberFactsModule implements ResultlessModule<MemberFactsArgu
     @Override
     public ObservationMethod<State> observe(ModuleCall<MemberFactsArguments> call) {
         return new ObservationMethod.Direct<>(host -> {
-            try (EtcdClient rpc = MemberConnector.open(host, call.args().access())) {
-                return new State(Optional.of(rpc.status()), rpc.clusterVersion());
+            MemberAccess access = call.args().access();
+            try (Parallel.Pending<String> version = Parallel.start(() -> ClusterQuery.clusterVersion(host, access))) {
+                return new State(Optional.of(ClusterQuery.status(host, access)), version.get());
             } catch (Failure unavailable) {
                 if (call.args().mustAnswer() || unavailable.kind() != Failure.Kind.FAILED) {
                     throw unavailable;

@@ -63,6 +63,7 @@ public final class VerifyModule implements ReadOnlyModule<VerifyArguments, Verif
             throws Failure, InterruptedException {
         VerifyArguments args = call.args();
         MemberAccessByHost connections = MemberAccessByHost.of(call, VerifyArguments::access);
+        ClusterQuery.anew(host);
         ClusterState cluster = ClusterQuery.at(host, connections);
         List<ClusterProblem> findings = new ArrayList<>(ClusterHealthCheck.findings(cluster));
         findings.addAll(MemberVersionCheck.findings(cluster, args.version()));

@@ -12,6 +12,7 @@ import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
 import dev.rappel.modules.Outputs;
 import dev.rappel.modules.ResultBuilder;
+import dev.rappel.modules.etcd.cluster.ClusterQuery;
 import dev.rappel.modules.etcd.cluster.MemberAccessByHost;
 import dev.rappel.modules.etcd.cluster.MemberConnector;
 import dev.rappel.modules.etcd.rpc.EtcdClient;
@@ -51,14 +52,14 @@ public final class LeaderStepDownModule implements Module<LeaderStepDownArgument
     @Override
     public ObservationMethod<State> observe(ModuleCall<LeaderStepDownArguments> call) {
         return new ObservationMethod.Direct<>(host -> {
+            MemberStatus status = ClusterQuery.status(host, call.args().access());
+            if (!status.isLeader()) {
+                return new State(false, 0);
+            }
             try (EtcdClient rpc = MemberConnector.open(host, call.args().access())) {
-                MemberStatus status = rpc.status();
-                int others = status.isLeader()
-                        ? (int) rpc.members().stream()
-                                .filter(m -> !m.learner() && m.id() != status.id())
-                                .count()
-                        : 0;
-                return new State(status.isLeader(), others);
+                return new State(true, (int) rpc.members().stream()
+                        .filter(m -> !m.learner() && m.id() != status.id())
+                        .count());
             }
         });
     }

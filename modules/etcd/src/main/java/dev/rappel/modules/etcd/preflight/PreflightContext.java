@@ -76,8 +76,12 @@ record PreflightContext(
             LocalReleaseCache releases)
             throws Failure, InterruptedException {
         List<HostAccess> all = host.partitionHosts();
-        List<HostReport> hosts = Parallel.all(all, h -> inspect(h, connections, to, discovery));
-        ClusterState cluster = ClusterQuery.at(host, connections);
+        List<HostReport> hosts;
+        ClusterState cluster;
+        try (Parallel.Pending<ClusterState> members = Parallel.start(() -> ClusterQuery.at(host, connections))) {
+            hosts = Parallel.all(all, h -> inspect(h, connections, to, discovery));
+            cluster = members.get();
+        }
         AuthStatus account = authStatus(all, hosts, cluster, connections);
         // Without a user, etcd would reject this request; the missing user is reported elsewhere.
         DowngradeStatus pending =
@@ -115,15 +119,18 @@ record PreflightContext(
             ScriptResult reply = host.run(discovery.askNow(unit));
             double took = (System.nanoTime() - start) / NANOS;
             DiscoveredMember member = discovery.answer(unit, reply);
+            StartupFilesCheck.prefetch(host, member, connections, Optional.of(PackagedBinary.query(member)));
+            List<PackagedBinary> packaged = PackagedBinary.answer(host.run(PackagedBinary.query(member)));
+            List<HostProblem> places = StartupPlacesCheck.findings(host, member);
             List<HostProblem> files = new ArrayList<>(StartupFilesCheck.findings(host, member, connections));
-            files.addAll(StartupPlacesCheck.findings(host, member));
+            files.addAll(places);
             files.addAll(RevocationListCheck.findings(host, member, to));
             V2KeysCheck.problem(host, member, to).ifPresent(files::add);
             return new HostReport(
                     host.name(),
                     Optional.of(member),
                     Optional.empty(),
-                    PackagedBinary.answer(host.run(PackagedBinary.query(member))),
+                    packaged,
                     files,
                     member.clock() - (before + took / 2),
                     took / 2);

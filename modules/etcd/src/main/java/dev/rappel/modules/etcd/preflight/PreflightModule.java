@@ -97,17 +97,24 @@ public record PreflightModule(MemberDiscovery discovery, LocalReleaseCache relea
                         call.contents().get("archive"))
                 .filter(FileContent.Local.class::isInstance)
                 .map(FileContent.Local.class::cast);
-        return new ObservationMethod.Direct<>(host -> {
-            PreflightContext context = PreflightContext.at(
-                    host,
-                    MemberAccessByHost.of(call, PreflightArguments::access),
-                    archive,
-                    call.args().image(),
-                    MinorVersion.of(call.args().to()),
-                    discovery,
-                    releases);
-            return new State(context, v2Bytes(host, context, VersionStep.of(context, call.args())));
-        });
+        // The run of a saved plan has locked its hosts before it checked the plan, and starts with that observation.
+        return new ObservationMethod.Direct<>(host -> host.share(
+                List.of(
+                        call.args(),
+                        host.name(),
+                        host.partitionHosts().stream().map(HostAccess::name).toList()),
+                MemberDiscovery.LIFETIME,
+                () -> {
+                    PreflightContext context = PreflightContext.at(
+                            host,
+                            MemberAccessByHost.of(call, PreflightArguments::access),
+                            archive,
+                            call.args().image(),
+                            MinorVersion.of(call.args().to()),
+                            discovery,
+                            releases);
+                    return new State(context, v2Bytes(host, context, VersionStep.of(context, call.args())));
+                }));
     }
 
     private static OptionalLong v2Bytes(HostAccess host, PreflightContext context, VersionStep step)

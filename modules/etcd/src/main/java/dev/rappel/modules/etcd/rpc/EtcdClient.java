@@ -118,6 +118,11 @@ public final class EtcdClient implements AutoCloseable {
         return connection.isOriginalConnection();
     }
 
+    /** Waits until the connection is established or has failed, which the next call then reports. */
+    public void awaitConnection() throws InterruptedException {
+        connection.awaitConnection(FIRST_CALL_TIMEOUT);
+    }
+
     /** Returns the auth token; empty if authentication is disabled. */
     public Optional<Value.Secret> token() {
         return connection.token();

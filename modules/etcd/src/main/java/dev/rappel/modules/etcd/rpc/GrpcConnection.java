@@ -25,7 +25,9 @@ import io.netty.channel.local.LocalAddress;
 import io.netty.channel.local.LocalChannel;
 import io.netty.handler.ssl.SslContext;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
@@ -193,6 +195,16 @@ final class GrpcConnection implements AutoCloseable {
     /** Whether the original connection is still open. */
     boolean isOriginalConnection() {
         return bare.getState(false) == ConnectivityState.READY && !disconnected.get();
+    }
+
+    void awaitConnection(Duration timeout) throws InterruptedException {
+        for (ConnectivityState state : List.of(ConnectivityState.IDLE, ConnectivityState.CONNECTING)) {
+            if (bare.getState(true) == state) {
+                CountDownLatch left = new CountDownLatch(1);
+                bare.notifyWhenStateChanged(state, left::countDown);
+                boolean _ = left.await(timeout.toNanos(), TimeUnit.NANOSECONDS);
+            }
+        }
     }
 
     /** Whether the member has answered a call yet. */

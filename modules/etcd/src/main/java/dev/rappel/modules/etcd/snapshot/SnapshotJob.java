@@ -2,6 +2,7 @@ package dev.rappel.modules.etcd.snapshot;
 
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.ModuleCall;
+import dev.rappel.engine.module.Parallel;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.etcd.cluster.ClusterQuery;
 import dev.rappel.modules.etcd.cluster.ClusterState;
@@ -126,7 +127,8 @@ final class SnapshotJob {
     }
 
     private Download download(HostAccess member, String cluster) throws Failure, InterruptedException, IOException {
-        try (EtcdClient rpc = MemberConnector.open(member, connections)) {
+        try (EtcdClient rpc = MemberConnector.open(member, connections);
+                Parallel.Pending<String> version = Parallel.start(rpc::clusterVersion)) {
             // The snapshot contains every write that completed before this read.
             long revision = rpc.linearizableRead(EtcdClient.CALL_TIMEOUT);
             MemberStatus status = rpc.status();
@@ -136,7 +138,7 @@ final class SnapshotJob {
                                 "the member on " + member.name() + " has just left the cluster " + cluster)
                         .help("take the snapshot again");
             }
-            String clusterVersion = rpc.clusterVersion();
+            String clusterVersion = version.get();
             Instant now = Instant.now().truncatedTo(ChronoUnit.SECONDS);
             try (SnapshotClaim claim = SnapshotClaim.acquire(directory, cluster, now, revision)) {
                 receive(rpc, claim.partialFile());

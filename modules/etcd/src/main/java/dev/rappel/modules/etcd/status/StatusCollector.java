@@ -6,6 +6,7 @@ import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.etcd.cluster.CertificateExpiryCheck;
 import dev.rappel.modules.etcd.cluster.ClusterHealthCheck;
 import dev.rappel.modules.etcd.cluster.ClusterProblem;
+import dev.rappel.modules.etcd.cluster.ClusterQuery;
 import dev.rappel.modules.etcd.cluster.ClusterState;
 import dev.rappel.modules.etcd.cluster.ClusterSurvey;
 import dev.rappel.modules.etcd.cluster.ElectionWait;
@@ -33,16 +34,20 @@ record StatusCollector(HostAccess host, MemberAccessByHost connections, MemberRe
 
     /** @param excludedHosts those that the play's pattern matches, but that the play leaves out */
     StatusReport collect(StatusArguments args, Set<String> excludedHosts) throws Failure, InterruptedException {
+        ClusterQuery.anew(host);
         ClusterState cluster = ElectionWait.settled(host, () -> ClusterSurvey.ofAllMembers(host, connections));
-        Map<String, MemberRow.Live> live = new HashMap<>();
-        Parallel.all(cluster.answered(), member -> Map.entry(member.host(), live(cluster, member)))
-                .forEach(entry -> live.put(entry.getKey(), entry.getValue()));
         List<HostAccess> running = host.partitionHosts().stream()
                 .filter(each -> mayBeRunning(cluster, each))
                 .toList();
+        Map<String, MemberRow.Live> live = new HashMap<>();
         Map<String, MemberRow.HostFiles> files = new HashMap<>();
-        Parallel.all(running, each -> Map.entry(each.name(), files(each)))
-                .forEach(entry -> files.put(entry.getKey(), entry.getValue()));
+        OptionalLong keys;
+        try (var onHosts = Parallel.start(() -> Parallel.all(running, each -> Map.entry(each.name(), files(each))))) {
+            Parallel.all(cluster.answered(), member -> Map.entry(member.host(), live(cluster, member)))
+                    .forEach(entry -> live.put(entry.getKey(), entry.getValue()));
+            keys = keys(cluster);
+            onHosts.get().forEach(entry -> files.put(entry.getKey(), entry.getValue()));
+        }
         List<ClusterProblem> problems = problems(cluster, host.unreachableHosts());
         DataComparator data = new DataComparator(host, connections);
         // Hash only once: in the run, unless other problems end a health check at its plan.
@@ -57,7 +62,7 @@ record StatusCollector(HostAccess host, MemberAccessByHost connections, MemberRe
                 MemberRows.of(cluster, live, files),
                 problems,
                 ClusterCondition.of(cluster, problems, unqueriedHosts),
-                keys(cluster),
+                keys,
                 PendingDowngradeProbe.pending(host, connections, cluster) == DowngradeStatus.ON);
     }
 
@@ -83,12 +88,13 @@ record StatusCollector(HostAccess host, MemberAccessByHost connections, MemberRe
     private MemberRow.Live live(ClusterState cluster, MemberReport.Answered member) throws InterruptedException {
         MemberStatus status = member.status();
         String metrics = "";
-        try (EtcdClient rpc = ClusterSurvey.connect(host, connections, cluster, member)) {
+        try (EtcdClient rpc = ClusterSurvey.connect(host, connections, cluster, member);
+                Parallel.Pending<String> exported = Parallel.start(rpc::metrics)) {
             MemberStatus later = rpc.status();
             // An advertised URL may lead to a load balancer, and so to any member.
             if (later.id() == status.id()) {
                 status = later;
-                metrics = rpc.metrics();
+                metrics = exported.get();
             }
         } catch (Failure unavailable) {
             // The row shows what the member has answered so far.
@@ -108,10 +114,11 @@ record StatusCollector(HostAccess host, MemberAccessByHost connections, MemberRe
     }
 
     private MemberRow.HostFiles files(HostAccess on) throws InterruptedException {
-        List<MemberDisk> disks = MemberDisk.of(on, connections);
+        List<MemberDisk> disks = List.of();
         var certificates = new CertificateExpiryCheck.Certificates(List.of(), List.of());
         try {
             certificates = CertificateExpiryCheck.read(on, connections.of(on));
+            disks = MemberDisk.of(on, connections);
             return new MemberRow.HostFiles(
                     certificates,
                     disks,

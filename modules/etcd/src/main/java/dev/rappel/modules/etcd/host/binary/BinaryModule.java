@@ -8,6 +8,7 @@ import dev.rappel.engine.module.Module;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.ModuleSpec;
 import dev.rappel.engine.module.ObservationMethod;
+import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.Step;
 import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.text.Failure;
@@ -88,6 +89,11 @@ public final class BinaryModule implements Module<BinaryArguments, BinaryState> 
             binaries(member).requireAvailable(host, state, call);
             return state;
         });
+    }
+
+    @Override
+    public Optional<Script> firstQuery(ModuleCall<BinaryArguments> call) {
+        return Optional.of(discovery.query(call.args().unit()));
     }
 
     private static Optional<BinaryState> before(DiscoveredMember member, ModuleCall<BinaryArguments> call)

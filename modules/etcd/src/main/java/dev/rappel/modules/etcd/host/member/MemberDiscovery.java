@@ -32,7 +32,10 @@ import java.util.stream.Stream;
 /** Discovers the member on a host with one script, in one round trip. */
 public final class MemberDiscovery {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
-    private static final Duration MAX_RESULT_AGE = Duration.ofSeconds(5);
+
+    /** How long a result is shared, unless the host may have changed. */
+    public static final Duration LIFETIME = Duration.ofSeconds(5);
+
     private static final long KIB = 1024;
     private static final double TICKS_PER_SECOND = 100;
     private static final Map<String, String> SCRIPTS = new ConcurrentHashMap<>();
@@ -53,7 +56,7 @@ public final class MemberDiscovery {
      * @param unit the unit name, with or without {@code .service}
      */
     public Script query(String unit) {
-        return query(unit, MAX_RESULT_AGE);
+        return query(unit, LIFETIME);
     }
 
     /** Like {@link #query}, but never reuses a result. Used right before a change. */
@@ -63,7 +66,7 @@ public final class MemberDiscovery {
 
     private Script query(String unit, Duration age) {
         return Script.of(
-                        DependentUnits.SCRIPT
+                        "# Discovers the member\n" + DependentUnits.SCRIPT
                                 + MemberScripts.POD_FUNCTIONS
                                 + UnreadUnitFiles.SCRIPT
                                 + EtcdProcessScript.CONTAINERS

@@ -1,6 +1,7 @@
 package dev.rappel.modules.etcd.host.member;
 
 import dev.rappel.engine.module.HostAccess;
+import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.ScriptResult;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.VersionNumber;
@@ -16,6 +17,7 @@ import dev.rappel.modules.etcd.host.member.DiscoveredMember.DataDirectory;
 import dev.rappel.modules.etcd.rpc.DowngradeStatus;
 import dev.rappel.modules.etcd.version.MinorVersion;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -73,20 +75,24 @@ public final class RestartBlockers {
     /** Runs the installed binary to check that it accepts the configured options. */
     public static Optional<HostProblem> refusal(HostAccess host, DiscoveredMember member)
             throws Failure, InterruptedException {
-        DiscoveredMember.Binary etcd = member.binaries().get("etcd");
-        Optional<MinorVersion> minor = minor(member);
-        if (etcd == null || minor.isEmpty()) {
-            return Optional.empty();
-        }
-        MemberConfig config = member.config(minor.get());
-        return rejection(
-                        host,
-                        etcd.path(),
-                        ConfigTranslator.translate(config, minor.get(), minor.get())
-                                .flags())
-                .map(why -> new HostProblem(
-                        etcd.path() + " rejects its options: " + why,
-                        "fix the options; see systemctl cat " + member.unit()));
+        Optional<Script> query = refusalQuery(member);
+        return query.isEmpty()
+                ? Optional.empty()
+                : rejection(host.run(query.get()))
+                        .map(why -> new HostProblem(
+                                Objects.requireNonNull(member.binaries().get("etcd"))
+                                                .path() + " rejects its options: " + why,
+                                "fix the options; see systemctl cat " + member.unit()));
+    }
+
+    /** Returns the script that {@link #refusal} runs. */
+    public static Optional<Script> refusalQuery(DiscoveredMember member) {
+        return Optional.ofNullable(member.binaries().get("etcd"))
+                .flatMap(etcd -> minor(member)
+                        .map(minor -> oracle(
+                                etcd.path(),
+                                ConfigTranslator.translate(member.config(minor), minor, minor)
+                                        .flags())));
     }
 
     /**
@@ -94,8 +100,15 @@ public final class RestartBlockers {
      */
     public static Optional<String> rejection(HostAccess host, String binary, List<String> flags)
             throws Failure, InterruptedException {
+        return rejection(host.run(oracle(binary, flags)));
+    }
+
+    private static Script oracle(String binary, List<String> flags) {
         String[] arguments = Stream.concat(Stream.of(binary), flags.stream()).toArray(String[]::new);
-        ScriptResult reply = host.run(ScriptFactory.reading(MemberDiscovery.text("oracle.sh"), arguments));
+        return ScriptFactory.reading(MemberDiscovery.text("oracle.sh"), arguments);
+    }
+
+    private static Optional<String> rejection(ScriptResult reply) {
         return reply.ok() ? Optional.empty() : reply.lines().stream().findFirst();
     }
 

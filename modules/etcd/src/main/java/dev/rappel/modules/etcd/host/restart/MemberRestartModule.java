@@ -8,6 +8,7 @@ import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.ModuleSpec;
 import dev.rappel.engine.module.ObservationMethod;
+import dev.rappel.engine.module.Parallel;
 import dev.rappel.engine.module.ScriptResult;
 import dev.rappel.engine.module.ServiceStart;
 import dev.rappel.engine.module.Step;
@@ -44,6 +45,7 @@ import dev.rappel.modules.etcd.leadership.LeadershipTransfer;
 import dev.rappel.modules.etcd.rpc.EtcdClient;
 import dev.rappel.modules.etcd.rpc.MemberAlarm;
 import dev.rappel.modules.etcd.rpc.MemberStatus;
+import dev.rappel.modules.etcd.rpc.RevisionAndTerm;
 import dev.rappel.modules.etcd.version.MinorVersion;
 import dev.rappel.modules.systemd.DependentUnits;
 import dev.rappel.modules.systemd.PlannedUnitState;
@@ -117,13 +119,20 @@ public final class MemberRestartModule implements DisruptingModule<MemberRestart
         DiscoveredMember member = discovery.on(host, connections.of(host).unit());
         RestartNeed state = RestartNeed.of(member);
         boolean upToDate = state.isFresh() && !always;
-        return upToDate || state.blocker().isPresent() ? state : state.with(blocker(host, member, connections));
+        if (upToDate || state.blocker().isPresent()) {
+            return state;
+        }
+        return state.with(host.share(
+                List.of(RestartNeed.class, host.name(), member, connections.of(host)),
+                MemberDiscovery.LIFETIME,
+                () -> blocker(host, member, connections)));
     }
 
     /** Runs the checks that need to query the binary, the files or the other members. */
     private static Optional<HostProblem> blocker(
             HostAccess host, DiscoveredMember member, MemberAccessByHost connections)
             throws Failure, InterruptedException {
+        StartupFilesCheck.prefetch(host, member, connections, RestartBlockers.refusalQuery(member));
         Optional<HostProblem> found = RestartBlockers.refusal(host, member);
         if (found.isEmpty()) {
             found = RestartBlockers.pending(host, member, connections);
@@ -270,6 +279,9 @@ public final class MemberRestartModule implements DisruptingModule<MemberRestart
         host.reportProgress("waiting up to %s until %s has caught up and is serving"
                 .formatted(DurationText.print(PlannedMemberStart.of(act).time()), act.subject()));
         StringBuilder notes = new StringBuilder();
+        host.prefetchAfter(
+                act.steps().getLast(),
+                List.of(MemberConnector.firstQuery(call.args().access())));
         for (Step step : act.steps()) {
             run(host, act, step).forEach(note -> notes.append("; ").append(note));
         }
@@ -363,13 +375,10 @@ public final class MemberRestartModule implements DisruptingModule<MemberRestart
             throws Failure, InterruptedException {
         Countdown countdown = new Countdown(host, PlannedMemberStart.of(act).time());
         while (true) {
-            try (EtcdClient rpc = MemberConnector.open(host, args.access())) {
+            try (EtcdClient rpc = MemberConnector.open(host, args.access());
+                    Parallel.Pending<RevisionAndTerm> read = Parallel.start(() -> rpc.read(READ_TIMEOUT))) {
                 MemberStatus status = rpc.status();
-                if (status.learner()) {
-                    var _ = rpc.serializableRead(READ_TIMEOUT);
-                } else {
-                    var _ = rpc.read(READ_TIMEOUT);
-                }
+                var _ = status.learner() ? rpc.serializableRead(READ_TIMEOUT) : read.get();
                 return status.version();
             } catch (Failure failure) {
                 Failures.throwIfUnreachable(failure);

@@ -236,6 +236,12 @@ public final class PeerConnections {
                 + " | grep 'rejected connection'";
     }
 
+    /** Whether each connection was probed, and works. */
+    public boolean allWork(HostAccess host) throws Failure, InterruptedException {
+        List<Outcome> outcomes = probe(host, links);
+        return outcomes.size() == links.size() && broken(outcomes).isEmpty();
+    }
+
     /**
      * Waits until the connections work; a broken one is tried at least twice.
      *
@@ -305,13 +311,15 @@ public final class PeerConnections {
         boolean usesTls = outgoing.stream()
                 .flatMap(link -> peerUrls(state, link.to()).stream())
                 .anyMatch(url -> url.startsWith("https:"));
-        TlsSettings tls = tlsSettings(caller, connections.of(caller).unit(), usesTls);
-        return Parallel.all(outgoing, link -> probeLink(caller, link, tls)).stream()
-                .flatMap(Optional::stream)
-                .toList();
+        String unit = connections.of(caller).unit();
+        try (Parallel.Pending<TlsSettings> tls = Parallel.start(() -> tlsSettings(caller, unit, usesTls))) {
+            List<Optional<Outcome>> outcomes = Parallel.all(outgoing, link -> probeLink(caller, link, tls::get));
+            var _ = tls.get(); // a caller without a process proves nothing, even about a closed port
+            return outcomes.stream().flatMap(Optional::stream).toList();
+        }
     }
 
-    private Optional<Outcome> probeLink(HostAccess caller, Link link, TlsSettings tls)
+    private Optional<Outcome> probeLink(HostAccess caller, Link link, Parallel.Piece<TlsSettings> tls)
             throws Failure, InterruptedException {
         Optional<String> problem = Optional.empty();
         Optional<Long> refused = Optional.empty();

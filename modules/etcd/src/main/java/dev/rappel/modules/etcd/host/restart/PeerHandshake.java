@@ -82,10 +82,10 @@ public record PeerHandshake(List<X509Certificate> chain, PrivateKey key, List<X5
             if (!url.tls()) {
                 continue;
             }
-            PeerProbe.Result result = PeerProbe.run(host, url, tls);
+            PeerProbe.Result result = PeerProbe.run(host, url, () -> tls);
             if (result instanceof PeerProbe.Refused) {
                 // A member that is shutting down closes connections too, but not twice.
-                result = PeerProbe.run(host, url, tls);
+                result = PeerProbe.run(host, url, () -> tls);
             }
             if (result instanceof PeerProbe.Refused(Refusal refusal)) {
                 return Optional.of(refusal);

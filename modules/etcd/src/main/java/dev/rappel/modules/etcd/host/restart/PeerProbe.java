@@ -1,6 +1,7 @@
 package dev.rappel.modules.etcd.host.restart;
 
 import dev.rappel.engine.module.HostAccess;
+import dev.rappel.engine.module.Parallel;
 import dev.rappel.engine.module.PortReason;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.DurationText;
@@ -48,9 +49,11 @@ final class PeerProbe {
     /**
      * Probes a URL from a host.
      *
+     * @param settings asked once the port has answered, so that they can be read meanwhile
      * @throws Failure of kind UNREACHABLE if the SSH connection is lost
      */
-    static Result run(HostAccess from, Endpoint.Url url, TlsSettings tls) throws Failure, InterruptedException {
+    static Result run(HostAccess from, Endpoint.Url url, Parallel.Piece<TlsSettings> settings)
+            throws Failure, InterruptedException {
         ByteChannel raw;
         try {
             raw = from.connect(url.host(), url.port(), TIMEOUT);
@@ -62,6 +65,7 @@ final class PeerProbe {
             return new NoAnswer(failure.is(PortReason.CONNECTION_REFUSED) ? "connection refused" : failure.why());
         }
         try {
+            TlsSettings tls = settings.run();
             return ChannelTimeout.call(
                     raw,
                     TIMEOUT,
@@ -69,6 +73,8 @@ final class PeerProbe {
         } catch (IOException timedOut) {
             // Every other I/O error is returned as a result.
             return new NoAnswer("no answer within " + DurationText.print(TIMEOUT));
+        } finally {
+            ChannelTimeout.closeQuietly(raw);
         }
     }
 

@@ -1,11 +1,13 @@
 package dev.rappel.modules.etcd.host.restart;
 
 import dev.rappel.engine.module.HostAccess;
+import dev.rappel.engine.module.Parallel;
 import dev.rappel.engine.module.Script;
 import dev.rappel.engine.platform.PemReader;
 import dev.rappel.engine.text.Failure;
-import dev.rappel.engine.value.Value;
 import dev.rappel.modules.Failures;
+import dev.rappel.modules.ScriptFactory;
+import dev.rappel.modules.etcd.cluster.ClusterQuery;
 import dev.rappel.modules.etcd.cluster.MemberAccessByHost;
 import dev.rappel.modules.etcd.cluster.MemberConnector;
 import dev.rappel.modules.etcd.config.MemberConfig;
@@ -59,48 +61,84 @@ public final class StartupFilesCheck {
     }
 
     /**
-     * Returns the reasons why a running member could not reconnect to its peers after a restart.
+     * Returns the reasons why a running member could not reconnect to its peers after a restart. The result is shared for
+     * as long as the discovery is.
      */
     public static List<HostProblem> findings(HostAccess host, DiscoveredMember member, MemberAccessByHost connections)
             throws Failure, InterruptedException {
-        Optional<DiscoveredMember.RunningMember> process = member.process();
-        Optional<MemberConfig> config = RestartBlockers.minor(member).map(member::config);
-        if (process.isEmpty() || config.isEmpty()) {
-            return List.of();
+        Optional<StartupFilesCheck> check = of(host, member);
+        return check.isEmpty()
+                ? List.of()
+                : host.share(
+                        List.of(StartupFilesCheck.class, host.name(), member, connections.of(host)),
+                        MemberDiscovery.LIFETIME,
+                        () -> check.get().findings(connections));
+    }
+
+    /** Fetches in one round trip what this check and the {@link StartupPlacesCheck} ask, and another answer. */
+    public static void prefetch(
+            HostAccess host, DiscoveredMember member, MemberAccessByHost connections, Optional<Script> other)
+            throws Failure, InterruptedException {
+        Optional<StartupFilesCheck> check = of(host, member);
+        boolean probes = check.flatMap(files -> files.path(PEER + "cert-file")).isPresent();
+        try (var peers = Parallel.start(() -> ClusterQuery.of(probes ? List.of(host) : List.of(), connections))) {
+            host.prefetch(
+                    Stream.of(
+                                    other,
+                                    StartupPlacesCheck.query(member),
+                                    check.flatMap(StartupFilesCheck::unreadableQuery))
+                            .flatMap(Optional::stream)
+                            .toList(),
+                    check.map(StartupFilesCheck::paths).orElse(List.of()));
+            var _ = peers.get();
         }
-        StartupFilesCheck files = new StartupFilesCheck(host, member, config.get(), process.get());
-        // The directories above a mount's source do not restrict a container.
-        if (member.container().isEmpty()) {
-            files.checkReadable();
+    }
+
+    private static Optional<StartupFilesCheck> of(HostAccess host, DiscoveredMember member) {
+        return member.process()
+                .flatMap(process -> RestartBlockers.minor(member)
+                        .map(minor -> new StartupFilesCheck(host, member, member.config(minor), process)));
+    }
+
+    private List<HostProblem> findings(MemberAccessByHost connections) throws Failure, InterruptedException {
+        checkReadable();
+        var _ = pair("");
+        var _ = pair(AS_CLIENT);
+        var _ = certificates(read("trusted-ca-file"));
+        Optional<PeerHandshake> own = pair(PEER);
+        if (path(PEER + AS_CLIENT + "cert-file").isPresent()) {
+            own = pair(PEER + AS_CLIENT);
         }
-        var _ = files.pair("");
-        var _ = files.pair(AS_CLIENT);
-        var _ = files.certificates(files.read("trusted-ca-file"));
-        Optional<PeerHandshake> own = files.pair(PEER);
-        if (files.path(PEER + AS_CLIENT + "cert-file").isPresent()) {
-            own = files.pair(PEER + AS_CLIENT);
+        List<X509Certificate> trusted = validCas();
+        if (own.isPresent() && found.isEmpty()) {
+            checkHandshakes(own.get().withTrustedCas(trusted), connections);
         }
-        List<X509Certificate> trusted = files.validCas();
-        if (own.isPresent() && files.found.isEmpty()) {
-            files.checkHandshakes(own.get().withTrustedCas(trusted), connections);
-        }
-        return List.copyOf(files.found);
+        return List.copyOf(found);
+    }
+
+    private List<String> paths() {
+        return Stream.of("cert-file", "key-file", "trusted-ca-file", AS_CLIENT + "cert-file", AS_CLIENT + "key-file")
+                .flatMap(name -> Stream.of(name, PEER + name))
+                .flatMap(name -> path(name).stream())
+                .toList();
+    }
+
+    /** The directories above a mount's source do not restrict a container. */
+    private Optional<Script> unreadableQuery() {
+        String[] arguments = Stream.concat(Stream.of(String.valueOf(process.pid())), paths().stream())
+                .toArray(String[]::new);
+        return arguments.length == 1 || member.container().isPresent()
+                ? Optional.empty()
+                : Optional.of(ScriptFactory.reading(MemberDiscovery.text("closed.sh"), TIMEOUT, arguments));
     }
 
     /** Finds the files that the member's user cannot open. */
     private void checkReadable() throws Failure, InterruptedException {
-        List<Value> arguments = new ArrayList<>(List.of(new Value.Int(process.pid())));
-        Stream.of("cert-file", "key-file", "trusted-ca-file", AS_CLIENT + "cert-file", AS_CLIENT + "key-file")
-                .flatMap(name -> Stream.of(name, PEER + name))
-                .flatMap(name -> path(name).stream())
-                .map(Value.Text::new)
-                .forEach(arguments::add);
-        if (arguments.size() == 1) {
+        Optional<Script> query = unreadableQuery();
+        if (query.isEmpty()) {
             return;
         }
-        Script script = Script.of(MemberDiscovery.text("closed.sh"), TIMEOUT, arguments.toArray(Value[]::new))
-                .withImpact(Script.Impact.NONE);
-        host.run(script)
+        host.run(query.get())
                 .out()
                 .lines()
                 .map(path -> new HostProblem(
@@ -187,15 +225,17 @@ public final class StartupFilesCheck {
 
     private void checkHandshakes(PeerHandshake handshake, MemberAccessByHost connections)
             throws Failure, InterruptedException {
-        for (ListedMember other : others(connections)) {
-            Optional<PeerHandshake.Refusal> refusal = handshake
-                    .with(host, other)
-                    .filter(result -> result.cause() != PeerHandshake.Cause.CLOSED || !bindsSourceAddress());
-            if (refusal.isPresent()) {
-                found.add(refused(other.name(), connections.of(host).unit(), refusal.get()));
-                return;
-            }
-        }
+        Parallel.all(
+                        others(connections),
+                        other -> handshake
+                                .with(host, other)
+                                .filter(result -> result.cause() != PeerHandshake.Cause.CLOSED || !bindsSourceAddress())
+                                .map(refusal -> refused(
+                                        other.name(), connections.of(host).unit(), refusal)))
+                .stream()
+                .flatMap(Optional::stream)
+                .findFirst()
+                .ifPresent(found::add);
     }
 
     /** Whether etcd connects from its advertised address, which the probe cannot imitate. */
@@ -228,9 +268,12 @@ public final class StartupFilesCheck {
 
     /** Returns the member's peers; empty if it cannot be queried, which other checks report. */
     private List<ListedMember> others(MemberAccessByHost connections) throws Failure, InterruptedException {
+        List<ListedMember> known = ClusterQuery.of(List.of(host), connections).listed();
         try (EtcdClient rpc = MemberConnector.open(host, connections)) {
-            long own = rpc.status().id();
-            return rpc.members().stream().filter(m -> m.id() != own).toList();
+            long own = ClusterQuery.status(host, connections).id();
+            // A 3.4 member lists its peers even if it serves no reads.
+            return (known.isEmpty() ? rpc.members() : known)
+                    .stream().filter(m -> m.id() != own).toList();
         } catch (Failure failure) {
             Failures.throwIfUnreachable(failure);
             return List.of();

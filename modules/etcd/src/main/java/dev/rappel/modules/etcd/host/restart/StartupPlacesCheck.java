@@ -36,25 +36,37 @@ public final class StartupPlacesCheck {
         this.process = process;
     }
 
-    /**
-     * Returns the reasons why a running member would fail to restart, or restart without its WAL.
-     */
+    /** Returns the reasons why a running member would fail to restart, or restart without its WAL. */
     public static List<HostProblem> findings(HostAccess host, DiscoveredMember member)
             throws Failure, InterruptedException {
-        Optional<DiscoveredMember.RunningMember> process = member.process();
-        Optional<MemberConfig> config = RestartBlockers.minor(member)
-                .map(member::config)
-                .filter(known -> known.parseError().isEmpty());
-        return process.isEmpty() || config.isEmpty()
+        Optional<StartupPlacesCheck> check = of(member);
+        return check.isEmpty()
                 ? List.of()
-                : new StartupPlacesCheck(member, config.get(), process.get()).findings(host);
+                : host.run(check.get().script())
+                        .out()
+                        .lines()
+                        .distinct()
+                        .map(line -> problem(
+                                line.split(" ", 2), check.get().walDirectory().orElse("")))
+                        .toList();
     }
 
-    private List<HostProblem> findings(HostAccess host) throws Failure, InterruptedException {
-        String walDirectory = walDirectory().orElse("");
+    static Optional<Script> query(DiscoveredMember member) {
+        return of(member).map(StartupPlacesCheck::script);
+    }
+
+    private static Optional<StartupPlacesCheck> of(DiscoveredMember member) {
+        return member.process()
+                .flatMap(process -> RestartBlockers.minor(member)
+                        .map(member::config)
+                        .filter(config -> config.parseError().isEmpty())
+                        .map(config -> new StartupPlacesCheck(member, config, process)));
+    }
+
+    private Script script() {
         List<Value> arguments = new ArrayList<>();
         arguments.add(new Value.Int(process.pid()));
-        arguments.add(new Value.Text(walDirectory));
+        arguments.add(new Value.Text(walDirectory().orElse("")));
         Stream.of("client", "peer", "client-http", "metrics")
                 .flatMap(listener -> config.value("listen-" + listener + "-urls").stream())
                 .flatMap(urls -> ADDRESS.matcher(urls).results())
@@ -62,14 +74,8 @@ public final class StartupPlacesCheck {
                     arguments.add(new Value.Text(url.group(1).replaceAll("[\\[\\]]", "")));
                     arguments.add(new Value.Text(url.group(2)));
                 });
-        Script script = Script.of(MemberDiscovery.text("places.sh"), TIMEOUT, arguments.toArray(Value[]::new))
+        return Script.of(MemberDiscovery.text("places.sh"), TIMEOUT, arguments.toArray(Value[]::new))
                 .withImpact(Script.Impact.NONE);
-        return host.run(script)
-                .out()
-                .lines()
-                .distinct()
-                .map(line -> problem(line.split(" ", 2), walDirectory))
-                .toList();
     }
 
     /** Returns the WAL directory of the next start; empty if it cannot be determined. */
