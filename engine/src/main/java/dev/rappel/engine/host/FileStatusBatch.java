@@ -45,7 +45,9 @@ public final class FileStatusBatch {
                 .distinct()
                 .limit(MAX_FILES)
                 .toList();
-        return paths.size() < 2 ? "" : """
+        // The queries that follow a change must not get the status from before it.
+        boolean changes = scripts.getFirst().impact() instanceof Script.Impact.Any;
+        return paths.size() < 2 || changes ? "" : """
             %s="
             $(
             exec 2>/dev/null

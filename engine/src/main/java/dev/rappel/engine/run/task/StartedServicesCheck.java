@@ -81,7 +81,6 @@ public final class StartedServicesCheck {
     /** Returns the first failure on each of these hosts, by the host whose task has started the process. */
     public SequencedMap<String, Failure> findCrashed(List<String> hosts) throws InterruptedException {
         SequencedMap<String, Failure> crashed = new LinkedHashMap<>();
-
         control.each(hosts, this::findCrashed).stream()
                 .flatMap(Optional::stream)
                 .forEach(failed -> crashed.putIfAbsent(failed.place().host(), failed.failure()));
