@@ -12,11 +12,13 @@ import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.LoggerFactory;
 
 /** The request budget of tasks that change nothing. {@code ObservationsIT} has those that need a cluster. */
+@Tag("shell")
 final class IdleRequestsTest {
     @Test
     void twenty_idle_tasks_take_one_request(@TempDir Path directory) throws Exception {
