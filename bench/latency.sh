@@ -1,9 +1,9 @@
-# shellcheck shell=bash disable=SC2154,SC2034 # shares its variables with lib.sh
+# shellcheck disable=SC2016,SC2154,SC2034 # shares its variables with lib.sh, which evaluates `ending`
 # Sourced by run.sh: hosts that are 100 ms away. The sequential round trips of a command are its extra time, in units of 100 ms.
 
 # distant LAB_DIRECTORY MS: writes an inventory whose connections are delayed by MS in each direction, and prints its path.
 distant() {
-    local copy=$here/${1##*/}-$2
+    copy=$here/${1##*/}-$2
     mkdir -p "$copy"
     { echo "ProxyCommand $bench/delay.py %h %p $2"; cat "$1/ssh_config"; } >"$copy/ssh_config"
     sed "s|$1/ssh_config|$copy/ssh_config|" "$1/inventory.yml" >"$copy/inventory.yml"
@@ -12,7 +12,7 @@ distant() {
 
 # A new cluster with the release staged, then its health check, the plan of its downgrade, and the run of that plan.
 downgrade_at() { # NAME MS RUN
-    local etcd=${lab%/*}/bench-etcd hosts_file
+    etcd=${lab%/*}/bench-etcd
     "$rappel" lab down --name bench-etcd >/dev/null 2>&1 || :
     "$rappel" lab up --name bench-etcd --tls --to 3.6.14 >"$here/lab.log" 2>&1 || { cat "$here/lab.log"; exit 1; }
     measure staging "$rappel" run --yes "$work/stage.yml" -i "$etcd/inventory.yml"
@@ -27,15 +27,13 @@ downgrade_at() { # NAME MS RUN
 mean() { awk '{ sum += $1 } END { print sum / NR }' "$here/$1"; }
 
 scenario_latency() {
-    local own=$rappel name what run ms
     ending="${ending:-:}"'; "$rappel" lab down --name bench-etcd >/dev/null 2>&1'
     for run in $(seq "${RUNS:-4}"); do
         for ms in 0 50; do
             downgrade_at rappel "$ms" "$run"
-            [ -z "${OTHER:-}" ] || rappel=$OTHER/rappel downgrade_at other "$ms" "$run"
+            [ -z "${OTHER:-}" ] || (rappel=$OTHER/rappel && downgrade_at other "$ms" "$run")
         done
     done
-    rappel=$own
     printf '\netcd 3.7 to 3.6, 3 members with TLS, mean of %s: at 0 ms, at 100 ms, round trips\n' "${RUNS:-4}"
     for name in rappel ${OTHER:+other}; do
         for what in health plan run; do
