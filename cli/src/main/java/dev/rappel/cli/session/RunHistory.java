@@ -104,11 +104,13 @@ public record RunHistory(Path directory, Optional<Path> former) {
         return recent;
     }
 
-    /** Returns the latest run with changes to hosts. */
+    /** Returns the latest run with changes to hosts. One that was locked out would hide the run that held the lock. */
     public Optional<Entry> latestWithChanges() throws Failure {
         for (Path runDirectory : onHosts()) {
             Optional<Entry> found = readEntry(runDirectory);
-            if (found.isPresent() && found.get().run().hasChanges()) {
+            if (found.isPresent()
+                    && found.get().run().hasChanges()
+                    && !found.get().run().wasLockedOut()) {
                 return found;
             }
         }

@@ -103,6 +103,7 @@ final class LockIT {
         } finally {
             first.destroyForcibly().waitFor();
         }
+        assertThat(site.rappel("resume").run().out()).contains("resuming " + holder);
     }
 
     @Test

@@ -179,6 +179,13 @@ public record RecordedRun(Event.RunStarted start, List<Event> events) {
         return plan().changes() || !entries().isEmpty();
     }
 
+    /** Whether it has ended without any change, because another run held a lock or a reservation. */
+    public boolean wasLockedOut() {
+        return state() instanceof State.Ended(Optional<Failure> failure)
+                && failure.filter(ended -> ended.kind() == Failure.Kind.LOCKED).isPresent()
+                && entries().isEmpty();
+    }
+
     /** Whether any of its changes, or of those before it, is still in place and can be reverted. */
     public boolean isUndoable() {
         return RunState.after(events).ledger().undoable().values().stream()
