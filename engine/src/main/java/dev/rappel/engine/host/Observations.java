@@ -12,12 +12,13 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 
 /**
  * The answers that the tasks, guards and approval checks of one command share. Thread-safe.
  *
- * <p>An answer ends with its lifetime, which counts from the question, or earlier:
+ * <p>An answer ends with its lifetime, or earlier:
  *
  * <ul>
  *   <li>All answers {@linkplain #expire expire} with an act, a pause and a new lock, and before the guards are asked.
@@ -26,7 +27,7 @@ import java.util.function.LongSupplier;
  *       can change a service through a connection of its own.
  * </ul>
  *
- * <p>Those who ask while a question is being answered wait for that answer. A failure is not kept.
+ * <p>The lifetime counts from the arrival, or else each task would wait again for a member that does not respond. Those who ask while a question is being answered wait for that answer. A failure is not kept.
  */
 public final class Observations {
     private final LongSupplier nanoTime;
@@ -34,7 +35,7 @@ public final class Observations {
     private volatile Map<String, Answers> byHost = new ConcurrentHashMap<>();
     private volatile Answers general = new Answers();
 
-    private record Answer(Future<?> value, long askedAt) {}
+    private record Answer(Future<?> value, AtomicLong arrivedAt) {}
 
     public Observations() {
         this(System::nanoTime);
@@ -88,8 +89,13 @@ public final class Observations {
         /** @param question equal questions must have answers of one type */
         public <T> T share(Object question, Duration lifetime, Parallel.Piece<T> ask)
                 throws Failure, InterruptedException {
-            FutureTask<T> task = new FutureTask<>(ask::run);
-            Answer own = new Answer(task, nanoTime.getAsLong());
+            AtomicLong arrivedAt = new AtomicLong(nanoTime.getAsLong());
+            FutureTask<T> task = new FutureTask<>(() -> {
+                T value = ask.run();
+                arrivedAt.set(nanoTime.getAsLong());
+                return value;
+            });
+            Answer own = new Answer(task, arrivedAt);
             Answer answer = answers.merge(question, own, (known, _) -> isValid(known, lifetime) ? known : own);
             if (answer.equals(own)) {
                 task.run();
@@ -122,7 +128,9 @@ public final class Observations {
         }
 
         public void put(Object question, Object answer) {
-            answers.put(question, new Answer(CompletableFuture.completedFuture(answer), nanoTime.getAsLong()));
+            answers.put(
+                    question,
+                    new Answer(CompletableFuture.completedFuture(answer), new AtomicLong(nanoTime.getAsLong())));
         }
 
         public void remove(Object question) {
@@ -131,7 +139,8 @@ public final class Observations {
 
         private boolean isValid(Answer answer, Duration lifetime) {
             return lifetime.isPositive()
-                    && (!answer.value().isDone() || nanoTime.getAsLong() - answer.askedAt() < lifetime.toNanos());
+                    && (!answer.value().isDone()
+                            || nanoTime.getAsLong() - answer.arrivedAt().get() < lifetime.toNanos());
         }
 
         @SuppressWarnings({"unchecked", "TypeParameterUnusedInFormals"}) // as the callers of share promise

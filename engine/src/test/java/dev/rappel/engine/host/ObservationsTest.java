@@ -41,11 +41,13 @@ final class ObservationsTest {
     }
 
     @Test
-    void the_lifetime_counts_from_the_question() throws Exception {
+    void the_lifetime_counts_from_the_arrival() throws Exception {
         var _ = cluster(MINUTE, () -> {
             clock.addAndGet(MINUTE.toNanos());
             return 0;
         });
+        assertThat(cluster()).isZero();
+        clock.addAndGet(MINUTE.toNanos());
         assertThat(cluster()).isEqualTo(1);
     }
 

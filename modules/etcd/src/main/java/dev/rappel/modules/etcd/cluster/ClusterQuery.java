@@ -143,14 +143,18 @@ public final class ClusterQuery {
                                 Question.of(VERSION, host, connections), Duration.ZERO, rpc::clusterVersion)));
     }
 
-    /**
-     * Queries another member at its client URL, through the connection to a host of its cluster.
-     */
+    /** Queries another member at its client URL, through the connection to a host of its cluster. */
     static MemberReport remote(
             HostAccess via, MemberAccess access, ListedMember member, String url, String clusterVersion)
-            throws InterruptedException {
-        return queryMember(
-                member.name(), () -> MemberConnector.remote(via, access, url), EtcdClient::status, _ -> clusterVersion);
+            throws Failure, InterruptedException {
+        return via.share(
+                List.of(Question.of(REPORT, via, access), member, url, clusterVersion),
+                LIFETIME,
+                () -> queryMember(
+                        member.name(),
+                        () -> MemberConnector.remote(via, access, url),
+                        EtcdClient::status,
+                        _ -> clusterVersion));
     }
 
     /**

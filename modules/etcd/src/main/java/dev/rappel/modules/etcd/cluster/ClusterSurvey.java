@@ -147,7 +147,7 @@ public final class ClusterSurvey {
 
     private static Optional<MemberReport> remote(
             HostAccess via, MemberAccess access, ListedMember member, String clusterVersion)
-            throws InterruptedException {
+            throws Failure, InterruptedException {
         for (String url : member.clientUrls()) {
             // An advertised URL may lead to a load balancer, and so to any member.
             if (!Endpoint.isLocalUrl(url)

@@ -8,8 +8,10 @@ import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.Failures;
 import dev.rappel.modules.ScriptFactory;
 import dev.rappel.modules.etcd.cluster.ClusterQuery;
+import dev.rappel.modules.etcd.cluster.ClusterState;
 import dev.rappel.modules.etcd.cluster.MemberAccessByHost;
 import dev.rappel.modules.etcd.cluster.MemberConnector;
+import dev.rappel.modules.etcd.cluster.MemberReason;
 import dev.rappel.modules.etcd.config.MemberConfig;
 import dev.rappel.modules.etcd.host.member.DiscoveredMember;
 import dev.rappel.modules.etcd.host.member.HostProblem;
@@ -268,7 +270,11 @@ public final class StartupFilesCheck {
 
     /** Returns the member's peers; empty if it cannot be queried, which other checks report. */
     private List<ListedMember> others(MemberAccessByHost connections) throws Failure, InterruptedException {
-        List<ListedMember> known = ClusterQuery.of(List.of(host), connections).listed();
+        ClusterState state = ClusterQuery.of(List.of(host), connections);
+        if (state.unresponsive().stream().anyMatch(report -> report.reason() == MemberReason.TIMEOUT)) {
+            return List.of();
+        }
+        List<ListedMember> known = state.listed();
         try (EtcdClient rpc = MemberConnector.open(host, connections)) {
             long own = ClusterQuery.status(host, connections).id();
             // A 3.4 member lists its peers even if it serves no reads.
