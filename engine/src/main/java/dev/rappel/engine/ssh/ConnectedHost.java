@@ -57,10 +57,10 @@ final class ConnectedHost implements HostAccess {
     public ScriptResult run(Script script) throws Failure, InterruptedException {
         return reply(
                 switch (script.impact()) {
-                    case Script.Impact.None _ ->
-                        prefetched(answers(), script).orElse(null) instanceof ScriptOutput known
-                                ? known
-                                : execute(script);
+                    case Script.Impact.None _ -> {
+                        Optional<ScriptOutput> known = prefetched(answers(), script);
+                        yield known.isPresent() ? known.get() : execute(script);
+                    }
                     case Script.Impact.Shared shared -> shared(script, shared.age());
                     case Script.Impact.Any _ -> change(script);
                 });
