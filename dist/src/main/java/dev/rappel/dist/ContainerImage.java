@@ -30,8 +30,9 @@ final class ContainerImage {
     }
 
     /** @param machine the architecture, as {@code uname -m} prints it */
-    static Path write(Path product, String version, String machine, Instant time, Path file)
+    static Path write(Path product, FileTree files, String version, String machine, Path file)
             throws IOException, Failure, InterruptedException {
+        Instant time = files.time();
         Path stage = Files.createTempDirectory(file.getParent(), "oci-");
         try {
             Path base = Files.createDirectory(stage.resolve("base"));
@@ -41,8 +42,7 @@ final class ContainerImage {
                     .write(
                             List.of(
                                     TarArchive.write(FileTree.of(base, time), ".", stage.resolve("base.tar.gz")),
-                                    TarArchive.write(
-                                            FileTree.of(product, time), PREFIX, stage.resolve("product.tar.gz"))),
+                                    TarArchive.write(files, PREFIX, stage.resolve("product.tar.gz"))),
                             "localhost/rappel:" + version,
                             machine.equals("aarch64") ? "arm64" : "amd64");
             return TarArchive.writeUncompressed(FileTree.of(layout, time), file);

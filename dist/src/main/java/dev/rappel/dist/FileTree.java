@@ -49,6 +49,11 @@ record FileTree(List<Entry> entries, Instant time) {
         return new FileTree(entries, time);
     }
 
+    FileTree without(String name) {
+        return new FileTree(
+                entries.stream().filter(entry -> !entry.name().equals(name)).toList(), time);
+    }
+
     /** Copies a file, or a directory recursively. */
     static void copy(Path from, Path to) throws IOException {
         try (Stream<Path> files = Files.walk(from)) {

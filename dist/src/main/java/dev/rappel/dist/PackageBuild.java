@@ -71,12 +71,13 @@ public final class PackageBuild {
         Path directory = project.resolve("dist/target/packages");
         FileTree.delete(directory);
         Files.createDirectories(directory);
-        FileTree files = FileTree.of(image, time);
+        // This cache would add 17 MB to each download. The launcher then uses the larger one.
+        FileTree files = FileTree.of(image, time).without("lib/rappel/rappel.aot");
         String machine = System.getProperty("os.arch").equals("aarch64") ? "aarch64" : "x86_64";
         String name = String.format(Locale.ROOT, "rappel-%s-linux-%s", version, machine);
         List<Callable<Path>> writers = List.of(
                 () -> TarArchive.write(files, name, directory.resolve(name + ".tar.gz")),
-                () -> ContainerImage.write(image, version, machine, time, directory.resolve(name + ".oci.tar")),
+                () -> ContainerImage.write(image, files, version, machine, directory.resolve(name + ".oci.tar")),
                 () -> DebPackage.write(files, version, machine, directory),
                 () -> RpmPackage.write(files, version, machine, directory),
                 () -> Files.copy(project.resolve("cli/target/sbom.json"), directory.resolve(name + ".cdx.json")));
