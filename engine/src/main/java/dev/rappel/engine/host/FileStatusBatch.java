@@ -45,9 +45,7 @@ public final class FileStatusBatch {
                 .distinct()
                 .limit(MAX_FILES)
                 .toList();
-        // The queries that follow a change must not get the status from before it.
-        boolean changes = scripts.getFirst().impact() instanceof Script.Impact.Any;
-        return paths.size() < 2 || changes ? "" : """
+        return paths.size() < 2 ? "" : """
             %s="
             $(
             exec 2>/dev/null

@@ -1,5 +1,6 @@
 package dev.rappel.engine.ssh;
 
+import dev.rappel.engine.host.FileStatusBatch;
 import dev.rappel.engine.host.Observations;
 import dev.rappel.engine.host.RunAs;
 import dev.rappel.engine.module.ConnectionCache;
@@ -82,7 +83,8 @@ final class ConnectedHost implements HostAccess {
 
     private ScriptOutput change(Script script) throws Failure, InterruptedException {
         List<Script> queries = followUps.getOrDefault(new Step.Run(script), List.of()).stream()
-                .filter(ConnectedHost::isReadOnly)
+                // The status of a batch's files is looked up before its first script, and so before the change.
+                .filter(query -> isReadOnly(query) && !query.text().contains(FileStatusBatch.VARIABLE))
                 .toList();
         List<ScriptOutput> outputs = new ArrayList<>();
         try {

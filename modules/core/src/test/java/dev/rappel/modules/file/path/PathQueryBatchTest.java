@@ -95,12 +95,4 @@ class PathQueryBatchTest {
                 new PathQuery(new HostPath("/proc/kmsg"), false, Optional.empty(), FileOwnership.ANY, false).script();
         assertThat(FileStatusBatch.prelude(List.of(small, small, kernel))).isEmpty();
     }
-
-    @Test
-    void nothing_is_looked_up_ahead_of_a_change() {
-        Script small = query("small", false, Optional.empty()).script();
-        Script other = query("other", false, Optional.empty()).script();
-        assertThat(FileStatusBatch.prelude(List.of(small.withImpact(Script.Impact.ANY), other)))
-                .isEmpty();
-    }
 }
