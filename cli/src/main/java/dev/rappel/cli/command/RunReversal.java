@@ -8,50 +8,114 @@ import dev.rappel.cli.session.PlaybookOptions;
 import dev.rappel.cli.session.RunHistory;
 import dev.rappel.cli.session.SavedPlan;
 import dev.rappel.cli.terminal.ExitCode;
+import dev.rappel.cli.terminal.OutputCapabilities;
 import dev.rappel.engine.event.NextCommand;
 import dev.rappel.engine.event.RecordedRun;
+import dev.rappel.engine.ledger.Ledger;
+import dev.rappel.engine.ledger.Subjects;
+import dev.rappel.engine.ledger.UndoOptions;
+import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.plan.PlanRequest;
+import dev.rappel.engine.report.OutputSanitizer;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.text.SourceText;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.Set;
+import java.util.SortedSet;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Starts or continues the {@code undo} of a run, together with the runs that have resumed it. */
 final class RunReversal {
     private final PlanAndRun run;
+    private final History history;
 
     /** The first run that is still recorded, and those that have continued it. */
     private final List<RunHistory.Entry> chain;
 
     RunReversal(PlanAndRun run, History history, RunHistory.Entry entry) throws Failure {
         this.run = run;
+        this.history = history;
         this.chain = history.chainOf(entry);
     }
 
-    /** @param limit replaces the run's own limit */
-    ExitCode undo(PlaybookOptions given, Optional<String> limit) throws Failure, InterruptedException {
+    /**
+     * @param limit replaces the run's own limit
+     * @param inventories replace the run's own, unless there are none
+     */
+    ExitCode undo(PlaybookOptions given, Optional<String> limit, List<String> inventories, UndoOptions options)
+            throws Failure, InterruptedException {
         RunHistory.Entry latest = chain.getLast();
         latest.requireEnded();
         refuseIfPlaybookIsNeeded();
         if (!latest.run().isUndoable()) {
-            run.output()
-                    .text(List.of(
-                            "Nothing to undo: " + chain.getFirst().run().name() + " has no reversible changes left."));
+            List<String> lines = new ArrayList<>(
+                    List.of("Nothing to undo: " + chain.getFirst().run().name() + " has no reversible changes left."));
+            OutputSanitizer style = OutputCapabilities.out(run.secrets());
+            latest.run()
+                    .irreversible()
+                    .forEach(change -> lines.add(
+                            style.line("  cannot be undone: " + change.place().host() + "  " + change.line())));
+            run.output().text(lines);
             return ExitCode.DONE;
         }
+        requireKnown(options);
         // Without its state, which a resumed run may have superseded.
         run.announce(text -> "undoing " + text.title(chain.getFirst().run()));
-        return execute(given, limit, latest.run().undoableHosts());
+        return execute(given, limit, inventories, latest.run().undoableHosts(), options);
+    }
+
+    /** A misspelt {@code --skip} must not let its subject be reverted. */
+    private void requireKnown(UndoOptions options) throws Failure {
+        SortedSet<String> known = chain.getLast().run().subjects();
+        for (String given : Stream.concat(options.skip().stream(), options.overwrite().stream())
+                .toList()) {
+            String name = given.startsWith("/") ? given : given.substring(given.lastIndexOf(' ') + 1);
+            if (known.stream().noneMatch(subject -> Subjects.names(name, subject))) {
+                throw Failure.of(Failure.Kind.USAGE, "the run has not changed " + given)
+                        .help("name a subject as the plan shows it: run `rappel undo` without this option");
+            } else if (options.skip().contains(given) && options.overwrite().contains(given)) {
+                throw Failure.of(Failure.Kind.USAGE, given + " is given to both --skip and --overwrite")
+                        .help("choose one");
+            }
+        }
+    }
+
+    /** Returns what the runs since this one have changed and not undone. */
+    private List<UndoOptions.LaterChange> laterChanges() throws Failure {
+        RecordedRun first = chain.getFirst().run();
+        Map<String, RecordedRun> latest = new LinkedHashMap<>();
+        history.runs().since(first.began()).stream()
+                .sorted(Comparator.comparing(RecordedRun::began))
+                .forEach(later -> latest.put(later.origin(), later));
+        latest.remove(first.origin());
+        SequencedMap<List<String>, UndoOptions.LaterChange> changes = new LinkedHashMap<>();
+        latest.forEach((name, later) -> later.entries().stream()
+                .filter(entry -> entry.undo() instanceof Undo.Steps)
+                .forEach(entry -> Subjects.of(entry)
+                        .forEach(subject -> changes.putLast(
+                                List.of(entry.on(), subject),
+                                new UndoOptions.LaterChange(entry.on(), subject, name)))));
+        return List.copyOf(changes.values());
     }
 
     /** Continues an undo that was stopped, has failed or was killed. */
     ExitCode resume(PlaybookOptions given) throws Failure, InterruptedException {
-        List<String> hosts = chain.getLast().run().plan().resumed().undoing();
+        Ledger ledger = chain.getLast().run().plan().resumed();
         run.announce(text -> "resuming " + text.line(chain.getLast().run()));
-        return execute(given, Optional.of(String.join(",", hosts)), hosts);
+        return execute(
+                given,
+                Optional.of(String.join(",", ledger.undoing())),
+                List.of(),
+                ledger.undoing(),
+                ledger.undoOptions());
     }
 
     /** A version change, for example, needs steps that no reversal of files and restarts provides. */
@@ -67,15 +131,29 @@ final class RunReversal {
         }
     }
 
-    private ExitCode execute(PlaybookOptions given, Optional<String> limit, List<String> changed)
+    private ExitCode execute(
+            PlaybookOptions given,
+            Optional<String> limit,
+            List<String> inventories,
+            List<String> changed,
+            UndoOptions choices)
             throws Failure, InterruptedException {
         RunHistory.Entry latest = chain.getLast();
         RecordedRun recorded = latest.run();
-        SavedPlan saved = new SavedPlan(latest.journal(), recorded.plan());
+        SavedPlan complete = new SavedPlan(latest.journal(), recorded.plan());
+        SavedPlan saved = complete.forUndo(inventories, run.secrets());
         PlaybookOptions original = saved.options(given, run.secrets());
         PlaybookOptions options = limit.map(original::withLimit).orElse(original);
         PlanRequest request =
                 original.toRequest(saved.playbooks(), recorded.plan().request().become());
+        List<UndoOptions.LaterChange> later = laterChanges();
+        // Without one of its variables, a task could run with another value.
+        AtomicBoolean runsAlways = new AtomicBoolean(choices.runsAlways()
+                && (saved.plan()
+                                .request()
+                                .extra()
+                                .equals(recorded.plan().request().extra())
+                        || given.hasExtra()));
         PlanCreation.Continuation undo = (secrets, hosts) -> {
             List<String> selected =
                     changed.stream().filter(Set.copyOf(hosts)::contains).toList();
@@ -83,33 +161,25 @@ final class RunReversal {
                 throw Failure.of(Failure.Kind.REFUSED, "none of the selected hosts has changes to undo")
                         .why("the run has changed " + String.join(", ", changed));
             }
-            return recorded.ledger(secrets).undoing(selected);
+            return recorded.ledger(secrets)
+                    .undoing(selected, new UndoOptions(choices.skip(), choices.overwrite(), later, runsAlways.get()));
+        };
+        PlanAndRun.Planning step = planning -> {
+            LoadedPlaybooks loaded = planning.load(saved.playbooks(), options);
+            if (loaded.problems().hasErrors()
+                    || (limit.isEmpty() && !Set.copyOf(loaded.hosts()).containsAll(changed))) {
+                runsAlways.set(false);
+                loaded = standIn(recorded, options);
+            }
+            return planning.plan(loaded, request);
         };
         return run.execute(
-                request.become(),
-                Optional.of(undo),
-                planning -> planning.plan(
-                        load(planning, saved, options, limit.isPresent() ? List.of() : changed, recorded), request),
-                Optional.of(latest),
-                recorded::requireSameServices);
+                request.become(), Optional.of(undo), step, Optional.of(latest), recorded::requireSameServices);
     }
 
-    /**
-     * Reads the run's playbooks, whose variables the service guards need. If they have been deleted or broken since, or
-     * no longer select the required hosts, the ledger and the inventory suffice.
-     */
-    private static LoadedPlaybooks load(
-            PlanCreation planning,
-            SavedPlan saved,
-            PlaybookOptions options,
-            List<String> required,
-            RecordedRun recorded)
+    /** Returns a playbook for a run whose own has been deleted or broken: the ledger and the inventory suffice. */
+    private static LoadedPlaybooks standIn(RecordedRun recorded, PlaybookOptions options)
             throws Failure, InterruptedException {
-        LoadedPlaybooks loaded = planning.load(saved.playbooks(), options);
-
-        if (!loaded.problems().hasErrors() && Set.copyOf(loaded.hosts()).containsAll(required)) {
-            return loaded;
-        }
         // The tasks never run; they make the session connect to the delegates. A JSON string is also a YAML scalar.
         String play = Stream.concat(
                         Stream.of(""),

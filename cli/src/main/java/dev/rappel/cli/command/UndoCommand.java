@@ -13,6 +13,7 @@ import dev.rappel.cli.session.RunOptions;
 import dev.rappel.cli.terminal.ExitCode;
 import dev.rappel.engine.event.NextCommand;
 import dev.rappel.engine.fleet.RecordedFleet;
+import dev.rappel.engine.ledger.UndoOptions;
 import dev.rappel.engine.text.Failure;
 import java.util.List;
 import java.util.Optional;
@@ -31,14 +32,16 @@ import picocli.CommandLine.Spec;
         mixinStandardHelpOptions = true,
         description = {
             "Reverts the latest run with changes, or the named run.",
-            "The reversal is planned, shown and run after approval, one host at a time under the service guards. A file"
-                    + " that has changed since, or a missing backup, blocks it.",
+            "The reversal is planned, shown and run after approval, one host at a time under the service guards. Whatever"
+                    + " has changed since blocks it, until --skip or --overwrite names it.",
             "The exit codes are the same as for `rappel run`."
         })
 @Examples("""
     rappel undo
     # Revert one host of an earlier run
     rappel undo 4GD -l web2
+    # Keep a file that has been edited since
+    rappel undo --skip /etc/app.conf
     """)
 public final class UndoCommand implements Callable<Integer> {
     @Spec
@@ -64,6 +67,25 @@ public final class UndoCommand implements Callable<Integer> {
             description = "Variables in addition to those of the original run. Marked secrets must be passed again.")
     private List<String> extra = List.of();
 
+    @OptionGroup(Heading.INVENTORY)
+    @Option(
+            names = {"-i", "--inventory"},
+            paramLabel = "INVENTORY",
+            description = "Use this inventory instead of the run's, if that has moved. Repeatable.")
+    private List<String> inventories = List.of();
+
+    @Option(
+            names = "--skip",
+            paramLabel = "SUBJECT",
+            description = "Leave a path, package, unit or account as it is. Repeatable.")
+    private List<String> skip = List.of();
+
+    @Option(
+            names = "--overwrite",
+            paramLabel = "SUBJECT",
+            description = "Save a subject that has changed since the run, and revert it. Repeatable.")
+    private List<String> overwrite = List.of();
+
     @Mixin
     private ConnectingCommandOptions connectionOptions = new ConnectingCommandOptions();
 
@@ -88,7 +110,9 @@ public final class UndoCommand implements Callable<Integer> {
                 new RunReversal(run, history, entry)
                         .undo(
                                 PlaybookOptions.of(new InventoryOptions(List.of(), extra, Optional.empty(), access)),
-                                Optional.ofNullable(limit));
+                                Optional.ofNullable(limit),
+                                inventories,
+                                new UndoOptions(skip, overwrite, List.of(), true));
             case History.OfFleet(RecordedFleet fleet) -> throw eachCluster(run, history, fleet);
         };
     }

@@ -7,6 +7,7 @@ import dev.rappel.engine.event.RecordedRun;
 import dev.rappel.engine.inventory.Inventory;
 import dev.rappel.engine.inventory.connection.ConnectionSettings;
 import dev.rappel.engine.ledger.Ledger;
+import dev.rappel.engine.ledger.UndoOptions;
 import dev.rappel.engine.module.ReportsUnreachableHosts;
 import dev.rappel.engine.plan.Plan;
 import dev.rappel.engine.plan.PlanRequest;
@@ -57,7 +58,8 @@ public final class PlanCreation implements AutoCloseable {
 
         /** Continues the playbook after this run, even if that was an {@code undo}. */
         static Continuation after(RecordedRun run) {
-            return (secrets, _) -> run.isUndo() ? run.ledger(secrets).undoing(List.of()) : run.ledger(secrets);
+            return (secrets, _) ->
+                    run.isUndo() ? run.ledger(secrets).undoing(List.of(), UndoOptions.NONE) : run.ledger(secrets);
         }
     }
 

@@ -85,6 +85,11 @@ public final class PlaybookOptions {
         hosts.access().inputs().markRehearsal();
     }
 
+    /** Whether {@code -e} was given. */
+    public boolean hasExtra() {
+        return !hosts.extra().isEmpty();
+    }
+
     /** Whether {@code -i} was given. */
     public boolean hasInventory() {
         return !hosts.inventories().isEmpty();

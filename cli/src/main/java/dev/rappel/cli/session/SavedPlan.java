@@ -101,6 +101,34 @@ public record SavedPlan(Path file, Plan plan) {
         return options(given, extra, task);
     }
 
+    /** Returns the plan without the {@code -e} arguments that can no longer be read, and with other inventories, if any. */
+    public SavedPlan forUndo(List<String> inventories, KnownSecrets secrets) throws Failure {
+        new SecretsFile(file, secrets).load();
+        PlanRequest old = plan.request();
+        List<String> extra = old.extra().stream()
+                .filter(argument -> !secrets.unseal(argument).contains(SecretMasker.MASK)
+                        && !argument.matches("@/dev/(fd/[0-9]+|stdin)"))
+                .filter(argument -> !argument.startsWith("@")
+                        || Files.isReadable(
+                                Path.of(resolvePath(secrets.unseal(argument).substring(1)))))
+                .toList();
+        return new SavedPlan(
+                file,
+                plan.with(new PlanRequest(
+                        old.playbooks(),
+                        inventories.isEmpty() ? old.inventories() : inventories,
+                        old.limit(),
+                        extra,
+                        old.tags(),
+                        old.skipTags(),
+                        old.become(),
+                        old.access(),
+                        old.ansible(),
+                        old.config(),
+                        old.task(),
+                        old.cluster())));
+    }
+
     /** Refuses to continue without a guard that a plug-in provided when the plan was created. */
     public void requireGuards() throws Failure {
         Modules modules = InstalledModules.get();

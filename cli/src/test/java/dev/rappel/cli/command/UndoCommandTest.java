@@ -7,6 +7,7 @@ import dev.rappel.cli.ansible.LocalRuns.Outcome;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -19,6 +20,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** {@code undo}, {@code --no-rollback} and {@code resume} with real files, on two names of this machine. */
 @Tag("full")
@@ -89,7 +92,7 @@ final class UndoCommandTest {
 
         rappel("undo", "-y").expect(0);
         assertThat(read("one.conf") + read("two.conf")).isEqualTo("old\nold\n");
-        assertThat(rappel("undo", "-y").expect(0).out()).contains("Nothing to undo");
+        assertThat(rappel("undo", "-y").expect(0).out()).contains("Nothing to undo", "Migrate");
         rappel("report", "--out", directory + "/report.html").expect(0);
         assertThat(read("report.html")).contains("rolled back");
     }
@@ -119,7 +122,7 @@ final class UndoCommandTest {
     void a_missing_backup_blocks_the_plan() throws Exception {
         run(List.of(EDIT), "-e", "rappel_undo_runs=0").expect(0);
 
-        assertThat(rappel("undo", "-y").expect(4).text()).contains("the backup of", "is missing");
+        assertThat(rappel("undo", "-y").expect(4).text()).contains("its backup is missing");
         assertThat(read("two.conf")).isEqualTo("new\n");
     }
 
@@ -270,5 +273,200 @@ final class UndoCommandTest {
 
         assertThat(rappel("undo", "-y").expect(4).text()).contains("older version");
         assertThat(read("one.conf")).isEqualTo("new\n");
+    }
+
+    /** Adds the option that a blocked plan offers. */
+    private Outcome resolve(Outcome blocked, String option) throws InterruptedException {
+        Matcher advice =
+                Pattern.compile(option + " (\\S+)").matcher(blocked.expect(4).text());
+        assertThat(advice.find()).as(blocked.text()).isTrue();
+        return rappel("undo", "-y", option, advice.group(1));
+    }
+
+    private static String saved(Outcome undone) throws IOException {
+        Matcher path = Pattern.compile("saved the modified version as (\\S+)").matcher(undone.text());
+        assertThat(path.find()).as(undone.text()).isTrue();
+        return path.group(1);
+    }
+
+    @Test
+    void a_skipped_file_stays_and_can_be_overwritten_later() throws Exception {
+        run(List.of(EDIT)).expect(0);
+        write("one.conf", "by hand\n");
+        assertThat(rappel("undo", "-y", "--skip", directory + "/on.conf")
+                        .expect(64)
+                        .text())
+                .contains("has not changed");
+
+        assertThat(resolve(rappel("undo", "-y"), "--skip").expect(0).text()).contains("Done in part");
+        assertThat(read("one.conf") + read("two.conf")).isEqualTo("by hand\nold\n");
+        assertThat(rappel("status").text()).contains("rolled back in part");
+
+        assertThat(Path.of(saved(resolve(rappel("undo", "-y"), "--overwrite").expect(0))))
+                .hasContent("by hand");
+        assertThat(read("one.conf")).isEqualTo("old\n");
+    }
+
+    @Test
+    void a_later_mode_is_a_conflict_and_a_file_that_is_as_before_is_not() throws Exception {
+        run(List.of(EDIT, EDIT.replace("new", "newer"))).expect(0);
+        Files.setPosixFilePermissions(directory.resolve("one.conf"), PosixFilePermissions.fromString("rwx------"));
+        write("two.conf", "old\n");
+
+        assertThat(rappel("undo", "-y").expect(4).text()).contains("→ 0700", "1 blocked");
+        rappel("undo", "-y", "-l", "two").expect(0);
+        assertThat(read("two.conf")).isEqualTo("old\n");
+    }
+
+    @Test
+    void what_a_command_of_the_run_wrote_is_saved_but_a_later_edit_is_a_conflict() throws Exception {
+        run(List.of(EDIT, "shell: {cmd: 'echo more >> @/{{inventory_hostname}}.conf'}"))
+                .expect(0);
+        write("two.conf", "by hand\n");
+
+        rappel("undo", "-y", "-l", "two").expect(4);
+        assertThat(Path.of(saved(rappel("undo", "-y", "-l", "one").expect(0)))).hasContent("new\nmore");
+        assertThat(read("one.conf")).isEqualTo("old\n");
+    }
+
+    @Test
+    void live_data_is_replaced_only_on_request_and_a_new_directory_keeps_it() throws Exception {
+        Files.createDirectory(directory.resolve("data"));
+        write("data/db", "stale");
+        run(
+                        List.of(
+                                "file: {path: '@/data', state: absent}",
+                                "file: {path: '@/data', state: directory}",
+                                "file: {path: '@/new', state: directory}"),
+                        "-l",
+                        "one")
+                .expect(0);
+        write("data/db", "live");
+        write("new/db", "live");
+
+        Outcome blocked = rappel("undo", "-y");
+        assertThat(blocked.text()).contains("new has gained content");
+        assertThat(read("data/db")).isEqualTo("live");
+
+        Outcome undone = resolve(blocked, "--overwrite").expect(0);
+        assertThat(Path.of(saved(undone), "db")).hasContent("live");
+        assertThat(read("data/db") + read("new/db")).isEqualTo("stalelive");
+        assertThat(undone.text()).doesNotContain("stays: " + directory + "/data");
+    }
+
+    @Test
+    void the_target_of_a_later_link_stays() throws Exception {
+        run(List.of("file: {path: '@/release', state: directory}"), "-l", "one").expect(0);
+        String first = latestRun();
+        run(List.of("file: {path: '@/current', src: release, state: link}"), "-l", "one")
+                .expect(0);
+
+        assertThat(rappel("undo", "-y", first).expect(4).text()).contains(latestRun());
+        assertThat(directory.resolve("current")).isDirectory();
+    }
+
+    @Test
+    void only_the_key_in_a_removed_directory_is_lost_unless_secrets_are_kept() throws Exception {
+        Files.createDirectory(directory.resolve("tls"));
+        write("tls/key", "-----BEGIN PRIVATE KEY-----\n");
+        write("tls/cert", "public");
+        List<String> remove = List.of("file: {path: '@/tls', state: absent}");
+
+        assertThat(run(remove, "-l", "one", "-e", "rappel_undo_secrets=true")
+                        .expect(0)
+                        .text())
+                .doesNotContain("cannot restore");
+        rappel("undo", "-y").expect(0);
+        assertThat(directory.resolve("tls/key")).exists();
+
+        assertThat(run(remove, "-l", "one").expect(0).text()).contains("cannot restore private keys");
+        assertThat(rappel("undo").expect(4).text()).contains("tls/key cannot be restored");
+        assertThat(rappel("undo", "-y").expect(0).text()).contains("Done in part");
+        assertThat(read("tls/cert")).isEqualTo("public");
+        assertThat(directory.resolve("tls/key")).doesNotExist();
+    }
+
+    @Test
+    void a_check_that_held_before_the_run_stops_the_undo_at_the_first_host() throws Exception {
+        write("healthy", "");
+        run(List.of(EDIT, FAIL)).expect(0);
+        Files.delete(directory.resolve("healthy"));
+
+        Outcome stopped = rappel("undo", "-y").expect(9);
+        assertThat(read("one.conf") + read("two.conf")).isEqualTo("new\nold\n");
+
+        write("healthy", "");
+        follow(stopped, "resume").expect(0);
+        assertThat(read("one.conf")).isEqualTo("old\n");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void a_due_always_task_runs_before_its_script_is_removed(boolean byUndo) throws Exception {
+        write("p.yml", """
+                - hosts: one
+                  tasks:
+                    - copy: {dest: '@/lb', content: 'echo $1 > @/state'}
+                    - block: [{%s}]
+                      always: [{command: 'sh @/lb enabled'}]
+                """.formatted(FAIL));
+        Outcome failed = rappel(
+                "run",
+                "--ansible",
+                "-y",
+                directory + "/p.yml",
+                "-i",
+                directory + "/hosts.ini",
+                byUndo ? "--no-rollback" : "-v");
+
+        if (byUndo) {
+            follow(failed.expect(9), "undo").expect(0);
+        }
+
+        assertThat(read("state")).isEqualTo("enabled\n");
+        assertThat(directory.resolve("lb")).doesNotExist();
+    }
+
+    @Test
+    void it_needs_no_variable_file_and_takes_an_inventory_that_has_moved() throws Exception {
+        write("vars.yml", "text: new\n");
+        run(List.of(EDIT.replace("new", "{{text}}")), "-e", "@" + directory + "/vars.yml")
+                .expect(0);
+        Files.delete(directory.resolve("vars.yml"));
+        Files.move(directory.resolve("hosts.ini"), directory.resolve("moved.ini"));
+
+        rappel("undo", "-y", "-i", directory + "/moved.ini").expect(0);
+
+        assertThat(read("one.conf") + read("two.conf")).isEqualTo("old\nold\n");
+    }
+
+    @Test
+    void a_journal_without_states_is_undone_and_the_plan_says_what_it_could_not_check() throws Exception {
+        run(List.of(EDIT)).expect(0);
+        // As format 3 has it. The event stands in for one that changes nothing.
+        Files.writeString(
+                latestJournal(),
+                Files.readString(latestJournal())
+                        .replace("\"format\":4", "\"format\":3")
+                        .replace("states_recorded", "stopping"));
+
+        assertThat(rappel("undo", "-y").expect(0).text()).contains("could not check");
+        assertThat(read("one.conf")).isEqualTo("old\n");
+    }
+
+    @Test
+    void a_file_is_emptied_although_it_has_grown_since_the_plan_but_not_after_another_edit() throws Exception {
+        write("p.yml", "- hosts: one\n  tasks:\n    - copy: {dest: '@/one.conf', content: ''}\n");
+        rappel("plan", directory + "/p.yml", "-i", directory + "/hosts.ini", "--out", directory + "/plan.json")
+                .expect(0);
+
+        write("one.conf", "another text\n");
+        rappel("run", "-y", directory + "/plan.json").expect(5);
+        write("one.conf", "old\nappended\n");
+        rappel("run", "-y", directory + "/plan.json").expect(0);
+        assertThat(read("one.conf")).isEmpty();
+
+        rappel("undo", "-y").expect(0);
+        assertThat(read("one.conf")).isEqualTo("old\nappended\n");
     }
 }

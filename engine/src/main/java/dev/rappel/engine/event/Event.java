@@ -2,6 +2,7 @@ package dev.rappel.engine.event;
 
 import dev.rappel.engine.ledger.BatchFailure;
 import dev.rappel.engine.ledger.Entry;
+import dev.rappel.engine.ledger.HostRecord;
 import dev.rappel.engine.ledger.Interruption;
 import dev.rappel.engine.ledger.Invocation;
 import dev.rappel.engine.ledger.Place;
@@ -235,6 +236,12 @@ public sealed interface Event {
     /** A service has or may have overwritten a change before loading it, so a resumed run repeats it. */
     record ChangeOverwritten(Instant at, long entry) implements Bookkeeping {}
 
+    /** The states of subjects were observed, for a later rollback. */
+    record StatesRecorded(Instant at, HostRecord observed) implements Bookkeeping {}
+
+    /** The blocks whose {@code always} a host has yet to finish have changed. */
+    record BlocksDue(Instant at, String host, int play, List<BatchFailure.OpenBlock> blocks) implements Bookkeeping {}
+
     /** A lookup that may have effects has returned. The result is opaque, and sealed in the journal. */
     record LookupRan(Instant at, Place place, String result) implements Bookkeeping {}
 
@@ -269,6 +276,7 @@ public sealed interface Event {
      * @param left the failed irreversible tasks, whose partial effects are unknown
      * @param partly whether some changes were kept on purpose
      * @param pointOfNoReturn whether changes were kept because an irreversible act relies on them
+     * @param kept the subjects that were left as they are
      */
     record UndoEnded(
             Instant at,
@@ -277,15 +285,17 @@ public sealed interface Event {
             List<String> left,
             boolean partly,
             boolean pointOfNoReturn,
+            List<String> kept,
             Duration took)
             implements Event {
         public UndoEnded {
             left = List.copyOf(left);
+            kept = List.copyOf(kept);
         }
 
         public UndoEnded(
                 Instant at, String host, Optional<Failure> stuck, List<String> left, boolean partly, Duration took) {
-            this(at, host, stuck, left, partly, false, took);
+            this(at, host, stuck, left, partly, false, List.of(), took);
         }
     }
 
@@ -377,7 +387,13 @@ public sealed interface Event {
          */
         PARTLY,
         PUT_BACK,
+        /** It was rolled back, except for changes that the run has listed. */
+        PARTLY_PUT_BACK,
         STUCK,
-        UNREACHABLE
+        UNREACHABLE;
+
+        public boolean isRolledBack() {
+            return this == PUT_BACK || this == PARTLY_PUT_BACK;
+        }
     }
 }

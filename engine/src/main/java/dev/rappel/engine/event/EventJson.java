@@ -162,6 +162,8 @@ public final class EventJson {
     private static void declareRollbackEvents() {
         SCHEMA.record(RollbackRecipe.class, "playbook", "variables", "inputs", "dropped", "hosts_variable");
         event("rollback_changed", Event.RollbackChanged.class, "rollback");
+        event("states_recorded", Event.StatesRecorded.class, inline("observed").journalOnly());
+        event("blocks_due", Event.BlocksDue.class, "host", "play", "blocks");
         event("undo_started", Event.UndoStarted.class, "host", "acts");
         event(
                 "undo_step",
@@ -179,6 +181,7 @@ public final class EventJson {
                 omitEmpty("left"),
                 omitEmpty("partly"),
                 omitEmpty("point_of_no_return"),
+                omitEmpty("kept"),
                 "took");
     }
 

@@ -10,7 +10,7 @@ import java.util.Optional;
  * version.
  */
 public abstract sealed class Journal implements AutoCloseable permits FileJournal, Journal.None {
-    static final int FORMAT = 3;
+    static final int FORMAT = 4;
 
     /**
      * Creates a journal.

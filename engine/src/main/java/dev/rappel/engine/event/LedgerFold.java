@@ -5,6 +5,7 @@ import dev.rappel.engine.ledger.BatchFailure;
 import dev.rappel.engine.ledger.Entry;
 import dev.rappel.engine.ledger.Entry.Mark;
 import dev.rappel.engine.ledger.Entry.State;
+import dev.rappel.engine.ledger.HostRecord;
 import dev.rappel.engine.ledger.Interruption;
 import dev.rappel.engine.ledger.Invocation;
 import dev.rappel.engine.ledger.Invocation.Trait;
@@ -68,6 +69,8 @@ public final class LedgerFold {
     private final List<Ledger.Batch> batches = new ArrayList<>();
     private final Map<String, Integer> currentBatch = new HashMap<>();
     private final List<BatchFailure> failures = new ArrayList<>();
+    private final Map<String, List<HostRecord>> records = new LinkedHashMap<>();
+    private final Map<String, Ledger.DueBlocks> due = new LinkedHashMap<>();
 
     /** The calls that found nothing to do for each host in its current play, perhaps thanks to another host's task. */
     private final Map<String, List<Invocation>> satisfied = new HashMap<>();
@@ -126,6 +129,8 @@ public final class LedgerFold {
             case Event.MemberReturned returned -> memberReturned(returned);
             case Event.HostDone done -> commit(done.host(), done.play());
             case Event.BatchFailed failed -> fail(failed.failure());
+            case Event.StatesRecorded taken -> add(taken.observed().at(entries.nextId()));
+            case Event.BlocksDue blocks -> setDue(blocks.host(), blocks.play(), blocks.blocks());
             case Event.UndoStepStarted step ->
                 step.entry()
                         .ifPresent(id ->
@@ -151,8 +156,23 @@ public final class LedgerFold {
         batches.addAll(carried.batches());
         failures.addAll(carried.failures());
         firstOwnId = entries.nextId();
+        // The IDs of reverted entries are used again.
+        carried.records().forEach(taken -> add(taken.at(Math.min(taken.nextEntry(), firstOwnId))));
+        carried.due().forEach(blocks -> due.put(blocks.host(), blocks));
         carriedOpen =
                 carried.entries().stream().filter(Entry::isOpen).map(Entry::id).collect(Collectors.toSet());
+    }
+
+    private void add(HostRecord taken) {
+        records.computeIfAbsent(taken.host(), _ -> new ArrayList<>()).add(taken);
+    }
+
+    private void setDue(String host, int play, List<BatchFailure.OpenBlock> blocks) {
+        List<String> titles = blocks.stream()
+                .flatMap(block -> plays.get(play).tasks().subList(block.always(), block.end()).stream())
+                .map(TaskPlan::title)
+                .toList();
+        due.compute(host, (_, _) -> blocks.isEmpty() ? null : new Ledger.DueBlocks(host, play, blocks, titles));
     }
 
     private Running running(Place place) {
@@ -435,7 +455,19 @@ public final class LedgerFold {
                 batches,
                 failures,
                 carried.undoing(),
-                lookups);
+                lookups,
+                records.values().stream().flatMap(List::stream).toList(),
+                List.copyOf(due.values()),
+                carried.undoOptions());
+    }
+
+    /** Returns the recorded states of a host, oldest first. */
+    public synchronized List<HostRecord> records(String host) {
+        return List.copyOf(records.getOrDefault(host, List.of()));
+    }
+
+    public synchronized Optional<Ledger.DueBlocks> due(String host) {
+        return Optional.ofNullable(due.get(host));
     }
 
     /** Returns the name of the first run of those that this run continues. */
@@ -547,11 +579,12 @@ public final class LedgerFold {
                 .map(entries::get);
     }
 
-    /** Whether the host has been stopped by a failure, so that it runs nothing but {@code always} tasks. */
+    /** Whether the host has been stopped by a failure or is being undone, so that it runs nothing but {@code always} tasks. */
     public synchronized boolean isHandlingFailure(String host) {
-        return failures.stream()
-                .flatMap(failure -> failure.hosts().stream())
-                .anyMatch(state -> state.host().equals(host));
+        return isUndo()
+                || failures.stream()
+                        .flatMap(failure -> failure.hosts().stream())
+                        .anyMatch(state -> state.host().equals(host));
     }
 
     /**

@@ -11,13 +11,16 @@ import dev.rappel.engine.host.RunAs;
 import dev.rappel.engine.ledger.BatchFailure;
 import dev.rappel.engine.ledger.Entry;
 import dev.rappel.engine.ledger.Entry.State;
+import dev.rappel.engine.ledger.HostRecord;
 import dev.rappel.engine.ledger.Interruption;
 import dev.rappel.engine.ledger.Invocation;
 import dev.rappel.engine.ledger.Ledger;
 import dev.rappel.engine.ledger.Outline;
 import dev.rappel.engine.ledger.Place;
 import dev.rappel.engine.ledger.TaskOutcome;
+import dev.rappel.engine.ledger.UndoOptions;
 import dev.rappel.engine.module.ModuleCall;
+import dev.rappel.engine.module.WaitCondition;
 import dev.rappel.engine.plan.Plan;
 import dev.rappel.engine.plan.ValueJson;
 import dev.rappel.engine.plan.saved.ActJson;
@@ -122,6 +125,18 @@ final class LedgerJson {
         SCHEMA.record(Ledger.Phase.class, "host", "play", "task", unmasked("module"), "result");
         SCHEMA.record(Ledger.Batch.class, "play", "hosts", omitEmpty("pinned"), omitEmpty("ended"));
         SCHEMA.record(Ledger.Lookup.class, inline("place"), "result");
+        SCHEMA.record(WaitCondition.class, "host", "port", "path", "wanted", "regex", "flags", "from_end", "timeout");
+        SCHEMA.record(HostRecord.Check.class, "on", inline("user"), "condition");
+        SCHEMA.record(HostRecord.State.class, "subject", unmasked("attributes"));
+        SCHEMA.record(HostRecord.class, "host", "on", "moment", "next_entry", "states", omitEmpty("checks"), "soak");
+        SCHEMA.record(Ledger.DueBlocks.class, "host", "play", "blocks", "titles");
+        SCHEMA.record(UndoOptions.LaterChange.class, "on", "subject", "run");
+        SCHEMA.record(
+                UndoOptions.class,
+                omitEmpty("skip"),
+                omitEmpty("overwrite"),
+                omitEmpty("later"),
+                omitEmpty("runs_always"));
         SCHEMA.record(
                 Ledger.class,
                 "origin",
@@ -132,7 +147,10 @@ final class LedgerJson {
                 "batches",
                 "failures",
                 "undoing",
-                omitEmpty("lookups"));
+                omitEmpty("lookups"),
+                omitEmpty("records"),
+                omitEmpty("due"),
+                inline("undo_options"));
         SCHEMA.define(Plan.class, new Codec<>(LedgerJson::writePlan, LedgerJson::readPlan));
     }
 

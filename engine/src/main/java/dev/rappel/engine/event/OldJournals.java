@@ -108,8 +108,6 @@ final class OldJournals {
                 ledger.outcomes(),
                 ledger.phases(),
                 ledger.batches(),
-                ledger.failures(),
-                ledger.undoing(),
-                ledger.lookups());
+                ledger.failures());
     }
 }

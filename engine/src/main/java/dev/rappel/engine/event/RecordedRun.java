@@ -2,8 +2,10 @@ package dev.rappel.engine.event;
 
 import dev.rappel.engine.event.Event.HostSummary;
 import dev.rappel.engine.ledger.Entry;
+import dev.rappel.engine.ledger.HostRecord;
 import dev.rappel.engine.ledger.Ledger;
 import dev.rappel.engine.ledger.Outline;
+import dev.rappel.engine.ledger.Subjects;
 import dev.rappel.engine.module.RollbackRecipe;
 import dev.rappel.engine.plan.Plan;
 import dev.rappel.engine.plan.PlayPlan;
@@ -21,9 +23,12 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -186,18 +191,34 @@ public record RecordedRun(Event.RunStarted start, List<Event> events) {
                 && entries().isEmpty();
     }
 
-    /** Whether any of its changes, or of those before it, is still in place and can be reverted. */
+    /** Whether an {@code undo} would do anything: revert a change that is still in place, or finish a block. */
     public boolean isUndoable() {
-        return RunState.after(events).ledger().undoable().values().stream()
-                .flatMap(List::stream)
-                .anyMatch(entry -> !entry.isIrreversible());
+        Ledger ledger = RunState.after(events).ledger();
+        Map<String, List<Entry>> changes = ledger.undoable();
+        return changes.values().stream().flatMap(List::stream).anyMatch(entry -> !entry.isIrreversible())
+                || ledger.due().stream().anyMatch(due -> changes.containsKey(due.host()));
     }
 
-    /** Returns the hosts that were changed on behalf of others. */
+    /** Returns the changes that are in place and cannot be reverted. */
+    public List<Entry> irreversible() {
+        return RunState.after(events).ledger().undoable().values().stream()
+                .flatMap(List::stream)
+                .filter(Entry::isIrreversible)
+                .toList();
+    }
+
+    /** Returns the hosts that were changed or probed on behalf of others. */
     public List<String> delegates() {
-        return entries().stream()
-                .filter(entry -> !entry.on().equals(entry.place().host()))
-                .map(Entry::on)
+        Ledger ledger = RunState.after(events).ledger();
+        return Stream.concat(
+                        ledger.entries().stream()
+                                .filter(entry ->
+                                        !entry.on().equals(entry.place().host()))
+                                .map(Entry::on),
+                        ledger.records().stream()
+                                .flatMap(taken -> taken.checks().stream()
+                                        .map(HostRecord.Check::on)
+                                        .filter(on -> !on.equals(taken.host()))))
                 .distinct()
                 .toList();
     }
@@ -225,6 +246,31 @@ public record RecordedRun(Event.RunStarted start, List<Event> events) {
         return Optional.ofNullable(changedHosts.lastEntry())
                 .flatMap(last ->
                         new NextCommands(plan(), secrets).rollback(last.getKey(), List.copyOf(last.getValue())));
+    }
+
+    /** Returns the name of the first run of those that this one continues, or its own. */
+    public String origin() {
+        return plan().resumed().isResumed() ? plan().resumed().origin() : name();
+    }
+
+    /** Returns everything that the options of an {@code undo} can name. */
+    public SortedSet<String> subjects() {
+        Ledger ledger = RunState.after(events).ledger();
+        SortedSet<String> subjects = new TreeSet<>();
+        for (Entry entry : ledger.entries()) {
+            subjects.addAll(Subjects.of(entry));
+            subjects.addAll(Subjects.units(entry));
+        }
+        for (HostRecord taken : ledger.records()) {
+            taken.checks().forEach(check -> subjects.add(check.condition().subject()));
+            for (HostRecord.State state : taken.states()) {
+                subjects.add(state.subject());
+                state.attributes().keySet().stream()
+                        .filter(unit -> unit.contains("."))
+                        .forEach(subjects::add);
+            }
+        }
+        return subjects;
     }
 
     /** Whether it is an {@code undo} of another run. */

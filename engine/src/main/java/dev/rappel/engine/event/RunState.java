@@ -110,7 +110,11 @@ public final class RunState {
                 changingHosts.add(started.place().host());
             case Event.ActStarted started
             when started.act().kind().changes() && !started.remedy() -> {
-                markChanged(started.place().host(), true);
+                HostStatus status = of(started.place().host()).status;
+                // An `always` task does not alter the result of the rollback before it.
+                if (!status.isRolledBack() && status != HostStatus.STUCK) {
+                    markChanged(started.place().host(), true);
+                }
                 of(started.place().host()).unfinished.add(started.place());
             }
             case Event.ActRefused refused -> {
@@ -136,6 +140,7 @@ public final class RunState {
                         .forEach(host.unfinished::add);
                 host.unfinished.forEach(place -> host.reached.remove(place.taskIndex()));
             }
+            case Event.UndoStepStarted step -> of(step.place().host()).status = HostStatus.PARTLY;
             case Event.UndoEnded ended -> {
                 of(ended.host()).unfinished.clear();
                 of(ended.host()).status = undone(ended, of(ended.host()).status);
@@ -163,8 +168,10 @@ public final class RunState {
 
     private HostStatus undone(Event.UndoEnded ended, HostStatus before) {
         if (ended.stuck().isEmpty()) {
-            // An undo has no play to finish, and the operator has approved what it leaves.
-            return ended.partly() && !ledger.isUndo() ? HostStatus.PARTLY : HostStatus.PUT_BACK;
+            if (ended.partly() && !ledger.isUndo()) {
+                return HostStatus.PARTLY; // An undo has no play to finish.
+            }
+            return ended.partly() || !ended.kept().isEmpty() ? HostStatus.PARTLY_PUT_BACK : HostStatus.PUT_BACK;
         }
         boolean unreachable = ended.stuck().get().kind() == Failure.Kind.UNREACHABLE;
         return unreachable && before == HostStatus.UNREACHABLE ? HostStatus.UNREACHABLE : HostStatus.STUCK;

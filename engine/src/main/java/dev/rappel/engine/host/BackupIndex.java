@@ -35,11 +35,12 @@ public final class BackupIndex {
         limits.put("runs", new Value.Int(policy.isOff() ? 0 : policy.runs()));
         limits.put("minutes", new Value.Int(Duration.ofDays(policy.days()).toMinutes()));
         limits.put("room", new Value.Int(Math.ceilDiv(policy.size().bytes(), 1024)));
+        limits.put(RetentionPolicy.SECRETS, new Value.Text(policy.secrets() ? "true" : ""));
         return new Script(PRUNE, List.of(), limits, PRUNE_TIMEOUT);
     }
 
     /** Whether {@link #prune} has deleted the backups of its own run because they are too large. */
     public static boolean hasDroppedRun(ScriptResult pruned) {
-        return pruned.out().strip().equals("dropped");
+        return pruned.out().lines().anyMatch("dropped"::equals);
     }
 }

@@ -3,11 +3,9 @@ package dev.rappel.engine.host;
 import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.Step;
 import dev.rappel.engine.module.Undo;
-import dev.rappel.engine.value.Value;
+import dev.rappel.engine.module.UndoInspection;
 import java.util.HexFormat;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.SequencedMap;
 import java.util.concurrent.ThreadLocalRandom;
 
 /**
@@ -27,12 +25,7 @@ public record ChangeId(String text) {
 
     /** Passes this ID to a script that asks for it. */
     public Script bind(Script script) {
-        if (!script.text().contains(VARIABLE)) {
-            return script;
-        }
-        SequencedMap<String, Value> environment = new LinkedHashMap<>(script.environment());
-        environment.put(VARIABLE, new Value.Text(text));
-        return new Script(script.text(), script.parameters(), environment, script.deadline(), script.impact());
+        return ((Step.Run) UndoInspection.bind(new Step.Run(script), VARIABLE, text)).script();
     }
 
     /** Stores this ID in the steps of an undo, so that it is journalled with them. */
@@ -44,7 +37,7 @@ public record ChangeId(String text) {
 
     private List<Step> bind(List<Step> steps) {
         return steps.stream()
-                .map(step -> step instanceof Step.Run(Script script) ? new Step.Run(bind(script)) : step)
+                .map(step -> UndoInspection.bind(step, VARIABLE, text))
                 .toList();
     }
 }

@@ -142,7 +142,32 @@ public final class Alignment {
                 ledger.lookups().stream()
                         .map(lookup -> new Ledger.Lookup(translate(lookup.place()), lookup.result()))
                         .filter(lookup -> lookup.place().task() != Place.REMOVED)
-                        .toList());
+                        .toList(),
+                ledger.records(),
+                ledger.due().stream().map(this::translate).toList(),
+                ledger.undoOptions());
+    }
+
+    private Ledger.DueBlocks translate(Ledger.DueBlocks due) {
+        int play = translate(due.play(), Place.REMOVED).play();
+        return new Ledger.DueBlocks(
+                due.host(), play, translate(due.blocks(), due.play(), play).orElse(List.of()), due.titles());
+    }
+
+    /** Returns empty if one of the blocks has been removed or moved to another play. */
+    private Optional<List<BatchFailure.OpenBlock>> translate(List<BatchFailure.OpenBlock> recorded, int from, int to) {
+        List<BatchFailure.OpenBlock> blocks = new ArrayList<>();
+        for (BatchFailure.OpenBlock block : recorded) {
+            List<TaskIndex> bounds = Stream.of(block.start(), block.always(), block.end() - 1)
+                    .map(task -> translate(from, task))
+                    .toList();
+            if (bounds.stream().anyMatch(bound -> bound.task() == Place.REMOVED || bound.play() != to)) {
+                return Optional.empty();
+            }
+            blocks.add(new BatchFailure.OpenBlock(
+                    bounds.get(0).task(), bounds.get(1).task(), bounds.get(2).task() + 1));
+        }
+        return Optional.of(blocks);
     }
 
     private void requireUnambiguous(Ledger ledger) throws Failure {
@@ -189,19 +214,8 @@ public final class Alignment {
         TaskIndex failed = translate(failure.play(), failure.task());
         List<BatchFailure.HostState> hosts = new ArrayList<>();
         for (BatchFailure.HostState host : failure.hosts()) {
-            List<BatchFailure.OpenBlock> blocks = new ArrayList<>();
-            for (BatchFailure.OpenBlock block : host.blocks()) {
-                List<TaskIndex> bounds = Stream.of(block.start(), block.always(), block.end() - 1)
-                        .map(task -> translate(failure.play(), task))
-                        .toList();
-                if (bounds.stream().anyMatch(bound -> bound.task() == Place.REMOVED || bound.play() != failed.play())) {
-                    throw refusal("a block whose `always` is still due has been removed or moved");
-                }
-                blocks.add(new BatchFailure.OpenBlock(
-                        bounds.get(0).task(),
-                        bounds.get(1).task(),
-                        bounds.get(2).task() + 1));
-            }
+            List<BatchFailure.OpenBlock> blocks = translate(host.blocks(), failure.play(), failed.play())
+                    .orElseThrow(() -> refusal("a block whose `always` is still due has been removed or moved"));
             hosts.add(new BatchFailure.HostState(host.host(), host.failure(), host.crashed(), blocks));
         }
         return new BatchFailure(failed.play(), failed.task(), hosts);

@@ -242,7 +242,7 @@ public record Entry(long id, Place place, Invocation invocation, int batch, Inte
         return steps().filter(UndoInspection::isInspection).toList();
     }
 
-    private Stream<Step> steps() {
+    public Stream<Step> steps() {
         return undo() instanceof Undo.Steps steps ? steps.steps().stream() : Stream.empty();
     }
 
@@ -295,6 +295,12 @@ public record Entry(long id, Place place, Invocation invocation, int batch, Inte
 
     public Entry with(Invocation other) {
         return new Entry(id, place, other, batch, intent, progress);
+    }
+
+    /** Returns a copy for a rollback, which takes it to have performed these acts and to have this undo. */
+    public Entry revertedBy(List<Act> acts, List<Step> steps, List<Step> then) {
+        Intent other = new Intent(acts, new Undo.Steps(steps, then), intent.sideEffects(), intent.checkpoint());
+        return new Entry(id, place, invocation, batch, other, progress).withStarted(acts.size(), interruptions());
     }
 
     public Entry withStarted(int count, List<Interruption> members) {

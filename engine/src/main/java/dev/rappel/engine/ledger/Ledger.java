@@ -23,6 +23,8 @@ import java.util.stream.Collectors;
  * @param failures the failures whose rollback was cut short
  * @param undoing the hosts that {@code undo} is reverting; empty for a run of a playbook
  * @param lookups the results of the lookups that a resumed run must not repeat
+ * @param records the recorded states of the hosts, oldest first
+ * @param due the blocks that hosts have entered and whose {@code always} they have not finished
  */
 public record Ledger(
         String origin,
@@ -33,11 +35,13 @@ public record Ledger(
         List<Batch> batches,
         List<BatchFailure> failures,
         List<String> undoing,
-        List<Lookup> lookups) {
-
+        List<Lookup> lookups,
+        List<HostRecord> records,
+        List<DueBlocks> due,
+        UndoOptions undoOptions) {
     /** The ledger before the first run. */
     public static final Ledger EMPTY =
-            new Ledger("", Outline.NONE, List.of(), List.of(), List.of(), List.of(), List.of(), List.of(), List.of());
+            new Ledger("", Outline.NONE, List.of(), List.of(), List.of(), List.of(), List.of());
 
     public Ledger {
         entries = List.copyOf(entries);
@@ -47,7 +51,39 @@ public record Ledger(
         failures = List.copyOf(failures);
         undoing = List.copyOf(undoing);
         lookups = List.copyOf(lookups);
+        records = List.copyOf(records);
+        due = List.copyOf(due);
     }
+
+    /** Creates a ledger with what format 2 records. */
+    public Ledger(
+            String origin,
+            Outline outline,
+            List<Entry> entries,
+            List<TaskOutcome> outcomes,
+            List<Phase> phases,
+            List<Batch> batches,
+            List<BatchFailure> failures) {
+        this(
+                origin,
+                outline,
+                entries,
+                outcomes,
+                phases,
+                batches,
+                failures,
+                List.of(),
+                List.of(),
+                List.of(),
+                List.of(),
+                UndoOptions.NONE);
+    }
+
+    /**
+     * @param blocks innermost first; none if the playbook no longer has them
+     * @param titles those of the {@code always} tasks that are due
+     */
+    public record DueBlocks(String host, int play, List<BatchFailure.OpenBlock> blocks, List<String> titles) {}
 
     /** @param result the stored form of a {@link RecordedLookup} */
     public record Lookup(Place place, String result) {
@@ -155,12 +191,25 @@ public record Ledger(
     }
 
     /** Returns the ledger of an {@code undo} of these hosts, which supersedes an unfinished rollback. */
-    public Ledger undoing(List<String> hosts) {
-        return new Ledger(origin, outline, entries, outcomes, phases, batches, List.of(), hosts, lookups);
+    public Ledger undoing(List<String> hosts, UndoOptions options) {
+        return new Ledger(
+                origin, outline, entries, outcomes, phases, batches, List.of(), hosts, lookups, records, due, options);
     }
 
     public Ledger with(Outline other) {
-        return new Ledger(origin, other, entries, outcomes, phases, batches, failures, undoing, lookups);
+        return new Ledger(
+                origin,
+                other,
+                entries,
+                outcomes,
+                phases,
+                batches,
+                failures,
+                undoing,
+                lookups,
+                records,
+                due,
+                undoOptions);
     }
 
     public Ledger withPhases(Predicate<Phase> wanted) {
@@ -173,6 +222,9 @@ public record Ledger(
                 batches,
                 failures,
                 undoing,
-                lookups);
+                lookups,
+                records,
+                due,
+                undoOptions);
     }
 }

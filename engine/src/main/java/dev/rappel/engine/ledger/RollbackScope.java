@@ -4,6 +4,7 @@ import dev.rappel.engine.host.RunAs;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Undo;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -80,6 +81,25 @@ public record RollbackScope(
                 List.of(),
                 byKind.getOrDefault(true, List.of()),
                 Optional.empty());
+    }
+
+    /** Returns the scope of the changes to some new paths and to the new directories above them. */
+    public RollbackScope newPaths(Predicate<String> wanted) {
+        Map<String, Act.Kind> first = new HashMap<>();
+        reverted.forEach(entry -> entry.acts().forEach(act -> first.putIfAbsent(act.place(), act.kind())));
+        List<String> named = first.keySet().stream()
+                .filter(path -> path.startsWith("/") && wanted.test(path))
+                .toList();
+        Predicate<Act> selected = act -> first.get(act.place()) == Act.Kind.CREATE
+                && named.stream()
+                        .anyMatch(path ->
+                                first.get(path) == Act.Kind.CREATE && (path + "/").startsWith(act.place() + "/"));
+        Map<Boolean, List<Entry>> split = reverted.stream()
+                .collect(Collectors.partitioningBy(entry -> isEdit(entry)
+                        && entry.isInEffect()
+                        && entry.acts().stream().anyMatch(selected)));
+        return new RollbackScope(
+                split.getOrDefault(true, List.of()), split.getOrDefault(false, List.of()), List.of(), Optional.empty());
     }
 
     /** Returns the edits that can still be restored if the services must not be touched: those after the last start. */

@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.SequencedMap;
+import java.util.function.Predicate;
 
 /**
  * The protocol by which the steps of an {@link Undo} report on their subjects.
@@ -19,6 +20,15 @@ public final class UndoInspection {
 
     /** The environment variable that marks a script as an inspection; unlike the impact, it is journalled. */
     private static final String MARKER = "rappel_inspection";
+
+    /** The variable in which an undo step that mentions it receives the subjects to leave alone, one per line. */
+    public static final String SKIP = "rappel_skip";
+
+    /** Like {@link #SKIP}, for the subjects that must be saved and reverted whatever their state. */
+    public static final String OVERWRITE = "rappel_overwrite";
+
+    /** The last parameter of a {@code tidy} step that deletes a backup because it holds a secret. */
+    public static final String SECRET = "secret";
 
     private UndoInspection() {}
 
@@ -35,7 +45,9 @@ public final class UndoInspection {
         /** The subject is new, but is not removed because it holds data that could not be created again. */
         KEPT,
         /** The subject is a copy of a modified version, saved by an undo step before it restored the original. */
-        SAVED
+        SAVED,
+        /** The backup of the subject was deleted at the end of the run, because it holds a secret. */
+        SECRET
     }
 
     /**
@@ -54,6 +66,38 @@ public final class UndoInspection {
 
     public static boolean isInspection(Step step) {
         return step instanceof Step.Run(Script script) && script.environment().containsKey(MARKER);
+    }
+
+    /** Whether one of a step's first two parameters, which name its subject, satisfies the predicate. */
+    public static boolean names(Step step, Predicate<String> subject) {
+        return step instanceof Step.Run(Script script)
+                && script.parameters().stream()
+                        .limit(2)
+                        .anyMatch(parameter -> parameter instanceof Value.Text(String text) && subject.test(text));
+    }
+
+    /** Whether the end of the run deletes a backup of this undo because it holds a secret. */
+    public static boolean deletesSecret(Undo undo) {
+        return undo instanceof Undo.Steps steps
+                && steps.tidy().stream()
+                        .anyMatch(step -> step instanceof Step.Run(Script script)
+                                && !script.parameters().isEmpty()
+                                && script.parameters().getLast().equals(new Value.Text(SECRET)));
+    }
+
+    public static boolean mentions(Step step, String variable) {
+        return step instanceof Step.Run(Script script) && script.text().contains(variable);
+    }
+
+    /** Passes a variable to a step that mentions it. */
+    public static Step bind(Step step, String variable, String value) {
+        if (!(step instanceof Step.Run(Script script)) || !mentions(step, variable)) {
+            return step;
+        }
+        SequencedMap<String, Value> environment = new LinkedHashMap<>(script.environment());
+        environment.put(variable, new Value.Text(value));
+        return new Step.Run(
+                new Script(script.text(), script.parameters(), environment, script.deadline(), script.impact()));
     }
 
     /** Whether a change of one subject may alter what an inspection finds for another. */

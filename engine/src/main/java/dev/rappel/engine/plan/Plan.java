@@ -62,6 +62,10 @@ public record Plan(
         return (resumed.undoing().isEmpty() ? "" : "undo of ") + request.line();
     }
 
+    public Plan with(PlanRequest other) {
+        return new Plan(id, made, other, files, plays, identities, resumed, legacy, pluginGuards, ansibleCore);
+    }
+
     public Plan resuming(Ledger ledger) {
         return new Plan(id, made, request, files, plays, identities, ledger, legacy, pluginGuards, ansibleCore);
     }

@@ -320,7 +320,9 @@ public final class EventText implements RunText {
             return List.of(mark(TextStyle.ADDED, "✓")
                     + host(ended.host())
                     + "  rolled back"
-                    + (ended.partly() ? " in part" : earlier ? " to its state before this play" : "")
+                    + (ended.partly() || !ended.kept().isEmpty()
+                            ? " in part"
+                            : earlier ? " to its state before this play" : "")
                     + ended.left().stream()
                             .map(title -> "\"" + plain(title) + "\"")
                             .reduce((a, b) -> a + " and " + b)

@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -65,7 +66,9 @@ public final class PlanText {
             List<String> tasks = play.rolls() ? byHost(play) : byTask(play);
             List<String> removals = moreWork.removals(play);
             if (tasks.isEmpty() && removals.isEmpty()) {
-                idle.add(play);
+                if (!plan.resumed().isReverting()) {
+                    idle.add(play);
+                }
             } else {
                 lines.addAll(folded(idle, moreWork));
                 idle.clear();
@@ -301,7 +304,10 @@ public final class PlanText {
     private List<String> body(PlayPlan play, String host, int margin, int titleWidth) {
         boolean stacked = !style.fits(margin + titleWidth + 2 + MIN_ACTS_WIDTH);
         List<String> body = new ArrayList<>();
-        for (TaskPlan task : play.tasks()) {
+        // The lines of a rollback, which have no module, run before its `always` tasks.
+        for (TaskPlan task : play.tasks().stream()
+                .sorted(Comparator.comparing(task -> !task.module().isEmpty()))
+                .toList()) {
             String prefix = stacked ? "  " : cutPad(task.title(), titleWidth) + "  ";
             List<String> lines = task.on(host)
                     .map(o -> outcomeText.lines(task, o, margin + OutputSanitizer.width(prefix)))

@@ -105,6 +105,7 @@ public record RunSummaryText(OutputSanitizer style) {
             case UNTOUCHED -> "untouched";
             case PARTLY -> "started, not finished";
             case PUT_BACK -> "rolled back";
+            case PARTLY_PUT_BACK -> "rolled back in part";
             case STUCK -> "NEEDS ATTENTION";
             case UNREACHABLE -> "unreachable";
         };
@@ -115,14 +116,15 @@ public record RunSummaryText(OutputSanitizer style) {
             case DONE -> style.paint(TextStyle.ADDED, "✓");
             case UNTOUCHED -> style.paint(TextStyle.FAINT, "-");
             case PARTLY -> style.paint(TextStyle.WARNING, "~");
-            case PUT_BACK -> style.paint(TextStyle.WARNING, "<");
+            case PUT_BACK, PARTLY_PUT_BACK -> style.paint(TextStyle.WARNING, "<");
             case STUCK, UNREACHABLE -> style.paint(TextStyle.ERROR, "✗");
         };
     }
 
     private String last(Event.RunEnded ended) {
         long changed = ended.hosts().stream()
-                .filter(h -> h.changed() > 0 || (ended.failure().isEmpty() && h.standing() == HostStatus.PUT_BACK))
+                .filter(h -> h.changed() > 0
+                        || (ended.failure().isEmpty() && h.standing().isRolledBack()))
                 .count();
         String numbers = QuantityText.count(ended.hosts().size(), "host")
                 + ", "
@@ -130,7 +132,9 @@ public record RunSummaryText(OutputSanitizer style) {
                 + " changed, "
                 + OutputSanitizer.time(ended.took());
         if (ended.failure().isEmpty()) {
-            return style.paint(TextStyle.ADDED, "Done.") + " " + numbers + ".";
+            boolean partial = ended.hosts().stream().anyMatch(h -> h.standing() == HostStatus.PARTLY_PUT_BACK);
+            return (partial ? style.paint(TextStyle.WARNING, "Done in part.") : style.paint(TextStyle.ADDED, "Done."))
+                    + " " + numbers + ".";
         }
         boolean stuck = ended.hosts().stream().anyMatch(h -> h.standing() == HostStatus.STUCK);
         String word =

@@ -1,13 +1,16 @@
 package dev.rappel.engine.run;
 
+import dev.rappel.engine.event.Event;
 import dev.rappel.engine.host.BackupIndex;
 import dev.rappel.engine.host.RunAs;
 import dev.rappel.engine.ledger.Entry;
+import dev.rappel.engine.ledger.HostRecord;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.ScriptResult;
 import dev.rappel.engine.module.Step;
 import dev.rappel.engine.module.StepRunner;
 import dev.rappel.engine.module.Undo;
+import dev.rappel.engine.module.UndoInspection;
 import dev.rappel.engine.plan.PlayPlan;
 import dev.rappel.engine.run.access.RunHosts;
 import dev.rappel.engine.run.control.RunControl;
@@ -92,8 +95,19 @@ record BackupRetention(RunLog log, RunControl control, RunPlaybook playbook, Run
     private void tidy(Entry change) throws InterruptedException {
         if (change.undo() instanceof Undo.Steps(var _, var _, List<Step> tidy)) {
             for (Step step : tidy) {
-                var _ = run(change, step);
+                var _ = run(
+                        change,
+                        keepsSecrets(change) ? UndoInspection.bind(step, RetentionPolicy.SECRETS, "true") : step);
             }
+        }
+    }
+
+    private boolean keepsSecrets(Entry change) {
+        try {
+            return playbook.settings(RetentionPolicy.class, change.place().play(), change.on())
+                    .secrets();
+        } catch (Failure invalid) {
+            return false;
         }
     }
 
@@ -121,6 +135,15 @@ record BackupRetention(RunLog log, RunControl control, RunPlaybook playbook, Run
         try {
             ScriptResult reply = StepRunner.run(
                     hosts.connect(change.on(), change.invocation().user()), step);
+            List<HostRecord.State> secrets = UndoInspection.findings(reply).stream()
+                    .filter(finding -> finding.status() == UndoInspection.Status.SECRET)
+                    .map(finding -> new HostRecord.State(finding.subject(), Map.of("backup", "deleted")))
+                    .toList();
+            if (!secrets.isEmpty()) {
+                log.emit(new Event.StatesRecorded(
+                        log.now(),
+                        new HostRecord(change.place().host(), change.on(), HostRecord.Moment.PRUNED, secrets)));
+            }
             if (reply.ok()) {
                 return Optional.of(reply);
             }

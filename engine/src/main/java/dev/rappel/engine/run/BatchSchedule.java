@@ -4,12 +4,14 @@ import dev.rappel.engine.event.Event;
 import dev.rappel.engine.ledger.BatchFailure;
 import dev.rappel.engine.ledger.Entry;
 import dev.rappel.engine.ledger.Interruption;
+import dev.rappel.engine.ledger.Ledger;
 import dev.rappel.engine.ledger.Place;
 import dev.rappel.engine.ledger.TaskIndex;
 import dev.rappel.engine.module.Parallel;
 import dev.rappel.engine.plan.PlayPlan;
 import dev.rappel.engine.plan.order.BlockFlow;
 import dev.rappel.engine.plan.resolve.IncludeConditionEvaluator;
+import dev.rappel.engine.playbook.model.BlockSection;
 import dev.rappel.engine.playbook.model.Play;
 import dev.rappel.engine.playbook.model.Task;
 import dev.rappel.engine.run.control.RunControl;
@@ -253,6 +255,9 @@ final class BatchSchedule {
         due.stream()
                 .filter(host -> !deferred.containsKey(host))
                 .forEach(host -> IncludeConditionEvaluator.enter(play, number, playbook.host(host), playbook.values()));
+        if (number == 0 || !task.sections().equals(play.tasks().get(number - 1).sections())) {
+            due.forEach(host -> recordDueBlocks(host, true));
+        }
         List<String> executors = task.runOnce() ? once(task, number, due) : inTurnOrder(task, due);
         Map<String, Ended> ended = new ConcurrentHashMap<>();
         Parallel.SteadyWork<String, Boolean> work = host -> runOn(host, number, ended);
@@ -275,6 +280,9 @@ final class BatchSchedule {
                 failed.put(host, result.failure());
             } else if (own.isPresent() || (task.runOnce() && !executors.contains(host))) {
                 flow(host).succeeded();
+                if (task.sections().stream().anyMatch(section -> section.part() == BlockSection.Part.ALWAYS)) {
+                    recordDueBlocks(host, false);
+                }
                 checkMembers(host).ifPresent(failure -> failed.put(host, failure));
             }
         }
@@ -282,6 +290,17 @@ final class BatchSchedule {
             throw new InterruptedException();
         }
         return failed.isEmpty() ? Optional.empty() : Optional.of(new Failures(number, failed));
+    }
+
+    /** Journals which {@code always} tasks are due, for an {@code undo} after a stop. */
+    private void recordDueBlocks(String host, boolean began) {
+        List<BatchFailure.OpenBlock> open = flow(host).openBlocks(began, false);
+        boolean unchanged =
+                open.equals(log.ledger().due(host).map(Ledger.DueBlocks::blocks).orElse(List.of()));
+        // A resumed run has yet to get to the block in which it was stopped.
+        if (!unchanged && (!began || !open.isEmpty())) {
+            log.emit(new Event.BlocksDue(log.now(), host, plan.number(), open));
+        }
     }
 
     private List<String> inTurnOrder(Task task, List<String> due) {

@@ -10,7 +10,6 @@ import dev.rappel.engine.event.RecordedRun;
 import dev.rappel.engine.host.Hosts;
 import dev.rappel.engine.inventory.Inventory;
 import dev.rappel.engine.ledger.BatchFailure;
-import dev.rappel.engine.ledger.Entry;
 import dev.rappel.engine.ledger.Ledger;
 import dev.rappel.engine.ledger.Place;
 import dev.rappel.engine.module.RollbackRecipe;
@@ -46,6 +45,7 @@ import dev.rappel.engine.run.task.ChangePipeline;
 import dev.rappel.engine.run.task.HostTaskRun;
 import dev.rappel.engine.run.task.RestartedUnitCheck;
 import dev.rappel.engine.run.task.StartedServicesCheck;
+import dev.rappel.engine.run.task.StateRecorder;
 import dev.rappel.engine.run.task.Verification;
 import dev.rappel.engine.text.DiagnosticCollector;
 import dev.rappel.engine.text.Failure;
@@ -160,8 +160,7 @@ public final class PlanRunner {
         private final UnloadedEdits edits;
         private final HostPrecheck precheck;
         private final StartedServicesCheck services;
-        private final HostRollback rollback;
-        private final BatchRunner batches;
+        private final RecoveryRunner recovery;
         private final PlayRunner playRunner;
         private final HostLocks locks;
         private final BackupRetention retention;
@@ -198,11 +197,12 @@ public final class PlanRunner {
                     log, control, playbook, hosts, approvals, new IdentityProbe(inventory, calls, connections));
             services = new StartedServicesCheck(log, control);
             RestartedUnitCheck units = new RestartedUnitCheck(log, control, hosts, guards);
+            StateRecorder recorder = new StateRecorder(log, playbook, hosts);
             ChangePipeline pipeline = new ChangePipeline(
                     hosts,
                     approvals,
                     gate,
-                    new ChangeJournal(log, guards, units),
+                    new ChangeJournal(log, guards, units, recorder),
                     new ActRunner(log, control, hosts, guards),
                     new Verification(log, playbook, hosts, guards, units, services));
 
@@ -211,8 +211,9 @@ public final class PlanRunner {
             EarlyHandover handover = new EarlyHandover(gate, precheck, edits);
             BatchSchedule.Factory schedules = (play, batch) -> new BatchSchedule(
                     log, control, playbook, tasks, handover, new BatchQueue(log, guards, playbook.plan(play), batch));
-            rollback = new HostRollback(log, control, hosts, guards, gate);
-            batches = new BatchRunner(log, control, playbook, schedules, rollback, services);
+            recovery = new RecoveryRunner(
+                    log, control, playbook, schedules, new HostRollback(log, control, hosts, guards, gate), recorder);
+            BatchRunner batches = new BatchRunner(log, control, schedules, recovery, services, recorder);
             playRunner = new PlayRunner(
                     log, control, playbook, hosts, new LiveOrder(log, control, playbook, hosts, guards), batches);
             locks = new HostLocks(log, control, connections, machines, hosts, reservations);
@@ -314,7 +315,7 @@ public final class PlanRunner {
                         plays.get(play).title(),
                         playbook.plan(play).hosts(),
                         true));
-                failures.addAll(batches.handle(failure));
+                failures.addAll(recovery.handle(failure));
             }
             if (!ledger.undoing().isEmpty()) {
                 log.emit(new Event.PlayStarted(
@@ -323,11 +324,7 @@ public final class PlanRunner {
                         "Undo " + ledger.origin(),
                         playbook.plan(0).hosts(),
                         true));
-                Map<String, List<Entry>> undoable = ledger.undoable();
-                for (String host : playbook.plan(0).hosts()) {
-                    control.checkStop();
-                    rollback.undo(host, undoable.getOrDefault(host, List.of()));
-                }
+                recovery.undo(ledger);
             }
             return failures;
         }

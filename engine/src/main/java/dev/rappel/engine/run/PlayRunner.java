@@ -31,7 +31,7 @@ record PlayRunner(
      * How many recently finished hosts have their services checked before the next batch. Most crashes happen soon
      * after a start; all hosts are checked at the end of the play.
      */
-    private static final int RECENT_HOSTS = 20;
+    static final int RECENT_HOSTS = 20;
 
     /** What the partitions of a play share. */
     private record Roll(

@@ -10,6 +10,7 @@ import dev.rappel.engine.value.DefaultValue;
  * @param runs the number of runs
  * @param days the maximum age
  * @param size the maximum total size
+ * @param secrets whether backups that hold secrets are kept too
  */
 public record RetentionPolicy(
         @DefaultFromVariable("rappel_undo_runs") @DefaultValue("3")
@@ -19,7 +20,11 @@ public record RetentionPolicy(
         int days,
 
         @DefaultFromVariable("rappel_undo_size") @DefaultValue("1GiB")
-        DataSize size) {
+        DataSize size,
+
+        @DefaultFromVariable(RetentionPolicy.SECRETS) @DefaultValue("false")
+        boolean secrets) {
+    public static final String SECRETS = "rappel_undo_secrets";
 
     public RetentionPolicy {
         if (runs < 0 || days < 0) {

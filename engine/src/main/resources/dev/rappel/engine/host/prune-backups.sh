@@ -8,7 +8,7 @@ current='' status=0
 with_entries() {
   backup=$(readlink -- "$1") action=$2
   # $1 is an unmatched pattern if the run has no links. Nothing but a backup may ever be deleted.
-  case $backup in /*.rappel-before-?*) ;; *) return 1 ;; esac
+  case $backup in /*.rappel-before-?* | /var/lib/rappel/account/?*) ;; *) return 1 ;; esac
   set --
   for entry in "$backup" "$backup".*; do
     if [ -e "$entry" ] || [ -L "$entry" ]; then set -- "$@" "$entry"; fi
@@ -30,25 +30,39 @@ delete() {
   done
 }
 
-# Adds a backup to size, unless it holds a private key, which is not retained. A backup that is larger than the free
-# space of its file system does not fit, whatever the limit: the task may have removed it to make room.
+# Adds a backup to size, and deletes the private keys in it. A backup that is larger than the free space of its file
+# system does not fit, whatever the limit: the task may have removed it to make room.
 measure() {
   used=$(du -skc -- "$@" 2>/dev/null | tail -n 1) used=${used%%[!0-9]*}
   free=$(stat -f -c '%a * %S / 1024' -- "${1%/*}/")
   # shellcheck disable=SC2004 # free is an expression
   if [ "$used" -gt "$room" ] || [ "$used" -gt "$(($free))" ]; then
     size=$((size + used + room))
-  elif holds_key "$@"; then
-    delete "$@" || status=1
   else
     size=$((size + used))
+    [ -n "${rappel_undo_secrets-}" ] || delete_keys "$@" || delete "$@" || status=1
   fi
 }
 
-holds_key() {
-  binary=without-match
-  for entry do case $entry in *.tar) binary=text ;; esac; done
-  [ -n "$(find "$@" -type f -exec grep -lsE --binary-files="$binary" 'BEGIN [A-Z ]*PRIVATE KEY[A-Z ]*-----.?$' {} +)" ]
+# Deletes each private key in the entries of a backup, and reports its original path. Fails if that leaves no backup.
+delete_keys() {
+  key='BEGIN [A-Z ]*PRIVATE KEY[A-Z ]*-----.?$'
+  name=${backup##*/.} directory=${backup%/*}
+  case $directory in
+  /var/lib/rappel/backup*) directory=${directory#/var/lib/rappel/backup} ;;
+  *) directory=${directory#*/.rappel-backup} directory=${directory#"${directory%%/*}"} ;;
+  esac
+  if [ -f "$backup.tar" ] && grep -qasE "$key" "$backup.tar"; then
+    # shellcheck disable=SC2016 # tar runs the command
+    key=$key tar -xf "$backup.tar" --to-command='! grep -IE "$key" >/dev/null || printf "%s\n" "$TAR_FILENAME"' >"$backup.secrets"
+    tar --delete --no-wildcards -f "$backup.tar" -T "$backup.secrets" || return
+    while IFS= read -r file; do echo "rappel-undo secret $directory/${file#./}"; done <"$backup.secrets"
+  fi
+  keys=$(find "$@" -type f ! -path "$backup.tar" -exec grep -lsIE "$key" {} +)
+  [ -z "$keys" ] || printf '%s\n' "$keys" | while IFS= read -r file; do
+    echo "rappel-undo secret $directory/${name%.rappel-before-*}${file#"$backup"}"
+    case $file in "$backup"/*) [ -f "$file" ] && rm -f -- "$file" ;; *) false ;; esac || exit
+  done
 }
 
 is_needed() {

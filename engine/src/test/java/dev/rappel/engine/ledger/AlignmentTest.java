@@ -55,15 +55,7 @@ final class AlignmentTest {
                 new Entry.Intent(List.of(), new Undo.Nothing(), false, Optional.empty()),
                 Entry.Progress.NONE);
         return new Ledger(
-                "run",
-                outline(text.replace("*", "")),
-                List.of(entry),
-                List.of(),
-                List.of(),
-                List.of(),
-                List.of(),
-                List.of(),
-                List.of());
+                "run", outline(text.replace("*", "")), List.of(entry), List.of(), List.of(), List.of(), List.of());
     }
 
     private static Outline outline(String text) {

@@ -12,6 +12,7 @@ import dev.rappel.engine.inventory.Inventory;
 import dev.rappel.engine.inventory.connection.ConnectionSettings;
 import dev.rappel.engine.inventory.read.InventoryReader;
 import dev.rappel.engine.ledger.Ledger;
+import dev.rappel.engine.ledger.UndoOptions;
 import dev.rappel.engine.module.Module;
 import dev.rappel.engine.module.ModuleSource;
 import dev.rappel.engine.module.OnlyModule;
@@ -128,7 +129,8 @@ final class EngineAdapter {
             if (ledger.undoable().isEmpty()) {
                 return Optional.empty();
             }
-            ledger = ledger.undoing(List.copyOf(ledger.undoable().keySet()));
+            ledger = ledger.undoing(
+                    List.copyOf(ledger.undoable().keySet()), new UndoOptions(List.of(), List.of(), List.of(), true));
         }
 
         Recorder recorder = new Recorder();

@@ -44,7 +44,7 @@ enum Invariant {
     ROLLED_BACK_IS_VERIFIED,
     /** A rescued failure is not rolled back, nor is one under {@code --no-rollback}. */
     NO_NEEDLESS_ROLLBACK,
-    /** A host that has entered a block runs its {@code always}, after the rollback if there is one. */
+    /** A host that has entered a block runs its {@code always}, after the rollback if there is one, or in its {@code undo}. */
     ALWAYS_RUNS_LAST,
     /** An {@code undo} does not start on a host with a modified file or a missing backup. */
     UNDO_IS_BLOCKED_IN_TIME,

@@ -56,7 +56,8 @@ final class OutcomeChecks {
 
     private void checkVerdict(String host) {
         boolean isReported = trace.end().hosts().stream()
-                .anyMatch(summary -> summary.host().equals(host) && summary.standing() == Event.HostStatus.PUT_BACK);
+                .anyMatch(summary ->
+                        summary.host().equals(host) && summary.standing().isRolledBack());
         // A host that had finished the play before a kill has nothing to roll back when it is refused afterwards.
         if (!isReported && !(endedAs(Failure.Kind.PUT_BACK) && hasFailed(host) && !isFinished(host))) {
             return;
@@ -72,7 +73,7 @@ final class OutcomeChecks {
         }
     }
 
-    private void checkAlways(String host) {
+    void checkAlwaysHasRun(String host) {
         for (TaskSpec.Block block : scenario.blocks().toList()) {
             List<String> body = TaskSpec.names(block.body());
             List<String> always = TaskSpec.names(block.always());
@@ -85,6 +86,10 @@ final class OutcomeChecks {
                 reporter.report(Invariant.ALWAYS_RUNS_LAST, always + " did not run on " + host);
             }
         }
+    }
+
+    private void checkAlways(String host) {
+        checkAlwaysHasRun(host);
         play.afterFailure()
                 .operations(host)
                 .dropWhile(operation -> !operation.kind().isChange())

@@ -7,9 +7,11 @@ import dev.rappel.engine.module.ConnectionCache;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.ScriptResult;
+import dev.rappel.engine.module.ShellResource;
 import dev.rappel.engine.module.Step;
 import dev.rappel.engine.module.UndoInspection;
 import dev.rappel.engine.module.Upload;
+import dev.rappel.engine.plan.undo.SubjectQuery;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
 import java.nio.channels.ByteChannel;
@@ -26,6 +28,7 @@ import java.util.stream.Stream;
 /** The hosts during one run. They interpret the scripts of the simulated modules and inject the faults. */
 final class SimulatedCluster implements Hosts {
     private static final String SCRIPT = "simulate $" + ChangeId.VARIABLE;
+    private static final String RESTORE_UNIT = ShellResource.compact(SubjectQuery.class, "restore-unit.sh");
     private static final ScriptResult OK = output("");
     private static final ScriptResult FAILED = new ScriptResult(1, "", "simulated failure");
 
@@ -111,16 +114,35 @@ final class SimulatedCluster implements Hosts {
 
     private synchronized ScriptResult run(String host, Script script) throws Failure {
         requireReachable(host);
-        if (!script.text().endsWith(SCRIPT)) {
-            // Of the engine's own scripts, only the one that reads the uptime needs an answer.
-            return output(script.parameters().isEmpty() ? "1000\n" : "");
-        }
         List<String> words = script.parameters().stream()
                 .map(parameter -> ((Value.Scalar) parameter).written())
                 .toList();
+        if (!script.text().endsWith(SCRIPT)) {
+            return runOwnScript(host, script.text(), words);
+        }
         String change = script.environment().get(ChangeId.VARIABLE) instanceof Value.Text(String id) ? id : "";
         return new Invocation(host, words.get(1), change, words.subList(2, words.size()))
                 .run(Verb.valueOf(words.getFirst()));
+    }
+
+    /** Answers the engine's scripts that read the uptime, observe subjects and restore a unit. */
+    private ScriptResult runOwnScript(String host, String text, List<String> words) {
+        HostState now = state.host(host);
+        if (text.equals(RESTORE_UNIT)) {
+            return new Invocation(host, "", "", List.of())
+                    .restoreService(words.get(1).equals("stop"));
+        }
+        String active = now.isRunning() ? "active" : "failed";
+        StringBuilder states = new StringBuilder(words.isEmpty() ? "1000\n" : "");
+        for (int i = 0; i < words.size(); i++) {
+            if (words.get(i).equals(SubjectQuery.UNITS)) {
+                states.append("%d db.service %s\n".formatted(i, active));
+            } else if (words.get(i).startsWith("unit db")) {
+                states.append("%1$d Id db.service\n%1$d ActiveState %2$s\n%1$d InvocationID %3$d\n"
+                        .formatted(i, active, now.invocation()));
+            }
+        }
+        return output(states.toString());
     }
 
     private static ScriptResult output(String text) {
@@ -231,14 +253,15 @@ final class SimulatedCluster implements Hosts {
         /** Like the undo of a systemd unit, restarts the member unless its original process is still running. */
         private ScriptResult restoreService() {
             int original = Integer.parseInt(subject());
-            if (original == (before.isRunning() ? before.invocation() : 0)) {
-                return OK;
-            }
+            return original == (before.isRunning() ? before.invocation() : 0) ? OK : restoreService(original == 0);
+        }
+
+        ScriptResult restoreService(boolean stops) {
             if (has(Fault.Kind.UNDO_FAILS)) {
                 return finish(Operation.Kind.RESTORE_SERVICE, false, before);
             }
-            HostState after = original == 0 ? before.stopped() : start();
-            return finish(Operation.Kind.RESTORE_SERVICE, original == 0 || after.isRunning(), after);
+            HostState after = stops ? before.stopped() : start();
+            return finish(Operation.Kind.RESTORE_SERVICE, stops || after.isRunning(), after);
         }
 
         private ScriptResult change(Operation.Kind kind, HostState after) throws Failure {

@@ -134,7 +134,7 @@ final class Simulation {
         result.ifPresent(trace -> {
             new StepChecks(trace, reporterFor(trace)).check();
             if (trace.isUndo()) {
-                new UndoChecks(trace, reporterFor(trace)).check();
+                new UndoChecks(scenario, trace, reporterFor(trace)).check();
                 return;
             }
             new OrderChecks(trace.lastRun(), reporterFor(trace)).check();

@@ -3,11 +3,14 @@ package dev.rappel.engine.simulation;
 import dev.rappel.engine.event.Event;
 
 /** Checks the state in which an {@code undo} has left the hosts against its verdict. */
-record UndoChecks(Trace trace, Invariant.Reporter reporter) {
+record UndoChecks(Scenario scenario, Trace trace, Invariant.Reporter reporter) {
     void check() {
         Trace undo = trace.lastRun();
         undo.operations()
-                .filter(operation -> operation.kind().isChange())
+                .filter(operation -> operation.kind().isChange()
+                        && scenario.blocks()
+                                .noneMatch(
+                                        block -> TaskSpec.names(block.always()).contains(operation.task())))
                 .forEach(operation -> reporter.report(Invariant.PLAN_IS_WHAT_RUNS, "undo ran a task: " + operation));
         undo.operations()
                 .filter(operation -> operation.kind() == Operation.Kind.RESTORE_FILE)
@@ -21,6 +24,7 @@ record UndoChecks(Trace trace, Invariant.Reporter reporter) {
                 .forEach(operation -> reporter.report(Invariant.UNDO_IS_BLOCKED_IN_TIME, operation.toString()));
         if (trace.failure().isEmpty()) {
             trace.initial().hosts().keySet().forEach(this::checkRestored);
+            scenario.hosts().forEach(new OutcomeChecks(scenario, trace, reporter)::checkAlwaysHasRun);
         }
     }
 

@@ -1,6 +1,7 @@
 package dev.rappel.engine.plan.allowance;
 
 import dev.rappel.engine.module.Act;
+import dev.rappel.engine.module.Emptying;
 import dev.rappel.engine.module.Remover;
 import java.util.List;
 import java.util.Set;
@@ -21,7 +22,9 @@ public sealed interface PermitScope {
 
         @Override
         public boolean covers(Act act, Evidence evidence) {
-            return evidence.shows(Cause.RUN, act) && acts.stream().anyMatch(planned -> isEquivalent(planned, act));
+            return acts.stream()
+                    .anyMatch(planned -> Emptying.continues(planned, act)
+                            || (evidence.shows(Cause.RUN, act) && isEquivalent(planned, act)));
         }
 
         private static boolean isEquivalent(Act planned, Act act) {

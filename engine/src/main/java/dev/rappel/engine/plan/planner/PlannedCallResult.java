@@ -184,7 +184,7 @@ record PlannedCallResult(
                 changed && module.seesAnything(ready.call())
                         ? later(EARLIER)
                         : same(module, state, ready, judge, before);
-            case Change.Some<S> some -> acts(state, ready, some, judge, decision);
+            case Change.Some<S> some -> acts(state, ready, some, judge, decision, host);
             case Change.Blocked<S>(String why, String help, Change.Lifted lifted) ->
                 before.lifts(lifted)
                         ? later(EARLIER)
@@ -295,16 +295,17 @@ record PlannedCallResult(
             CallResolution.Ready<A, S> ready,
             Change.Some<S> some,
             ResultJudge judge,
-            ResumeDecision<S> decision) {
+            ResumeDecision<S> decision,
+            HostObserver.Host host)
+            throws Failure, InterruptedException {
         Module<A, S> module = ready.module();
-        Optional<String> cannotUndo = module.undo(state, ready.call(), some) instanceof Undo.Impossible(String why)
-                ? Optional.of(why)
-                : Optional.empty();
+        Undo undo = module.undo(state, ready.call(), some);
+        Optional<String> cannotUndo = undo instanceof Undo.Impossible(String why) ? Optional.of(why) : Optional.empty();
         TreeSet<String> unknown = new TreeSet<>(some.unknown());
         if (ready.changesAnything(some.acts())) {
             unknown.add(PlannedOutcome.SIDE_EFFECTS);
         }
-        List<Act> acts = new ArrayList<>(some.acts());
+        List<Act> acts = new ArrayList<>(SecretBackups.withNotes(some.acts(), undo, judge.iteration(), host));
         if (decision instanceof ResumeDecision.Repeat
                 && (cannotUndo.isPresent() || acts.stream().anyMatch(Act::reboots))) {
             acts.addFirst(acts.removeFirst().withNote(decision.reason().whyRepeated()));

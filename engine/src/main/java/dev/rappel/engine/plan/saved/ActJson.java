@@ -8,6 +8,8 @@ import static dev.rappel.engine.plan.saved.StoredField.unstored;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.rappel.engine.command.InferredEffects;
+import dev.rappel.engine.command.InferredReload;
 import dev.rappel.engine.ledger.HadProcesses;
 import dev.rappel.engine.ledger.HiddenContent;
 import dev.rappel.engine.module.Act;
@@ -93,6 +95,7 @@ public final class ActJson {
         SCHEMA.define(Disruption.Extent.class, Codec.UNMASKED.map(Disruption.Extent::valueOf, Enum::name));
         SCHEMA.record(Disruption.class, inline("target"), "extent");
         SCHEMA.record(ServiceStart.class, inline("target"));
+        SCHEMA.record(InferredReload.class, inline("unit"));
         SCHEMA.record(HadProcesses.class, inline("unit"), unmasked("invocation"));
 
         SCHEMA.record(
@@ -171,6 +174,11 @@ public final class ActJson {
             node.put("reloads", true);
         }
         act.effects(HadProcesses.class).forEach(running -> append(node, "had_processes", running, to));
+        act.effects(InferredReload.class).forEach(reload -> append(node, "inferred_reloads", reload, to));
+        act.effects(InferredEffects.class)
+                .forEach(inferred -> node.set(
+                        "inferred",
+                        writeWithDisruptions(Act.quiet(act.kind(), "", "").withEffects(inferred.effects()), to)));
         return node;
     }
 
@@ -212,6 +220,10 @@ public final class ActJson {
             effects.add(new Disruption.Reload());
         }
         effects.addAll(SCHEMA.codec(HadProcesses.class).list().read(act.path("had_processes")));
+        effects.addAll(SCHEMA.codec(InferredReload.class).list().read(act.path("inferred_reloads")));
+        if (act.has("inferred")) {
+            effects.add(new InferredEffects(readEffects(act.get("inferred")), false));
+        }
         return effects;
     }
 

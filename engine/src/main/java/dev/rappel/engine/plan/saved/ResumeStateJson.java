@@ -101,16 +101,7 @@ final class ResumeStateJson {
                 }
             }
         }
-        return new Ledger(
-                "",
-                Outline.NONE,
-                entries,
-                List.of(),
-                summary.phases(),
-                summary.batches(),
-                List.of(),
-                List.of(),
-                List.of());
+        return new Ledger("", Outline.NONE, entries, List.of(), summary.phases(), summary.batches(), List.of());
     }
 
     private static Entry entry(int id, Place place, Optional<String> digest, int batch, List<Act> acts) {

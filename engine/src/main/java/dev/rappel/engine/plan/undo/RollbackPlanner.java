@@ -4,12 +4,12 @@ import dev.rappel.engine.host.Hosts;
 import dev.rappel.engine.inventory.Inventory;
 import dev.rappel.engine.ledger.BatchFailure;
 import dev.rappel.engine.ledger.Entry;
+import dev.rappel.engine.ledger.HostRecord;
 import dev.rappel.engine.ledger.Ledger;
 import dev.rappel.engine.ledger.Place;
 import dev.rappel.engine.ledger.RollbackScope;
-import dev.rappel.engine.module.Act;
+import dev.rappel.engine.ledger.TaskIndex;
 import dev.rappel.engine.module.Parallel;
-import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.plan.GuardedCluster;
 import dev.rappel.engine.plan.PlannedOutcome;
 import dev.rappel.engine.plan.PlayPlan;
@@ -26,176 +26,185 @@ import dev.rappel.engine.playbook.model.Task;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.NameBindings;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
-import java.util.SequencedSet;
 import java.util.Set;
-import java.util.TreeSet;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Plans a run that reverts changes: an {@code undo}, or the rest of a rollback that was killed. The plan has the plays and
- * tasks of the playbook, and shows under each task how its changes are reverted.
+ * Plans a run that reverts changes: an {@code undo}, or the rest of a rollback that was killed. The plan has the plays
+ * and tasks of the playbook, of which only {@code always} tasks run. The first play ends with the lines of each host's
+ * {@link Reversal}, in the order of execution, as tasks without a module.
  */
 public final class RollbackPlanner {
+    private static final Allowance ANYTHING =
+            new Allowance(List.of(new Permit(new PermitScope.Anything(), Cause.NONE)));
+
     private final List<Play> plays;
     private final Inventory inventory;
     private final CallResolver calls;
-    private final Hosts hosts;
     private final LearnedValues values = new LearnedValues();
     private final Ledger ledger;
     private final Parallel parallel;
+    private final UndoCheck check;
 
-    /** The outcomes by play, task and host. */
-    private final Map<Integer, Map<Integer, SequencedMap<String, List<PlannedOutcome>>>> outcomes = new HashMap<>();
+    /** The hosts on which each {@code always} task is due. */
+    private final Map<TaskIndex, List<TaskPlan.HostPlan>> always = new HashMap<>();
+
+    /** The hosts whose plans have a task with this title at this position share a task of the plan. */
+    private record Position(int index, String title) {}
 
     public RollbackPlanner(List<Play> plays, Inventory inventory, CallResolver calls, Hosts hosts, int forks) {
         this.plays = plays;
         this.inventory = inventory;
         this.calls = calls;
-        this.hosts = hosts;
         this.ledger = calls.ledger();
         this.parallel = new Parallel(forks);
+        this.check = new UndoCheck(plays, inventory, calls, hosts, values);
     }
 
     public List<PlayPlan> plan() throws Failure, InterruptedException {
         ReplayedValues.restore(plays, ledger, inventory, values);
-        return ledger.undoing().isEmpty() ? rollback() : undo();
+        Map<String, List<HostRecord>> records =
+                ledger.records().stream().collect(Collectors.groupingBy(HostRecord::host));
+        return ledger.undoing().isEmpty() ? rollback(records) : undo(records);
     }
 
-    private List<PlayPlan> undo() throws Failure, InterruptedException {
+    private List<PlayPlan> undo(Map<String, List<HostRecord>> records) throws Failure, InterruptedException {
         SequencedMap<String, List<Entry>> changes = ledger.undoable();
         changes.keySet().retainAll(Set.copyOf(ledger.undoing()));
-        UndoCheck.Result check = new UndoCheck(plays, inventory, calls, hosts, values).of(changes, parallel);
-        for (List<Entry> entries : changes.values()) {
-            for (Entry entry : entries) {
-                PlannedOutcome blocker = check.blockers().get(entry);
-                add(entry.place(), blocker != null ? blocker : reversed(entry));
+        UndoCheck.Result result = check.of(changes, records, parallel);
+        for (Ledger.DueBlocks due : ledger.due()) {
+            List<Reversal.Line> lines = result.lines().get(due.host());
+            if (lines != null
+                    && ledger.undoOptions().runsAlways()
+                    && !due.blocks().isEmpty()) {
+                addAlways(due.play(), due.host(), due.blocks());
+            } else if (lines != null) {
+                due.titles()
+                        .forEach(
+                                title -> lines.add(
+                                        new Reversal.Line(
+                                                new Place(0, Place.REMOVED, 0, due.host(), title),
+                                                new PlannedOutcome.Same(
+                                                        Optional.of(
+                                                                "this `always` task is due, and cannot run without its playbook and variables")))));
             }
         }
-        return plays(check.order(), "undo: one host at a time, newest change first", check.clusters());
+        return plays(result.lines(), "Undo " + ledger.origin(), "one host at a time", result.clusters());
     }
 
-    private List<PlayPlan> rollback() {
-        Map<String, List<Entry>> open = ledger.entries().stream()
-                .filter(entry -> !entry.has(Entry.Mark.PERMANENT) && entry.isOpen())
+    private List<PlayPlan> rollback(Map<String, List<HostRecord>> records) throws InterruptedException {
+        Map<String, List<Entry>> entries = ledger.entries().stream()
                 .collect(Collectors.groupingBy(entry -> entry.place().host()));
-        SequencedSet<String> hosts = new LinkedHashSet<>();
+        SequencedMap<String, List<Reversal.Line>> byHost = new LinkedHashMap<>();
         for (BatchFailure failure : ledger.failures()) {
             for (BatchFailure.HostState host : failure.hosts()) {
-                hosts.add(host.host());
-                RollbackScope.of(
-                                open.getOrDefault(host.host(), List.of()),
-                                host.failure().isPresent())
-                        .reverted()
-                        .forEach(entry -> add(entry.place(), reversed(entry)));
-                host.blocks().stream()
-                        .flatMapToInt(block -> IntStream.range(block.always(), block.end()))
-                        .forEach(task -> add(
-                                new Place(failure.play(), task, 0, host.host(), ""),
-                                calls.notingRepeat(
-                                        new PlannedOutcome.Later("the rollback"),
-                                        plays.get(failure.play()).tasks().get(task),
-                                        host.host())));
+                List<Entry> all = entries.getOrDefault(host.host(), List.of());
+                RollbackScope scope = RollbackScope.of(
+                        all.stream().filter(Entry::isOpen).toList(),
+                        host.failure().isPresent());
+                List<Reversal.Line> lines = byHost.computeIfAbsent(host.host(), _ -> new ArrayList<>());
+                // Whatever stops the rollback, the run must reach it and end as the killed one would have.
+                try {
+                    check.planner().rollback(scope, all, records.getOrDefault(host.host(), List.of())).lines().stream()
+                            .filter(line -> !(line.outcome() instanceof PlannedOutcome.Blocked))
+                            .forEach(lines::add);
+                } catch (Failure unobserved) {
+                    scope.reverted()
+                            .reversed()
+                            .forEach(change -> lines.add(Reversal.Line.acts(
+                                    change,
+                                    change.acts().stream()
+                                            .flatMap(act -> ReversedActs.of(act, _ -> true, _ -> false).stream())
+                                            .toList())));
+                }
+                addAlways(failure.play(), host.host(), host.blocks());
             }
         }
-        String culprit = ledger.failures().getFirst().culprit();
-        return plays(List.copyOf(hosts), "finishes the rollback that followed the failure on " + culprit, List.of());
-    }
-
-    private void add(Place place, PlannedOutcome outcome) {
-        outcomes.computeIfAbsent(place.play(), _ -> new HashMap<>())
-                .computeIfAbsent(place.task(), _ -> new LinkedHashMap<>())
-                .computeIfAbsent(place.host(), _ -> new ArrayList<>())
-                .add(outcome);
-    }
-
-    private static PlannedOutcome reversed(Entry entry) {
-        if (entry.undo() instanceof Undo.Impossible(String why)) {
-            return new PlannedOutcome.Same(Optional.of("cannot be undone: " + why));
-        }
-        return entry.isInEffect() && entry.undo() instanceof Undo.Steps
-                ? new PlannedOutcome.Acts(
-                        entry.acts().reversed().stream()
-                                .map(RollbackPlanner::reversed)
-                                .toList(),
-                        Optional.empty(),
-                        new TreeSet<>())
-                : new PlannedOutcome.Same();
-    }
-
-    static Act reversed(Act act) {
-        Act.Kind kind = switch (act.kind()) {
-            case CREATE -> Act.Kind.REMOVE;
-            case REMOVE -> Act.Kind.CREATE;
-            default ->
-                Entry.stopsService(act) ? Act.Kind.CHANGE : act.startsService() ? Act.Kind.INTERRUPT : act.kind();
-        };
-        String description = switch (kind) {
-            case CREATE -> "restore";
-            case REMOVE -> "remove, unless it holds data that exists nowhere else";
-            case INTERRUPT ->
-                act.startsService() ? "return to its previous state" : act.reloadsService() ? "reload" : "restart";
-            default -> Entry.stopsService(act) ? "start" : "revert the change (" + act.description() + ")";
-        };
-        return new Act(
-                kind,
-                act.subject(),
-                description,
-                act.difference().map(diff -> new Act.Difference(diff.after(), diff.before())),
-                kind == Act.Kind.INTERRUPT,
+        return plays(
+                byHost,
+                "Rollback",
+                "finishes the rollback that followed the failure on "
+                        + ledger.failures().getFirst().culprit(),
                 List.of());
     }
 
-    private List<PlayPlan> plays(List<String> hosts, String policy, List<GuardedCluster> clusters) {
+    /** These tasks are known later, so they may do anything. */
+    private void addAlways(int play, String host, List<BatchFailure.OpenBlock> blocks) {
+        blocks.stream()
+                .flatMapToInt(block -> IntStream.range(block.always(), block.end()))
+                .forEach(number -> {
+                    PlannedOutcome later = calls.notingRepeat(
+                            new PlannedOutcome.Later("the rollback"),
+                            plays.get(play).tasks().get(number),
+                            host);
+                    always.computeIfAbsent(new TaskIndex(play, number), _ -> new ArrayList<>())
+                            .add(new TaskPlan.HostPlan(host, List.of(later), ANYTHING));
+                });
+    }
+
+    private static String title(Task task) {
+        return CallResolver.title(task, _ -> new NameBindings.Unknown());
+    }
+
+    private List<PlayPlan> plays(
+            SequencedMap<String, List<Reversal.Line>> lines,
+            String title,
+            String policy,
+            List<GuardedCluster> clusters) {
         List<PlayPlan> plans = new ArrayList<>();
         for (Play play : plays) {
-            Map<Integer, SequencedMap<String, List<PlannedOutcome>>> byTask =
-                    outcomes.getOrDefault(plans.size(), Map.of());
             List<TaskPlan> tasks = new ArrayList<>();
             for (Task task : play.tasks()) {
-                String title = CallResolver.title(task, _ -> new NameBindings.Unknown());
-                tasks.add(task(
-                        tasks.size(), title, task.module().name(), task.span().at(), byTask.get(tasks.size())));
+                tasks.add(new TaskPlan(
+                        tasks.size(),
+                        title(task),
+                        task.module().name(),
+                        task.span().at(),
+                        always.getOrDefault(new TaskIndex(plans.size(), tasks.size()), List.of())));
             }
-            if (byTask.containsKey(Place.REMOVED)) {
-                tasks.add(
-                        task(tasks.size(), "tasks that the playbook no longer has", "", "", byTask.get(Place.REMOVED)));
+            boolean first = plans.isEmpty();
+            if (first) {
+                byPosition(lines)
+                        .forEach((position, hosts) ->
+                                tasks.add(new TaskPlan(tasks.size(), position.title(), "", "", hosts)));
             }
             plans.add(new PlayPlan(
                     plans.size(),
-                    play.title(),
+                    first ? title : play.title(),
                     policy,
                     true,
-                    hosts,
+                    List.copyOf(lines.keySet()),
                     tasks,
                     play.allowOutage(),
-                    byTask.isEmpty() ? List.of() : clusters));
+                    clusters));
         }
         return plans;
     }
 
-    private static TaskPlan task(
-            int number, String title, String module, String where, @Nullable Map<String, List<PlannedOutcome>> byHost) {
-        List<TaskPlan.HostPlan> hostPlans = new ArrayList<>();
-        if (byHost != null) {
-            byHost.forEach((host, iterations) -> hostPlans.add(hostPlan(host, iterations)));
-        }
-        return new TaskPlan(number, title, module, where, hostPlans);
-    }
-
-    /** Only the {@code always} tasks run as tasks. They are known later, so they may do anything. */
-    private static TaskPlan.HostPlan hostPlan(String host, List<PlannedOutcome> iterations) {
-        TaskPlan.HostPlan plan = new TaskPlan.HostPlan(host, iterations);
-        return iterations.stream().anyMatch(PlannedOutcome.Later.class::isInstance)
-                ? plan.withAllowance(new Allowance(List.of(new Permit(new PermitScope.Anything(), Cause.NONE))))
-                : plan;
+    private static Map<Position, List<TaskPlan.HostPlan>> byPosition(Map<String, List<Reversal.Line>> byHost) {
+        Map<Position, List<TaskPlan.HostPlan>> tasks =
+                new TreeMap<>(Comparator.comparingInt(Position::index).thenComparing(Position::title));
+        byHost.forEach((host, lines) -> {
+            for (int start = 0, index = 0; start < lines.size(); index++) {
+                String title = lines.get(start).place().title();
+                List<PlannedOutcome> outcomes = lines.subList(start, lines.size()).stream()
+                        .takeWhile(line -> line.place().title().equals(title))
+                        .map(Reversal.Line::outcome)
+                        .toList();
+                tasks.computeIfAbsent(new Position(index, title), _ -> new ArrayList<>())
+                        .add(new TaskPlan.HostPlan(host, outcomes));
+                start += outcomes.size();
+            }
+        });
+        return tasks;
     }
 }

@@ -1,9 +1,9 @@
 package dev.rappel.engine.plan.undo;
 
 import dev.rappel.engine.host.Hosts;
-import dev.rappel.engine.host.RunAs;
 import dev.rappel.engine.inventory.Inventory;
 import dev.rappel.engine.ledger.Entry;
+import dev.rappel.engine.ledger.HostRecord;
 import dev.rappel.engine.ledger.Interruption;
 import dev.rappel.engine.ledger.RollbackScope;
 import dev.rappel.engine.module.Disruption;
@@ -13,7 +13,6 @@ import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.Parallel;
 import dev.rappel.engine.module.ServiceMember;
 import dev.rappel.engine.plan.GuardedCluster;
-import dev.rappel.engine.plan.PlannedOutcome;
 import dev.rappel.engine.plan.observe.AffectedMember;
 import dev.rappel.engine.plan.observe.HostAccessWithPeers;
 import dev.rappel.engine.plan.observe.MemberFinder;
@@ -33,44 +32,41 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Asks the hosts and the service guards, during planning, whether an {@code undo} can succeed, and in which order. */
 record UndoCheck(List<Play> plays, Inventory inventory, CallResolver calls, Hosts hosts, LearnedValues values) {
 
-    /**
-     * @param order a host with a stopped member first, and leaders last
-     * @param blockers what prevents reverting each change
-     */
-    record Result(List<String> order, Map<Entry, PlannedOutcome.Blocked> blockers, List<GuardedCluster> clusters) {}
+    /** @param lines the plan of each host: first a host with a stopped member, and leaders last */
+    record Result(SequencedMap<String, List<Reversal.Line>> lines, List<GuardedCluster> clusters) {}
 
     /** A member that reverting a change takes down. */
     private record Affected(Entry entry, AffectedMember member, boolean leads) {}
 
     /** @param restarted the members that are down or that a killed run was restarting, and that this undo starts */
     private record HostFindings(
-            String host,
-            Map<Entry, PlannedOutcome.Blocked> blockers,
-            List<Affected> affected,
-            List<Disruption.Target> restarted) {
+            String host, List<Reversal.Line> lines, List<Affected> affected, List<Disruption.Target> restarted) {
         int rank() {
             return !restarted.isEmpty() ? 0 : affected.stream().anyMatch(Affected::leads) ? 2 : 1;
         }
     }
 
-    Result of(SequencedMap<String, List<Entry>> changes, Parallel parallel) throws Failure, InterruptedException {
+    Result of(SequencedMap<String, List<Entry>> changes, Map<String, List<HostRecord>> records, Parallel parallel)
+            throws Failure, InterruptedException {
         List<HostFindings> findings = parallel
                 .map(
                         List.copyOf(changes.sequencedKeySet().reversed()),
-                        host -> examine(host, changes.getOrDefault(host, List.of())))
+                        host -> examine(
+                                host, changes.getOrDefault(host, List.of()), records.getOrDefault(host, List.of())))
                 .stream()
                 .sorted(Comparator.comparingInt(HostFindings::rank))
                 .toList();
-        Map<Entry, PlannedOutcome.Blocked> blockers = new HashMap<>();
+        SequencedMap<String, List<Reversal.Line>> lines = new LinkedHashMap<>();
         SequencedMap<AffectedMember.ClusterKey, List<Affected>> clusters = new LinkedHashMap<>();
         Map<AffectedMember.ClusterKey, Set<String>> warnings = new HashMap<>();
         ReservationOutlook reservations = new ReservationOutlook(hosts, parallel);
         for (HostFindings host : findings) {
-            blockers.putAll(host.blockers());
+            lines.put(host.host(), host.lines());
             for (Affected affected : host.affected()) {
                 ServiceMember member = affected.member().member();
                 clusters.computeIfAbsent(affected.member().cluster(), _ -> new ArrayList<>())
@@ -89,7 +85,7 @@ record UndoCheck(List<Play> plays, Inventory inventory, CallResolver calls, Host
                         finder(affected.entry()), member.canSpare(access, situation), affected.member(), access);
                 if (verdict instanceof GuardVerdict.Denied denied
                         && denied.remedy().isEmpty()) {
-                    blockers.putIfAbsent(affected.entry(), blocked(affected.entry(), denied.why(), denied.help()));
+                    host.lines().add(Reversal.Line.blocked(affected.entry(), denied.why(), denied.help()));
                 } else if (verdict instanceof GuardVerdict.Allowed allowed) {
                     warnings.computeIfAbsent(affected.member().cluster(), _ -> new LinkedHashSet<>())
                             .addAll(allowed.warnings());
@@ -97,8 +93,7 @@ record UndoCheck(List<Play> plays, Inventory inventory, CallResolver calls, Host
             }
         }
         return new Result(
-                findings.stream().map(HostFindings::host).toList(),
-                blockers,
+                lines,
                 clusters.entrySet().stream()
                         .map(cluster -> describe(
                                 cluster.getKey(),
@@ -107,16 +102,22 @@ record UndoCheck(List<Play> plays, Inventory inventory, CallResolver calls, Host
                         .toList());
     }
 
-    private HostFindings examine(String host, List<Entry> entries) throws Failure, InterruptedException {
-        Map<Entry, PlannedOutcome.Blocked> blockers =
-                new HashMap<>(UndoBlockers.find(entries, this::access, this::call));
-        RollbackScope scope = RollbackScope.everything(entries);
+    ReversalPlanner planner() {
+        return new ReversalPlanner(
+                (on, user) -> HostAccessWithPeers.alone(hosts.to(on, user), hosts, user), this::call, calls.secrets());
+    }
+
+    private HostFindings examine(String host, List<Entry> entries, List<HostRecord> records)
+            throws Failure, InterruptedException {
+        Reversal reversal = planner().undo(entries, records, calls.ledger().undoOptions());
+        List<Reversal.Line> lines = new ArrayList<>(reversal.lines());
+        RollbackScope scope = reversal.scope();
         List<Entry> pending =
                 scope.reverted().stream().filter(Entry::isInEffect).toList();
         for (Entry entry : scope.checkpointsFor(pending)) {
             finder(entry)
                     .refusalToRevert(entry.intent().checkpoint().orElseThrow(), access(entry), settings(entry))
-                    .ifPresent(denied -> blockers.putIfAbsent(entry, blocked(entry, denied.why(), denied.help())));
+                    .ifPresent(denied -> lines.add(Reversal.Line.blocked(entry, denied.why(), denied.help())));
         }
         List<Affected> affected = new ArrayList<>();
         for (Entry entry : pending) {
@@ -125,17 +126,16 @@ record UndoCheck(List<Play> plays, Inventory inventory, CallResolver calls, Host
                 affected.add(new Affected(entry, member, member.member().isLeader(access)));
                 if (entry.interruptions().stream()
                         .anyMatch(recorded -> isReplaced(recorded.member(), member.identity()))) {
-                    blockers.put(
+                    lines.add(Reversal.Line.blocked(
                             entry,
-                            blocked(
-                                    entry,
-                                    "the member now belongs to another " + member.service() + " cluster",
-                                    "check that the inventory lists the hosts that the run changed"));
+                            "the member now belongs to another " + member.service() + " cluster",
+                            "check that the inventory lists the hosts that the run changed"));
                 }
             }
         }
         // A member that is shutting down or catching up is found, but does not serve.
-        List<Interruption.Member> restarting = calls.ledger().restartingMembers(pending::contains);
+        Set<Long> ids = pending.stream().map(Entry::id).collect(Collectors.toSet());
+        List<Interruption.Member> restarting = calls.ledger().restartingMembers(entry -> ids.contains(entry.id()));
         List<Disruption.Target> restarted = pending.stream()
                 .flatMap(entry -> entry.interruptions().stream())
                 .filter(Interruption::ranBefore)
@@ -146,7 +146,7 @@ record UndoCheck(List<Play> plays, Inventory inventory, CallResolver calls, Host
                 .<Disruption.Target>map(member -> new Disruption.Unit(member.unit()))
                 .distinct()
                 .toList();
-        return new HostFindings(host, blockers, affected, restarted);
+        return new HostFindings(host, lines, affected, restarted);
     }
 
     private static boolean isReplaced(Interruption.Member recorded, Interruption.Member now) {
@@ -172,13 +172,8 @@ record UndoCheck(List<Play> plays, Inventory inventory, CallResolver calls, Host
                 List.copyOf(warnings));
     }
 
-    private static PlannedOutcome.Blocked blocked(Entry entry, String why, String help) {
-        return new PlannedOutcome.Blocked(entry.place().title(), why, help);
-    }
-
     private HostAccess access(Entry entry) throws Failure, InterruptedException {
-        RunAs user = entry.invocation().user();
-        return HostAccessWithPeers.alone(hosts.to(entry.on(), user), hosts, user);
+        return planner().access().to(entry);
     }
 
     private Optional<CallResolution.Ready<?, ?>> call(Entry entry) {

@@ -3,11 +3,15 @@ package dev.rappel.engine.run.rollback;
 import dev.rappel.engine.event.Event;
 import dev.rappel.engine.ledger.BatchFailure;
 import dev.rappel.engine.ledger.Entry;
+import dev.rappel.engine.ledger.HostRecord;
 import dev.rappel.engine.ledger.Place;
 import dev.rappel.engine.ledger.RollbackScope;
+import dev.rappel.engine.ledger.UndoOptions;
+import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.plan.PlannedOutcome;
-import dev.rappel.engine.plan.undo.UndoBlockers;
+import dev.rappel.engine.plan.undo.Reversal;
+import dev.rappel.engine.plan.undo.ReversalPlanner;
 import dev.rappel.engine.run.access.RunHosts;
 import dev.rappel.engine.run.control.RunControl;
 import dev.rappel.engine.run.control.TimeSource;
@@ -15,10 +19,15 @@ import dev.rappel.engine.run.guard.Gate;
 import dev.rappel.engine.run.guard.Guards;
 import dev.rappel.engine.run.state.RunLog;
 import dev.rappel.engine.text.Failure;
+import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -30,6 +39,12 @@ public final class HostRollback {
     private final Guards guards;
     private final Gate gate;
     private final Map<List<String>, String> stuckHosts = new ConcurrentHashMap<>();
+
+    /** The changes that each host's rollback has left for after its {@code always} tasks. */
+    private final Map<String, RollbackScope> postponed = new ConcurrentHashMap<>();
+
+    /** The checks of the hosts that an {@code undo} has finished. */
+    private final SequencedMap<String, RestoredHostCheck> undone = new LinkedHashMap<>();
 
     public HostRollback(RunLog log, RunControl control, RunHosts hosts, Guards guards, Gate gate) {
         this.log = log;
@@ -48,8 +63,11 @@ public final class HostRollback {
     /** Whether anything was reverted, and the host's failure if it has one. */
     public record Result(boolean rolledBack, Optional<HostFailure> failure) {}
 
-    /** @param delegated whether the task was delegated, in which case the unreachable host may be the delegate */
-    public HostFailure afterOwnFailure(String host, Failure failure, boolean delegated) {
+    /**
+     * @param delegated whether the task was delegated, in which case the unreachable host may be the delegate
+     * @param needed selects the paths that the host's {@code always} tasks name
+     */
+    public HostFailure afterOwnFailure(String host, Failure failure, boolean delegated, Predicate<String> needed) {
         HostFailure failed = new HostFailure(host, failure);
         List<Entry> open = log.ledger().open(host);
         // An act that lost its connection counts as failed even if the host has reconnected.
@@ -70,7 +88,7 @@ public final class HostRollback {
         }
         RollbackScope scope = RollbackScope.of(open, true);
         Optional<Failure> stuck =
-                revert(host, scope, pointOfNoReturn(scope).or(() -> irreversible(scope.irreversible())));
+                rollBack(host, scope, needed, pointOfNoReturn(scope).or(() -> irreversible(scope.irreversible())));
         if (scope.pointOfNoReturn().isEmpty()) {
             scope.kept().forEach(entry -> log.reportKept(entry, "may hold data that exists nowhere else"));
         }
@@ -87,7 +105,7 @@ public final class HostRollback {
     }
 
     /** Handles a host that was partway through a play when another one failed. */
-    public Result afterFailureOf(String host, BatchFailure cause) {
+    public Result afterFailureOf(String host, BatchFailure cause, Predicate<String> needed) {
         RollbackScope scope = RollbackScope.of(log.ledger().open(host), false);
         if (scope.reverted().isEmpty() || !control.settings().rollsBack()) {
             return new Result(false, Optional.empty());
@@ -99,7 +117,7 @@ public final class HostRollback {
                         .filter(entry -> entry.id() > lastId(scope.kept())
                                 && !entry.place().isInTask(cause.play(), cause.task()))
                         .toList();
-        Optional<Failure> stuck = revert(host, scope, irreversible(restartedOn));
+        Optional<Failure> stuck = rollBack(host, scope, needed, irreversible(restartedOn));
         if (stuck.isPresent()) {
             Failure why = Failure.of(Failure.Kind.FAILED, "was partially changed when " + cause.culprit() + " failed");
             return new Result(false, Optional.of(new HostFailure(host, why).stuck(stuck.get(), scope.reverted())));
@@ -112,21 +130,69 @@ public final class HostRollback {
         return entries.isEmpty() ? -1 : entries.getLast().id();
     }
 
-    /** Reverts changes at the operator's request, who has seen those that are irreversible. */
-    public void undo(String host, List<Entry> entries) throws Failure, InterruptedException {
+    /** Removes the new files that a rollback has left for the {@code always} tasks. Returns why that failed. */
+    public Optional<Failure> afterAlways(String host) {
+        return Optional.ofNullable(postponed.remove(host))
+                .flatMap(scope -> run(host, () -> plan(host, scope)).result().failure());
+    }
+
+    /**
+     * Reverts changes at the operator's request.
+     *
+     * @param approved the acts of the host's plan
+     * @param needed selects the paths that the host's {@code always} tasks name
+     */
+    public void undo(
+            String host, List<Entry> entries, UndoOptions options, List<Act> approved, Predicate<String> needed)
+            throws Failure, InterruptedException {
         reserve(host, entries);
-        // The host may have been edited while it waited for the others.
-        Optional<PlannedOutcome.Blocked> blocker =
-                UndoBlockers.find(entries, hosts::open, guards::callOf).values().stream()
-                        .findFirst();
+        // The host may have changed while it waited for the others.
+        Reversal reversal = planner(host).undo(entries, log.ledger().records(host), options);
+        Set<String> subjects = approved.stream().map(Act::subject).collect(Collectors.toSet());
+        Optional<PlannedOutcome.Blocked> blocker = reversal.blocker()
+                .or(() -> reversal.lines().stream()
+                        .flatMap(line -> line.outcome().changingActs().stream())
+                        .filter(act -> !subjects.contains(act.subject()))
+                        .findFirst()
+                        .map(act -> new PlannedOutcome.Blocked(
+                                "", "it now needs a step that is not in the plan: " + act.line(), "")));
         if (blocker.isPresent()) {
             throw Failure.of(Failure.Kind.FAILED, host + " cannot be undone")
                     .why(blocker.get().why())
-                    .help(blocker.get().help());
+                    .help(
+                            blocker.get().help().isEmpty()
+                                    ? ""
+                                    : "run `rappel undo` again, and "
+                                            + blocker.get().help());
+        }
+        if (entries.stream().noneMatch(Entry::isReverting)) {
+            reversal.expected()
+                    .forEach(machine -> log.emit(new Event.StatesRecorded(
+                            log.now(),
+                            new HostRecord(host, machine.change().on(), HostRecord.Moment.UNDO, machine.found()))));
         }
         RollbackScope scope = RollbackScope.everything(entries);
-        Optional<Failure> stuck = scope.reverted().isEmpty() ? Optional.empty() : revert(host, scope, Optional.empty());
+        Optional<Failure> stuck = revert(host, scope, needed, () -> reversal, Optional.empty());
         reportIrreversible(scope);
+        requireUndone(host, stuck);
+        undone.put(host, new RestoredHostCheck(log, control, hosts, reversal));
+        requireStillRestored(1);
+    }
+
+    /** Checks that the services of the hosts that were undone last are still running. */
+    public void requireStillRestored(int count) throws Failure, InterruptedException {
+        for (var host : undone.reversed().entrySet().stream().limit(count).toList()) {
+            try {
+                host.getValue().requireStates();
+            } catch (Failure crashed) {
+                Optional<Failure> stuck = Optional.of(log.secrets().mask(crashed));
+                log.emit(new Event.UndoEnded(log.now(), host.getKey(), stuck, List.of(), false, Duration.ZERO));
+                requireUndone(host.getKey(), stuck);
+            }
+        }
+    }
+
+    private static void requireUndone(String host, Optional<Failure> stuck) throws Failure {
         if (stuck.isPresent()) {
             throw Failure.of(Failure.Kind.STUCK, host + " could not be undone")
                     .why(stuck.get().getMessage())
@@ -154,22 +220,57 @@ public final class HostRollback {
         scope.irreversible().forEach(entry -> log.reportKept(entry, "cannot be rolled back"));
     }
 
+    private Optional<Failure> rollBack(
+            String host, RollbackScope scope, Predicate<String> needed, Optional<Failure> remaining) {
+        return revert(host, scope, needed, () -> plan(host, scope), remaining);
+    }
+
+    private ReversalPlanner planner(String host) {
+        Place place = log.ledger().entries(host).stream()
+                .map(Entry::place)
+                .findFirst()
+                .orElse(new Place(0, 0, 0, host, ""));
+        return new ReversalPlanner((on, user) -> hosts.open(place, on, user), guards::callOf, log.secrets());
+    }
+
+    private Reversal plan(String host, RollbackScope scope) throws Failure, InterruptedException {
+        Reversal reversal = RunHosts.retryOnce(() -> planner(host)
+                .rollback(scope, log.ledger().entries(host), log.ledger().records(host)));
+        if (reversal.blocker().isPresent()) {
+            PlannedOutcome.Blocked blocker = reversal.blocker().get();
+            throw Failure.of(Failure.Kind.STUCK, "cannot restore \"" + blocker.what() + "\"")
+                    .why(blocker.why())
+                    .help(list(
+                            "check " + host + " manually; not rolled back:",
+                            scope.reverted().reversed()));
+        }
+        return reversal;
+    }
+
     /**
      * @param remaining why the host needs attention even if everything in the scope is reverted
      * @return why the host is not as it was
      */
-    private Optional<Failure> revert(String host, RollbackScope scope, Optional<Failure> remaining) {
+    private Optional<Failure> revert(
+            String host,
+            RollbackScope scope,
+            Predicate<String> needed,
+            RunControl.Wait<Reversal, Failure> plan,
+            Optional<Failure> remaining) {
         TimeSource.Stopwatch watch = control.stopwatch();
 
         log.tryEmitDurably(new Event.UndoStarted(
                 log.now(),
                 host,
                 scope.reverted().stream().mapToInt(entry -> entry.acts().size()).sum()));
-        Optional<Failure> failed = switch (run(host, scope)) {
-            case Rollback.Verified _ -> Optional.empty();
-            case Rollback.Stuck(Failure why) -> Optional.of(why);
-            case Rollback.Refused(Failure why) -> Optional.of(restoreUnloaded(host, scope, why));
-        };
+        RollbackScope later = scope.newPaths(needed);
+        Outcome outcome = run(host, () -> plan.end().postponing(later.reverted()));
+        Optional<Failure> failed = outcome.result() instanceof Rollback.Refused(Failure why)
+                ? Optional.of(restoreUnloaded(host, scope, why))
+                : outcome.result().failure();
+        if (failed.isEmpty() && !later.reverted().isEmpty()) {
+            postponed.put(host, later);
+        }
         // An act that has not finished, such as a stop past its deadline, may take effect although its member serves.
 
         boolean back = failed.isEmpty()
@@ -197,13 +298,40 @@ public final class HostRollback {
                         .toList(),
                 !scope.kept().isEmpty() || scope.irreversible().stream().anyMatch(Entry::isIrrevocablyDone),
                 scope.pointOfNoReturn().isPresent() && !scope.kept().isEmpty(),
+                outcome.kept(),
                 watch.elapsed()));
         return stuck;
     }
 
-    private Rollback.Result run(String host, RollbackScope scope) {
-        Place place = scope.reverted().stream().map(Entry::place).findFirst().orElse(new Place(0, 0, 0, host, ""));
-        return new Rollback(log, hosts, guards, gate.open(place), scope, stuckHosts).run();
+    /** @param kept the subjects that were left as they are */
+    private record Outcome(Rollback.Result result, List<String> kept) {}
+
+    private Outcome run(String host, RunControl.Wait<Reversal, Failure> plan) {
+        Reversal reversal;
+        try {
+            reversal = plan.end();
+        } catch (Failure failure) {
+            return new Outcome(
+                    failure.kind() == Failure.Kind.UNREACHABLE
+                            ? new Rollback.Stuck(failure)
+                            : new Rollback.Refused(failure),
+                    List.of());
+        } catch (InterruptedException | RuntimeException e) {
+            return new Outcome(Rollback.interrupted(e), List.of());
+        }
+        Place place = reversal.scope().reverted().stream()
+                .map(Entry::place)
+                .findFirst()
+                .orElse(new Place(0, 0, 0, host, ""));
+        Rollback rollback = new Rollback(log, hosts, guards, gate.open(place), reversal, stuckHosts);
+        Rollback.Result result = rollback.run(new RestoredHostCheck(log, control, hosts, reversal));
+        SequencedMap<String, String> kept = new LinkedHashMap<>(reversal.kept());
+        rollback.kept()
+                .forEach(subject -> kept.putIfAbsent(
+                        subject,
+                        subject.startsWith("/") ? "may hold data that exists nowhere else" : "is still in use"));
+        kept.forEach((subject, why) -> log.report(place, "stays: " + subject + " " + why));
+        return new Outcome(result, List.copyOf(kept.keySet()));
     }
 
     /** The services must stay as they are, but no edit is left waiting for their next restart. */
@@ -218,7 +346,7 @@ public final class HostRollback {
                         .toList(),
                 List.of(),
                 Optional.empty());
-        return switch (run(host, unloaded)) {
+        return switch (run(host, () -> plan(host, unloaded)).result()) {
             case Rollback.Verified _ ->
                 refusal.why(refusal.why() + "; only the edits that no service had loaded were restored");
             case Rollback.Stuck(Failure why) -> Rollback.merge(List.of(refusal, why));

@@ -10,6 +10,7 @@ import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.Step;
 import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.plan.observe.AffectedMember;
+import dev.rappel.engine.plan.undo.Reversal;
 import dev.rappel.engine.run.access.RunHosts;
 import dev.rappel.engine.run.access.TaskHostAccess;
 import dev.rappel.engine.run.guard.Gate;
@@ -25,18 +26,19 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.SequencedMap;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Reverts changes of one host, for a rollback or an {@code undo}.
+ * Carries out the {@link Reversal} of one host, for a rollback or an {@code undo}.
  *
  * <ol>
  *   <li>Every guard is asked before anything is restored, so that a refusal leaves the host as it is.
  *   <li>The undo steps run, newest change first. The first that fails stops the rollback, because a service must not
  *       start on partially restored files.
  *   <li>The services that were running are restarted, in the same order.
- *   <li>The members are awaited and the host is observed again.
+ *   <li>The members are awaited, the host is observed again, and it must pass the {@link RestoredHostCheck}.
  * </ol>
  *
  * <p>The end of each phase is journalled for each change, so a rollback that is killed continues where it was.
@@ -44,7 +46,15 @@ import java.util.stream.Stream;
 final class Rollback {
 
     /** How a rollback has ended. */
-    sealed interface Result {}
+    sealed interface Result {
+        default Optional<Failure> failure() {
+            return switch (this) {
+                case Verified _ -> Optional.empty();
+                case Refused(Failure why) -> Optional.of(why);
+                case Stuck(Failure why) -> Optional.of(why);
+            };
+        }
+    }
 
     /** The host was observed to be as before, and its members serve. */
     record Verified() implements Result {}
@@ -60,6 +70,7 @@ final class Rollback {
     private final Guards guards;
     private final Gate.Pass pass;
     private final RollbackScope scope;
+    private final Set<Entry> unrecorded;
     private final Map<List<String>, String> stuckHosts;
     private final List<Entry> changes;
 
@@ -76,13 +87,14 @@ final class Rollback {
             RunHosts hosts,
             Guards guards,
             Gate.Pass pass,
-            RollbackScope scope,
+            Reversal reversal,
             Map<List<String>, String> stuckHosts) {
         this.log = log;
         this.hosts = hosts;
         this.guards = guards;
         this.pass = pass;
-        this.scope = scope;
+        this.scope = reversal.scope();
+        this.unrecorded = reversal.unrecorded();
         this.stuckHosts = stuckHosts;
         this.changes = scope.reverted().stream().filter(Entry::isInEffect).toList();
         this.pending = changes.stream()
@@ -91,21 +103,30 @@ final class Rollback {
         this.verification = new RollbackVerification(log, hosts, guards, changes);
     }
 
-    Result run() {
+    /** Returns the subjects that the undo steps have left in place. */
+    List<String> kept() {
+        return verification.kept();
+    }
+
+    Result run(RestoredHostCheck check) {
         try (pass) {
             Optional<Entry> guarded = pending.stream().filter(Entry::isGuarded).findFirst();
-            return guarded.isPresent() ? revertAlone(guarded.get()) : revert();
+            return guarded.isPresent() ? revertAlone(guarded.get(), check) : revert(check);
         } catch (Failure failure) {
             return touched || failure.kind() == Failure.Kind.UNREACHABLE ? new Stuck(failure) : new Refused(failure);
         } catch (InterruptedException | RuntimeException | LinkageError e) {
-            return new Stuck(Failure.of(Failure.Kind.STUCK, "the rollback was interrupted")
-                    .why(String.valueOf(e))
-                    .cause(e));
+            return interrupted(e);
         }
     }
 
+    static Stuck interrupted(Throwable cause) {
+        return new Stuck(Failure.of(Failure.Kind.STUCK, "the rollback was interrupted")
+                .why(String.valueOf(cause))
+                .cause(cause));
+    }
+
     /** Keeps the other hosts of the partition up, because a module's guard has relied on them. */
-    private Result revertAlone(Entry guarded) throws Failure, InterruptedException {
+    private Result revertAlone(Entry guarded, RestoredHostCheck check) throws Failure, InterruptedException {
         String host = guarded.on();
         List<String> partition = guards.partitionOf(guarded.place().play(), host);
         pass.lockPartition(new Request.ForRollback(guarded, List.of(), true));
@@ -115,14 +136,14 @@ final class Rollback {
                     .why(stuck + " could not be rolled back, and both hosts must not be down at the same time")
                     .help("recover " + stuck + " first, then check " + host);
         }
-        Result result = revert();
+        Result result = revert(check);
         if (result instanceof Verified) {
             stuckHosts.remove(partition);
         }
         return result;
     }
 
-    private Result revert() throws Failure, InterruptedException {
+    private Result revert(RestoredHostCheck check) throws Failure, InterruptedException {
         checkGuards();
         touched = true;
         restore();
@@ -130,9 +151,12 @@ final class Rollback {
         if (failures.isEmpty() && !changes.isEmpty()) {
             failures.addAll(awaitMembers());
         }
-        failures.addAll(verification.finish(failures.isEmpty()));
+        failures.addAll(verification.finish(failures.isEmpty(), unrecorded));
         if (!failures.isEmpty()) {
             return new Stuck(merge(failures));
+        }
+        if (!changes.isEmpty()) {
+            check.verify();
         }
         reached(changes, State.VERIFIED);
         return new Verified();
@@ -143,14 +167,6 @@ final class Rollback {
      * down since the first interruption.
      */
     private void checkGuards() throws Failure, InterruptedException {
-        for (Entry change : pending) {
-            Optional<String> unrecorded = RollbackScope.whyUnrecorded(change, scope.reverted());
-            if (unrecorded.isPresent()) {
-                throw Failure.of(Failure.Kind.STUCK, "cannot restore " + change.line())
-                        .why(unrecorded.get())
-                        .help(manualHelp(changes.size() - 1));
-            }
-        }
         requireDataUsable();
         for (Entry change : pending) {
             affected.put(change, guards.affectedByUndo(change));
@@ -254,8 +270,8 @@ final class Rollback {
     /** Steps are idempotent, so each is retried once after a lost connection. */
     private void run(Entry change, List<Step> steps, TaskHostAccess.Check check) throws Failure, InterruptedException {
         for (Step step : steps) {
-            log.tryEmitDurably(
-                    new Event.UndoStepStarted(log.now(), change.place(), step, OptionalLong.of(change.id())));
+            log.tryEmitDurably(new Event.UndoStepStarted(
+                    log.now(), change.place(), step, OptionalLong.of(unrecorded.contains(change) ? -1 : change.id())));
             // Connecting has its own retries, which must not be doubled.
             HostAccess _ = hosts.open(change);
             try (HostAliases.Hold _ = hosts.hold(change.on())) {
@@ -266,7 +282,12 @@ final class Rollback {
 
     private void reached(List<Entry> reverted, State phase) {
         log.tryEmitDurably(new Event.UndoProgressed(
-                log.now(), reverted.stream().map(Entry::id).toList(), phase));
+                log.now(),
+                reverted.stream()
+                        .filter(change -> !unrecorded.contains(change))
+                        .map(Entry::id)
+                        .toList(),
+                phase));
     }
 
     /** Waits for the interrupted members. Returns a failure for each that ran before the changes and is not serving. */

@@ -2,6 +2,7 @@ package dev.rappel.engine.run.rollback;
 
 import dev.rappel.engine.ledger.Entry;
 import dev.rappel.engine.ledger.StoredValues;
+import dev.rappel.engine.ledger.Subjects;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Change;
 import dev.rappel.engine.module.Module;
@@ -48,6 +49,9 @@ final class RollbackVerification {
     private final Map<Entry, Set<String>> unrestored = new LinkedHashMap<>();
     private final Map<Entry, Set<String>> kept = new HashMap<>();
 
+    /** The subjects that were kept, and that the undo of an older change has not reverted after all. */
+    private final Set<String> staying = new LinkedHashSet<>();
+
     /** @param changes the changes that are being reverted, oldest first */
     RollbackVerification(RunLog log, RunHosts hosts, Guards guards, List<Entry> changes) {
         this.log = log;
@@ -75,16 +79,23 @@ final class RollbackVerification {
     void note(Entry change, List<Finding> findings) {
         for (Finding finding : findings) {
             if (finding.status() == Status.KEPT) {
-                kept.computeIfAbsent(change, _ -> new HashSet<>()).add(finding.subject());
-                log.report(change.place(), "kept " + finding.subject() + ": it may hold data that exists nowhere else");
+                kept.computeIfAbsent(change, _ -> new LinkedHashSet<>()).add(finding.subject());
+                staying.add(Subjects.withoutSlash(finding.subject()));
             } else if (finding.status() == Status.SAVED) {
-                log.report(change.place(), "kept the version that was modified after this run as " + finding.subject());
+                log.report(change.place(), "saved the modified version as " + finding.subject());
             }
         }
     }
 
+    List<String> kept() {
+        return List.copyOf(staying);
+    }
+
     void inspect(Entry change) throws Failure, InterruptedException {
         unrestored.put(change, findUnrestored(change));
+        if (!kept.containsKey(change) && change.acts().stream().anyMatch(act -> act.kind() != Act.Kind.CHANGE)) {
+            Subjects.of(change).forEach(staying::remove);
+        }
     }
 
     /** @throws Failure if a file has changed again since its oldest change was undone */
@@ -133,17 +144,21 @@ final class RollbackVerification {
     }
 
     /** @param servicesRestarted whether the previously running services were restarted */
-    List<Failure> finish(boolean servicesRestarted) throws InterruptedException {
+    List<Failure> finish(boolean servicesRestarted, Set<Entry> unrecorded) throws InterruptedException {
         for (var inspected : unrestored.entrySet()) {
             remaining(inspected.getKey(), inspected.getValue())
                     .ifPresent(why -> differences.put(inspected.getKey(), why));
         }
         List<Entry> earlier = new ArrayList<>();
         for (Entry entry : changes) {
-            // A successful restart verifies its own change, and a change without steps had nothing to revert.
+            // A successful restart verifies its own change, packages and units are checked by their states, and a
+            // change
+            // without steps had nothing to revert.
             if (entry.inspections().isEmpty()
                     && entry.restartSteps().isEmpty()
                     && !entry.undoSteps().isEmpty()
+                    && Subjects.packages(entry).isEmpty()
+                    && !unrecorded.contains(entry)
                     && !kept.containsKey(entry)) {
                 List<Entry> sameHost = earlier.stream()
                         .filter(other -> other.on().equals(entry.on()))
@@ -170,9 +185,12 @@ final class RollbackVerification {
     private Optional<String> observe(Entry change, List<Entry> earlier) throws InterruptedException {
         Optional<CallResolution.Ready<?, ?>> call = guards.callOf(change);
         try {
-            return call.isPresent()
-                    ? differs(call.get(), change, earlier)
-                    : Optional.of("the result cannot be verified, because the playbook no longer has this task");
+            if (call.isEmpty()) {
+                log.report(
+                        change.place(),
+                        "reverted, but not verified, because the playbook no longer has this task: " + change.line());
+            }
+            return call.isPresent() ? differs(call.get(), change, earlier) : Optional.empty();
         } catch (Failure failure) {
             return Optional.of(failure.getMessage());
         }

@@ -14,6 +14,7 @@ import dev.rappel.engine.plan.PlayPlan;
 import dev.rappel.engine.plan.observe.MemberFinder;
 import dev.rappel.engine.plan.order.HostPartitions;
 import dev.rappel.engine.plan.order.StrategyHostSorter;
+import dev.rappel.engine.plan.resolve.CallResolution;
 import dev.rappel.engine.plan.resolve.CallResolver;
 import dev.rappel.engine.plan.resolve.LearnedValues;
 import dev.rappel.engine.plan.resolve.ReplayedValues;
@@ -31,6 +32,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The plays of a run with their plans, evaluated with the values that tasks have set so far. Thread-safe. */
 public final class RunPlaybook {
@@ -126,6 +128,15 @@ public final class RunPlaybook {
 
     public List<CallResolver.Iteration> iterations(TaskEvaluation task) {
         return calls.iterations(task.play(), task.task(), task.host(), task.learned());
+    }
+
+    /** Resolves the iterations of a task ahead of its turn, as far as their arguments are known. */
+    public Stream<CallResolution.Ready<?, ?>> ignoringConditions(int play, Task task, String host) {
+        TaskEvaluation evaluation = evaluation(play, task, host);
+        return iterations(evaluation).stream()
+                .map(iteration -> calls.ignoringConditions(
+                        new TaskEvaluation(play(play), task, host(host), iteration.bind(evaluation.learned()))))
+                .flatMap(call -> call instanceof CallResolution.Ready<?, ?> ready ? Stream.of(ready) : Stream.empty());
     }
 
     /** Returns the results that the ledger has for the lookups of a task. */

@@ -29,7 +29,7 @@ import java.util.SequencedMap;
 import java.util.stream.Stream;
 
 /** Writes a change to the journal: its undo before its first act, and each act before it starts. */
-public record ChangeJournal(RunLog log, Guards guards, RestartedUnitCheck units) {
+public record ChangeJournal(RunLog log, Guards guards, RestartedUnitCheck units, StateRecorder recorder) {
 
     <A extends Record, S> void changeStarted(
             Attempt<A, S> attempt, S before, Change.Some<S> needed, List<Request.ForAct> acts)
@@ -39,6 +39,13 @@ public record ChangeJournal(RunLog log, Guards guards, RestartedUnitCheck units)
         Undo undo = attempt.changeId()
                 .bind(ImpliedDisruptions.withWaits(
                         attempt.module().undo(before, attempt.call(), needed), needed.acts()));
+        if (!(undo instanceof Undo.Nothing)
+                && needed.acts().stream()
+                        .anyMatch(act -> act.disrupts()
+                                || (act.kind().changes()
+                                        && !(undo instanceof Undo.Impossible && attempt.neverReportsChange())))) {
+            recorder.beforeChange(attempt);
+        }
         try {
             Optional<Value.MapValue> checkpoint = undo instanceof Undo.Steps
                             && RollbackScope.needsCheckpoint(

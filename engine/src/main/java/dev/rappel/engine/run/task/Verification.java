@@ -7,6 +7,7 @@ import dev.rappel.engine.ledger.Place;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Change;
 import dev.rappel.engine.module.Disruption;
+import dev.rappel.engine.module.Emptying;
 import dev.rappel.engine.module.FailedResult;
 import dev.rappel.engine.module.Module;
 import dev.rappel.engine.module.UnitController;
@@ -130,6 +131,7 @@ public record Verification(
                 Failure.Kind.FAILED, attempt.ready().title() + " ran, but the host is not in the desired state");
         return switch (attempt.module().diff(after, attempt.call())) {
             case Change.None<S>() -> after;
+            case Change.Some<S> some when some.acts().stream().allMatch(Emptying::isIn) -> after; // written to since
             case Change.Some<S> some ->
                 throw ownFailure(
                         attempt,
@@ -218,6 +220,7 @@ public record Verification(
 
     private boolean mayBeStartedLater(Place place) {
         return playbook.plan(place.play()).tasks().stream()
+                .limit(playbook.play(place.play()).tasks().size())
                 .skip(place.task() + 1L)
                 .filter(later -> !later.readOnly() && !later.onFailure())
                 .map(later -> playbook.play(place.play()).tasks().get(later.number()))

@@ -166,16 +166,8 @@ final class ResumeRulesTest {
     }
 
     private static Optional<Replay<?>> withLostLookup(List<Entry> changes) {
-        Ledger ledger = new Ledger(
-                "run",
-                Outline.NONE,
-                List.of(DONE),
-                List.of(SUCCESS),
-                List.of(),
-                List.of(),
-                List.of(),
-                List.of(),
-                List.of());
+        Ledger ledger =
+                new Ledger("run", Outline.NONE, List.of(DONE), List.of(SUCCESS), List.of(), List.of(), List.of());
         return ResumeRules.beforeEvaluation(ledger, PLACE, "", changes);
     }
 

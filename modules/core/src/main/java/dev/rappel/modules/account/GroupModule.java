@@ -15,6 +15,7 @@ import dev.rappel.engine.value.Value;
 import dev.rappel.modules.Outputs;
 import dev.rappel.modules.ResultBuilder;
 import dev.rappel.modules.ScriptFactory;
+import dev.rappel.modules.file.path.PathChangeSteps;
 import dev.rappel.modules.file.path.PlannedAccount;
 import java.util.List;
 import java.util.Map;
@@ -171,9 +172,15 @@ public sealed class GroupModule implements Remover<GroupArguments, GroupModule.G
     public Undo undo(Group before, ModuleCall<GroupArguments> call, Change.Some<Group> change) {
         String name = call.args().name();
         if (before.gid().isEmpty()) {
-            return new Undo.Steps(
-                    List.of(),
-                    List.of(ScriptFactory.step("! getent group \"$1\" >/dev/null || groupdel \"$1\"", name)));
+            return new Undo.Steps(List.of(), List.of(PathChangeSteps.run(UserUndo.OWNERSHIP + """
+                            gid=$(getent group "$1" | cut -d : -f 3)
+                            [ -n "$gid" ] || exit 0
+                            if cut -d : -f 4 /etc/passwd | grep -qx "$gid" || owns_files -group "$1"; then
+                              report kept "group $1"
+                            else
+                              groupdel "$1"
+                            fi
+                            """, name)));
         }
         return new Undo.Steps(
                 List.of(ScriptFactory.step("""

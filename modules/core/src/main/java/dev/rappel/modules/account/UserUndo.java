@@ -1,7 +1,9 @@
 package dev.rappel.modules.account;
 
+import dev.rappel.engine.host.BackupIndex;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Script;
+import dev.rappel.engine.module.ShellResource;
 import dev.rappel.engine.module.Step;
 import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.module.UndoInspection;
@@ -18,7 +20,7 @@ import java.util.stream.Stream;
 
 /**
  * The undo of a change to a user. A new user, with a new home directory and key, is deleted once the processes that
- * later tasks started as that user have stopped. A home directory that has been written to stays. A removed user is
+ * later tasks started as that user have stopped. A home directory that has been written to stays, and so does a user who still owns files. A removed user is
  * recreated with the same attributes.
  */
 record UserUndo(UserModule.User before, UserArguments args, List<Act> acts) {
@@ -26,6 +28,19 @@ record UserUndo(UserModule.User before, UserArguments args, List<Act> acts) {
             BackupScripts.REPORT + ScriptFactory.text(UserUndo.class, "remove-home.sh");
     private static final String INSPECT = BackupScripts.REPORT + ScriptFactory.text(UserUndo.class, "inspect-user.sh");
     private static final String ANY = "*";
+
+    /** The shell functions {@code report} and {@code owns_files}. */
+    static final String OWNERSHIP = BackupScripts.REPORT + ShellResource.compact(UserUndo.class, "owns-files.sh");
+
+    private static final String DELETE = OWNERSHIP + ShellResource.compact(UserUndo.class, "delete-user.sh");
+
+    /** Retains the saved password hash of the user $1 if the operator wants that, and otherwise deletes it. */
+    private static final String TIDY = BackupIndex.FUNCTIONS + """
+        kept=/var/lib/rappel/account/$1.${rappel_change:-0}
+        [ -z "${rappel_undo_secrets-}" ] || [ ! -f "$kept" ] || ! retain "$kept" || exit 0
+        rm -f "$kept"
+        rmdir "${kept%/*}" /var/lib/rappel 2>/dev/null || :
+        """;
 
     Undo undo() {
         List<Undo.Steps> files = new ArrayList<>();
@@ -38,10 +53,10 @@ record UserUndo(UserModule.User before, UserArguments args, List<Act> acts) {
         removals.steps().forEach(step -> (UndoInspection.isInspection(step) ? steps : then).add(step));
         steps.add(inspection());
         if (before.entry().isEmpty()) {
-            then.add(UserModule.step(args, "gone"));
+            then.add(PathChangeSteps.run(DELETE, args.name()));
         }
         List<Step> tidy = new ArrayList<>(removals.tidy());
-        tidy.add(UserModule.step(args, "forget"));
+        tidy.add(PathChangeSteps.run(TIDY, args.name(), savesShadow() ? UndoInspection.SECRET : ""));
         return new Undo.Steps(steps, then, tidy);
     }
 
@@ -99,11 +114,15 @@ record UserUndo(UserModule.User before, UserArguments args, List<Act> acts) {
                 String.join(",", before.groups()));
     }
 
-    private Step inspection() {
-        Optional<UserModule.Entry> old = before.entry();
-        boolean savesShadow = old.isPresent()
+    private boolean savesShadow() {
+        return before.entry().isPresent()
                 && Stream.of("password", "keep", "remove")
                         .anyMatch(name -> operation(name).isPresent());
+    }
+
+    private Step inspection() {
+        Optional<UserModule.Entry> old = before.entry();
+
         String written = String.join(
                 ":",
                 args.uid()
@@ -119,7 +138,7 @@ record UserUndo(UserModule.User before, UserArguments args, List<Act> acts) {
         return PathUndo.inspection(
                 INSPECT,
                 args.name(),
-                savesShadow ? "shadow" : "",
+                savesShadow() ? "shadow" : "",
                 old.map(e -> String.join(":", "" + e.uid(), e.gid(), e.comment(), e.home(), e.shell()))
                         .orElse(""),
                 String.join(",", before.groups()),

@@ -2,6 +2,7 @@ package dev.rappel.modules.command;
 
 import dev.rappel.engine.command.DisruptingCommand;
 import dev.rappel.engine.command.InferredEffects;
+import dev.rappel.engine.command.InferredReload;
 import dev.rappel.engine.module.Disruption;
 import dev.rappel.engine.module.Effect;
 import dev.rappel.engine.module.ServiceStart;
@@ -141,6 +142,11 @@ record CommandDisruptions(List<DisruptingCommand> found, Optional<String> declar
         List<Effect> effects = new ArrayList<>();
         if (!inferred.isEmpty() && !declared.equals(Optional.of(WHOLE_HOST))) {
             effects.add(new InferredEffects(inferred, isDetached()));
+        }
+        if (onlyReloads()) {
+            found.stream()
+                    .flatMap(command -> command.unit().stream())
+                    .forEach(unit -> effects.add(new InferredReload(new Disruption.Unit(UnitName.withType(unit)))));
         }
         if (declared.isEmpty()) {
             effects.add(new UndeclaredDisruption());

@@ -1,5 +1,6 @@
 package dev.rappel.modules.net;
 
+import dev.rappel.engine.host.ChannelTimeout;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.Countdown;

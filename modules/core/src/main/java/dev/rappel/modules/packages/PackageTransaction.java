@@ -1,5 +1,6 @@
 package dev.rappel.modules.packages;
 
+import dev.rappel.engine.ledger.Subjects;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Disruption;
 import dev.rappel.engine.module.Effect;
@@ -51,7 +52,7 @@ final class PackageTransaction {
                 lines.add("may restart " + unit);
             }
         });
-        return Act.quiet(changed.kind(), "packages", String.join("\n", lines), step)
+        return Act.quiet(changed.kind(), Subjects.PACKAGES, String.join("\n", lines), step)
                 .withAddedEffects(effects);
     }
 

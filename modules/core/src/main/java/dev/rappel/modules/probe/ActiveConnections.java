@@ -1,5 +1,6 @@
 package dev.rappel.modules.probe;
 
+import dev.rappel.engine.host.ProbeResult;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.QueryModule;

@@ -1,6 +1,7 @@
 package dev.rappel.modules.probe;
 
 import dev.rappel.engine.module.Probe;
+import dev.rappel.engine.module.WaitCondition;
 import dev.rappel.engine.value.DefaultValue;
 import dev.rappel.engine.value.Doc;
 import dev.rappel.engine.value.ExampleValue;
@@ -105,7 +106,20 @@ public record AnsibleWaitForArguments(
     /** As in Ansible, the pattern is ignored when waiting for something to go away. */
     WaitCondition condition() {
         boolean wanted = state == State.STARTED || state == State.PRESENT;
+        Optional<Pattern> pattern = searchRegex.filter(_ -> wanted).map(AnsibleWaitForArguments::compile);
         return new WaitCondition(
-                host, port, path, wanted, searchRegex.filter(_ -> wanted).map(AnsibleWaitForArguments::compile), true);
+                host,
+                port,
+                path,
+                wanted,
+                pattern.map(Pattern::pattern),
+                pattern.map(Pattern::flags).orElse(0),
+                true,
+                timeout);
+    }
+
+    @Override
+    public Optional<WaitCondition> waitsFor() {
+        return onlySleeps() || state == State.DRAINED ? Optional.empty() : Optional.of(condition());
     }
 }

@@ -1,9 +1,13 @@
 package dev.rappel.modules.probe;
 
+import dev.rappel.engine.host.PathProbe;
+import dev.rappel.engine.host.PortProbe;
+import dev.rappel.engine.host.ProbeResult;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.ModuleSpec;
+import dev.rappel.engine.module.WaitCondition;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
 import dev.rappel.modules.Countdown;

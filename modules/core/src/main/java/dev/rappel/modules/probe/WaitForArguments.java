@@ -1,6 +1,7 @@
 package dev.rappel.modules.probe;
 
 import dev.rappel.engine.module.Probe;
+import dev.rappel.engine.module.WaitCondition;
 import dev.rappel.engine.value.DefaultValue;
 import dev.rappel.engine.value.Doc;
 import dev.rappel.engine.value.ExampleValue;
@@ -91,7 +92,12 @@ public record WaitForArguments(
     }
 
     WaitCondition condition() {
-        return new WaitCondition(host, port, path, state.wanted(), searchRegex.map(WaitForArguments::compile), false);
+        return new WaitCondition(host, port, path, state.wanted(), searchRegex, Pattern.MULTILINE, false, timeout);
+    }
+
+    @Override
+    public Optional<WaitCondition> waitsFor() {
+        return Optional.of(condition());
     }
 
     /** The state to wait for. */

@@ -1,5 +1,8 @@
 package dev.rappel.modules.probe;
 
+import dev.rappel.engine.host.PathProbe;
+import dev.rappel.engine.host.PortProbe;
+import dev.rappel.engine.host.ProbeResult;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Change;
 import dev.rappel.engine.module.HostAccess;

@@ -101,13 +101,6 @@ back) # number of the first group, its name, options of useradd and usermod
   chage -d "${last:--1}" -m "${min:--1}" -M "${max:--1}" -W "${warn:--1}" -I "${idle:--1}" -E "${end:--1}" "$n" || exit
   forget
   ;;
-gone)
-  getent passwd "$n" > /dev/null || exit 0
-  userdel "$n" || exit
-  forget
-  # useradd makes an empty mailbox where CREATE_MAIL_SPOOL is set, as on RHEL.
-  [ -s "/var/mail/$n" ] || rm -f "/var/mail/$n"
-  ;;
 keep) keep ;;
 age) # options of chage
   exec chage "$@" "$n"
@@ -115,5 +108,4 @@ age) # options of chage
 home-back) # the old home, the new one
   [ -e "$1" ] || [ ! -d "$2" ] || usermod -d "$1" -m "$n"
   ;;
-forget) forget ;;
 esac

@@ -221,6 +221,8 @@ look_zypper() {
 back() {
   old= names= gone= removed=
   for n in "$@"; do
+    p=${n#[+-]}
+    ! printf '%s\n' "${rappel_skip-}" | grep -qxF "package ${p%%=*}" || continue
     case $tool/$n in apt/-*) n=${n%%=*} ;; */+*) n=${n#+} removed="$removed $n" ;; esac
     case $n in
     -*) ! begun "${n#-}" || gone="$gone ${n#-}" ;;
@@ -238,7 +240,7 @@ back() {
     # Those that were installed for others count as such again.
     auto=$([ -z "$names" ] || apt-mark showauto $names)
     # All at once: what goes may be needed by what is there now.
-    apt-get $apt_change install $old $(for n in $gone; do echo "$n-"; done) || return
+    apt-get $apt_change --no-install-recommends install $old $(for n in $gone; do echo "$n-"; done) || return
     [ -z "$auto" ] || apt-mark auto $auto
     ;;
   zypper)
@@ -260,7 +262,7 @@ back() {
       # shellcheck disable=SC2086 # options
       "$tool" -y --setopt=installonly_limit=0 ${DNF_OPTIONS-} $swap "$verb" "${n%%=*}-${n#*=}" || return
     done
-    [ -z "$gone" ] || $tool -y remove $(echo "$gone" | tr = -)
+    [ -z "$gone" ] || $tool -y --setopt=clean_requirements_on_remove=0 remove $(echo "$gone" | tr = -)
     ;;
   esac
 }

@@ -285,7 +285,8 @@ class FilesIT {
         for (Step step : undo.tidy()) {
             Rounds.take(user, step);
         }
-        Rounds.take(user, new Step.Run(BackupIndex.prune("test", new RetentionPolicy(0, 0, new DataSize(0, "0B")))));
+        Rounds.take(
+                user, new Step.Run(BackupIndex.prune("test", new RetentionPolicy(0, 0, new DataSize(0, "0B"), false))));
         assertThat(out("ls -A /srv/own; rmdir /srv/own")).isEmpty();
     }
 

@@ -5,6 +5,7 @@ import dev.rappel.engine.host.ChangeId;
 import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.ShellResource;
 import dev.rappel.engine.module.Step;
+import dev.rappel.engine.module.UndoInspection;
 import dev.rappel.engine.value.Value;
 import java.time.Duration;
 
@@ -61,6 +62,6 @@ public final class BackupScripts {
 
     /** Returns the tidy step that retains a path's backup for {@code rappel undo}, or deletes it if it is secret. */
     public static Step tidy(HostPath path, boolean secret) {
-        return PathChangeSteps.run(TIDY, path.text(), secret ? "secret" : "");
+        return PathChangeSteps.run(TIDY, path.text(), secret ? UndoInspection.SECRET : "");
     }
 }

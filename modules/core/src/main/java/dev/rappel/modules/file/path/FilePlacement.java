@@ -2,6 +2,7 @@ package dev.rappel.modules.file.path;
 
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Change;
+import dev.rappel.engine.module.Emptying;
 import dev.rappel.engine.module.Step;
 import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.text.QuantityText;
@@ -100,7 +101,8 @@ public record FilePlacement(
                         false,
                         same ? List.of(PathChangeSteps.setPermissions(dest, after)) : steps(state, after))
                 .withEffects(effects(same, expected))
-                .withDetails(details(state.at(), after));
+                .withDetails(details(state.at(), after))
+                .withAddedEffects(emptying(state).stream().toList());
         return new Change.Some<>(
                 List.of(state.placed(act)),
                 state.at(expected),
@@ -125,6 +127,15 @@ public record FilePlacement(
             }
         }
         return details;
+    }
+
+    private Optional<Emptying> emptying(PathState state) {
+        return content.size() == 0
+                        && state.at() instanceof PathEntry.RegularFile file
+                        && file.size() > 0
+                        && !isSecret(file)
+                ? Optional.of(new Emptying(state.stamp().replaceFirst("/.*", ""), file.size()))
+                : Optional.empty();
     }
 
     private boolean keepsExisting(PathState state) {
@@ -340,7 +351,10 @@ public record FilePlacement(
                 isNotedOnHost(before.at()) ? PathUndo.Written.NOTED : PathUndo.Written.file(content.sha256());
         Undo.Steps restore = PathUndo.of(
                 path,
-                PathUndo.Original.replaced(before, secret),
+                // A log may grow until it is backed up, so its hash does not identify it.
+                emptying(before).isPresent()
+                        ? PathUndo.Original.removed(before)
+                        : PathUndo.Original.replaced(before, secret),
                 content.origin().map(written::from).orElse(written),
                 secret);
         return PathUndo.combine(List.of(restore, new Undo.Steps(steps)));

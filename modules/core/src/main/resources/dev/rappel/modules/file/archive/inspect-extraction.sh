@@ -26,7 +26,8 @@ elif [ ! -f "$backup.written" ]; then
   status=kept
 elif [ "$replaced" -gt 0 ] && [ ! -f "$backup.tar" ]; then
   status=no_backup
-elif ! cd -- "$directory" || [ -n "$(changed_since "$backup.original" "$backup.written")" ]; then
+elif ! cd -- "$directory" || changed_since "$backup.original" "$backup.written" | sed 's/^/changed /' | grep .; then
+  # The lines tell the edits that the run has made from later ones.
   status=modified
 elif is_source_intact "$source"; then
   status=applied

@@ -33,10 +33,18 @@ while [ "$replaced" -gt 0 ]; do
   replaced=$((replaced - 1))
   shift
 done
+if is_forced "$subject"; then
+  for name do
+    if exists "./$name" && is_changed "$name" && ! is_directory "$name"; then
+      preserve "${directory%/}/$name" && rm -f -- "./$name" || exit
+    fi
+  done
+fi
 # rm -d removes only empty directories.
 for name do if is_directory "$name" || ! is_changed "$name"; then printf './%s\0' "$name"; fi; done |
   xargs -0 -r rm -fd -- 2>/dev/null
 [ ! -f "$backup.tar" ] || tar --xattrs --xattrs-include='*' --no-overwrite-dir -xpf "$backup.tar" || exit
+[ ! -s "$backup.secrets" ] || report kept "$subject"
 for name do
   if exists "./$name"; then
     report kept "$subject"

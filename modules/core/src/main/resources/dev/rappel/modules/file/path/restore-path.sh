@@ -5,10 +5,14 @@ holds_written() { case $1 in *"$prefix${change%-*}"-*) identify "$1" && [ "$fing
 # Whether a later change of this run has replaced the path, as when a machine has two inventory names.
 is_superseded() { ! is_as_written && [ -n "$(find_other holds_written)" ]; }
 
-make_way() { [ "$now" = absent ] || is_disposable || preserve "$path"; }
+make_way() { [ "$now" = absent ] || { is_disposable && ! is_forced "$subject"; } || preserve "$path"; }
 
 if [ "$before" = absent ]; then
-  if is_disposable; then rm -f -- "$path" || exit; elif [ "$now" != absent ]; then report kept "$subject"; fi
+  if is_disposable || is_forced "$subject"; then
+    make_way && rm -f -- "$path" || exit
+  elif [ "$now" != absent ]; then
+    report kept "$subject"
+  fi
   discard
   exit
 fi
@@ -31,7 +35,7 @@ elif is_original "$path"; then
   :
 elif [ "${before%%:*}" = link ]; then
   # A retargeted link holds no data, and may be the work of another change.
-  if is_superseded || { [ -L "$path" ] && ! is_as_written; }; then exit 0; fi
+  if is_superseded || { [ -L "$path" ] && ! is_as_written && ! is_forced "$subject"; }; then exit 0; fi
   make_way && make_link "$path" "${before#link:}" || exit
 else
   echo "the backup of $path is missing" >&2

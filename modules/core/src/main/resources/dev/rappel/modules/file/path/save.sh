@@ -1,4 +1,7 @@
 # shellcheck shell=sh disable=SC2154,SC3013
+# Whether the operator wants the subject $1 saved and reverted, whatever its state.
+is_forced() { case $nl${rappel_overwrite-}$nl in *"$nl${1%/}$nl"*) ;; *) false ;; esac; }
+
 # Preserves the entry $1 where no pruning reaches it, and reports the new path. A file also stays in place, so that it
 # can be replaced atomically.
 preserve() (

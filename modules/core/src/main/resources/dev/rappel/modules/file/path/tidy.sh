@@ -9,6 +9,7 @@ mark_secret() {
   false
 }
 
+[ -z "${rappel_undo_secrets-}" ] || set -- "$1" ''
 [ "$2" != secret ] || find_other mark_secret
 if [ -z "$root" ] || [ -f "$backup.secret" ] || { [ "$2" = secret ] && exists "$backup"; } || ! retain "$backup"; then
   discard

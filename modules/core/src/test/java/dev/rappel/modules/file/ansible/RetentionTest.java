@@ -20,7 +20,7 @@ class RetentionTest extends UndoFixture {
     private RetentionPolicy policy = policy(3, "100kB");
 
     private static RetentionPolicy policy(int runs, String size) {
-        return new RetentionPolicy(runs, 7, DataSize.parse(size).orElseThrow());
+        return new RetentionPolicy(runs, 7, DataSize.parse(size).orElseThrow(), false);
     }
 
     @BeforeEach

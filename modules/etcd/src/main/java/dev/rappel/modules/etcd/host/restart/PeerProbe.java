@@ -1,5 +1,6 @@
 package dev.rappel.modules.etcd.host.restart;
 
+import dev.rappel.engine.host.ChannelTimeout;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.Parallel;
 import dev.rappel.engine.module.PortReason;
@@ -7,7 +8,6 @@ import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.DurationText;
 import dev.rappel.modules.Failures;
 import dev.rappel.modules.etcd.rpc.Endpoint;
-import dev.rappel.modules.net.ChannelTimeout;
 import dev.rappel.modules.net.HostHttpClient;
 import dev.rappel.modules.net.HttpReply;
 import dev.rappel.modules.net.RequestTarget;

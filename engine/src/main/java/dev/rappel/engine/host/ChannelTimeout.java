@@ -1,4 +1,4 @@
-package dev.rappel.modules.net;
+package dev.rappel.engine.host;
 
 import dev.rappel.engine.platform.Threads;
 import java.io.IOException;

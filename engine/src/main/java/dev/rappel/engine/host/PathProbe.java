@@ -1,11 +1,11 @@
-package dev.rappel.modules.probe;
+package dev.rappel.engine.host;
 
 import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.ScriptResult;
+import dev.rappel.engine.module.WaitCondition;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.text.QuantityText;
 import dev.rappel.engine.value.Value;
-import dev.rappel.modules.NameValueParser;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Base64;
@@ -13,16 +13,17 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** Probes a file for {@code wait_for}. */
-final class PathProbe {
+public final class PathProbe {
     private static final Duration DEADLINE = Duration.ofMinutes(1);
 
     /**
      * The number of polls per script invocation. Limits an invocation to about one second, so that progress can be
      * reported between invocations.
      */
-    static final int MAX_POLLS = 20;
+    public static final int MAX_POLLS = 20;
 
     private static final int MAX_HEAD_BYTES = 1 << 20;
     private static final int MAX_TAIL_BYTES = 4 << 20;
@@ -61,7 +62,7 @@ final class PathProbe {
      * Returns a script that polls until the file's fingerprint differs from {@code before}, at most {@code polls}
      * times.
      */
-    static Script script(WaitCondition condition, String before, int polls) {
+    public static Script script(WaitCondition condition, String before, int polls) {
         return Script.of(
                 SCRIPT,
                 DEADLINE,
@@ -73,8 +74,12 @@ final class PathProbe {
                 new Value.Int(condition.fromEnd() ? MAX_TAIL_BYTES : MAX_HEAD_BYTES));
     }
 
-    static ProbeResult read(WaitCondition condition, ScriptResult reply) throws Failure {
-        Map<String, String> output = NameValueParser.pairs(reply);
+    public static ProbeResult read(WaitCondition condition, ScriptResult reply) throws Failure {
+        Map<String, String> output = reply.out()
+                .lines()
+                .map(line -> line.split("=", 2))
+                .filter(pair -> pair.length == 2)
+                .collect(Collectors.toMap(pair -> pair[0], pair -> pair[1], (_, last) -> last));
         String stamp = output.getOrDefault("stamp", "");
         if (!reply.ok() || stamp.isEmpty()) {
             throw Failure.of(

@@ -1,8 +1,8 @@
-package dev.rappel.modules.probe;
+package dev.rappel.engine.host;
 
 import dev.rappel.engine.module.HostAccess;
+import dev.rappel.engine.module.WaitCondition;
 import dev.rappel.engine.text.Failure;
-import dev.rappel.modules.net.ChannelTimeout;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.ByteChannel;
@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /** Probes a TCP port from the task's host. */
-final class PortProbe {
+public final class PortProbe {
     /** The maximum number of bytes read from the server's banner. */
     private static final int MAX_BANNER_BYTES = 1 << 16;
 
@@ -21,7 +21,7 @@ final class PortProbe {
     private PortProbe() {}
 
     /** Probes the port once, waiting at most {@code limit} for the connection and {@code readLimit} for a match. */
-    static ProbeResult probe(HostAccess host, WaitCondition condition, Duration limit, Duration readLimit)
+    public static ProbeResult probe(HostAccess host, WaitCondition condition, Duration limit, Duration readLimit)
             throws Failure, InterruptedException {
         boolean wanted = condition.wanted();
         ByteChannel channel;

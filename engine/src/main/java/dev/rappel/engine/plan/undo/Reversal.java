@@ -1,0 +1,104 @@
+package dev.rappel.engine.plan.undo;
+
+import dev.rappel.engine.ledger.Entry;
+import dev.rappel.engine.ledger.HostRecord;
+import dev.rappel.engine.ledger.Place;
+import dev.rappel.engine.ledger.RollbackScope;
+import dev.rappel.engine.ledger.Subjects;
+import dev.rappel.engine.module.Act;
+import dev.rappel.engine.plan.PlannedOutcome;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/**
+ * What a rollback or an {@code undo} does on one host.
+ *
+ * @param scope has the changes as they are to be reverted: with only the steps that the states call for, and with
+ *     further changes that stand for the units to stop first or to restart last
+ * @param unrecorded those of them whose progress must not be journalled, because their entries stay in effect
+ * @param lines the plan, in the order of execution
+ * @param kept why each subject stays as it is, by subject
+ * @param expected what must hold afterwards, for each machine
+ */
+public record Reversal(
+        RollbackScope scope,
+        Set<Entry> unrecorded,
+        List<Line> lines,
+        SequencedMap<String, String> kept,
+        List<Expected> expected) {
+    /** A line of the plan, under the task that made the change. */
+    public record Line(Place place, PlannedOutcome outcome) {
+        static Line acts(Entry change, List<Act> acts) {
+            return new Line(change.place(), new PlannedOutcome.Acts(acts, Optional.empty(), new TreeSet<>()));
+        }
+
+        static Line note(Entry change, String text) {
+            return new Line(change.place(), new PlannedOutcome.Same(Optional.of(text)));
+        }
+
+        static Line blocked(Entry change, String why, String help) {
+            return new Line(
+                    change.place(), new PlannedOutcome.Blocked(change.place().title(), why, help));
+        }
+    }
+
+    /**
+     * @param change any change to the machine
+     * @param found the states of its units before the reversal
+     * @param running the units that must run
+     * @param ranBefore the services that must not have failed
+     * @param packages those that must be as before these changes
+     */
+    public record Expected(
+            Entry change,
+            List<HostRecord.State> found,
+            List<String> running,
+            Set<String> ranBefore,
+            List<Subjects.PackageChange> packages,
+            List<HostRecord.Check> checks,
+            Duration soak) {
+        /** Returns a package that is not as before, given the present states. */
+        public Optional<Subjects.PackageChange> findUnrestored(Map<String, HostRecord.State> now) {
+            return packages.stream()
+                    .filter(change -> !SubjectRules.isAt(Objects.requireNonNull(now.get(change.subject())), change))
+                    .findFirst();
+        }
+    }
+
+    public Optional<PlannedOutcome.Blocked> blocker() {
+        return lines.stream()
+                .map(Line::outcome)
+                .filter(PlannedOutcome.Blocked.class::isInstance)
+                .map(PlannedOutcome.Blocked.class::cast)
+                .findFirst();
+    }
+
+    /** Returns the reversal without the steps of some changes, which a second one will revert. */
+    public Reversal postponing(List<Entry> later) {
+        Set<Long> ids = later.stream().map(Entry::id).collect(Collectors.toSet());
+        List<Entry> changes = new ArrayList<>();
+        Set<Entry> open = new HashSet<>(unrecorded);
+        for (Entry change : scope.reverted()) {
+            boolean postponed = ids.contains(change.id()) && !unrecorded.contains(change);
+            changes.add(postponed ? change.revertedBy(change.acts(), List.of(), List.of()) : change);
+            if (postponed) {
+                open.add(changes.getLast());
+            }
+        }
+        return new Reversal(
+                new RollbackScope(changes, scope.kept(), scope.irreversible(), scope.pointOfNoReturn()),
+                open,
+                lines,
+                kept,
+                expected);
+    }
+}

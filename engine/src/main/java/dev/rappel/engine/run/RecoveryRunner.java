@@ -1,0 +1,160 @@
+package dev.rappel.engine.run;
+
+import dev.rappel.engine.event.Event;
+import dev.rappel.engine.ledger.BatchFailure;
+import dev.rappel.engine.ledger.Entry;
+import dev.rappel.engine.ledger.Ledger;
+import dev.rappel.engine.ledger.Place;
+import dev.rappel.engine.module.Act;
+import dev.rappel.engine.plan.PlayPlan;
+import dev.rappel.engine.plan.TaskPlan;
+import dev.rappel.engine.run.control.RunControl;
+import dev.rappel.engine.run.rollback.HostFailure;
+import dev.rappel.engine.run.rollback.HostRollback;
+import dev.rappel.engine.run.state.RunLog;
+import dev.rappel.engine.run.state.RunPlaybook;
+import dev.rappel.engine.run.task.StateRecorder;
+import dev.rappel.engine.text.Failure;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Takes hosts back after a failure or in an {@code undo}: it reverts their changes, runs the {@code always} tasks of the
+ * blocks that they had entered, and only then removes the new files that those tasks name.
+ */
+record RecoveryRunner(
+        RunLog log,
+        RunControl control,
+        RunPlaybook playbook,
+        BatchSchedule.Factory schedules,
+        HostRollback rollback,
+        StateRecorder recorder) {
+    /** Journals a failure, and handles it. */
+    List<HostFailure> fail(int play, int task, Stream<BatchFailure.HostState> stopped) throws InterruptedException {
+        SequencedMap<String, BatchFailure.HostState> states = new LinkedHashMap<>();
+        stopped.forEach(state -> states.put(state.host(), state));
+        // A kill may have left a host unfinished in a play that this run has not reached.
+        log.ledger().all().stream()
+                .filter(entry -> entry.isOpen() && entry.place().play() > play)
+                .map(entry -> entry.place().host())
+                .filter(Set.copyOf(playbook.hosts())::contains)
+                .forEach(host ->
+                        states.putIfAbsent(host, new BatchFailure.HostState(host, Optional.empty(), false, List.of())));
+        BatchFailure failure = new BatchFailure(play, task, List.copyOf(states.values()));
+        log.tryEmitDurably(
+                new Event.BatchFailed(log.now(), failure, control.settings().rollsBack()));
+        return handle(failure);
+    }
+
+    /** Handles a failure that is in the ledger. Returns the hosts that have failed, with the results of their rollbacks. */
+    List<HostFailure> handle(BatchFailure failure) throws InterruptedException {
+        List<HostRollback.Result> results = control.each(failure.hosts(), host -> rollBack(host, failure));
+        boolean othersRolledBack = results.stream().anyMatch(HostRollback.Result::rolledBack);
+        // One schedule for all hosts, so that a `run_once` task in `always` runs once.
+        BatchSchedule schedule = schedules.create(
+                failure.play(),
+                failure.hosts().stream().map(BatchFailure.HostState::host).toList());
+        List<HostFailure> failures = new ArrayList<>();
+        for (int i = 0; i < results.size(); i++) {
+            BatchFailure.HostState host = failure.hosts().get(i);
+            Optional<HostFailure> own =
+                    results.get(i).failure().map(found -> othersRolledBack ? found.withBatchRolledBack() : found);
+            Optional<Failure> always =
+                    control.settings().rollsBack() ? runAlways(schedule, host.host(), host.blocks()) : Optional.empty();
+            always.map(why -> own.orElse(new HostFailure(host.host(), why)).withFailedAlways(why))
+                    .or(() -> own)
+                    .ifPresent(failures::add);
+            if (own.stream()
+                    .flatMap(found -> Stream.concat(Stream.of(found.failure()), found.stuck().stream()))
+                    .noneMatch(why -> why.kind() == Failure.Kind.UNREACHABLE)) {
+                recorder.afterPlay(failure.play(), host.host());
+            }
+        }
+        return failures;
+    }
+
+    private HostRollback.Result rollBack(BatchFailure.HostState host, BatchFailure failure) {
+        boolean delegated = failure.task() != Place.REMOVED
+                && playbook.play(failure.play())
+                        .tasks()
+                        .get(failure.task())
+                        .delegateTo()
+                        .isPresent();
+        Predicate<String> needed = namedBy(failure.play(), host.host(), host.blocks());
+        return host.failure()
+                .map(own -> new HostRollback.Result(
+                        false, Optional.of(rollback.afterOwnFailure(host.host(), own, delegated, needed))))
+                .orElseGet(() -> rollback.afterFailureOf(host.host(), failure, needed));
+    }
+
+    /** Undoes one host after the other, and stops at the first that fails. */
+    void undo(Ledger ledger) throws Failure, InterruptedException {
+        Map<String, List<Entry>> undoable = ledger.undoable();
+        PlayPlan plan = playbook.plan(0);
+        for (String host : plan.hosts()) {
+            control.checkStop();
+            rollback.requireStillRestored(PlayRunner.RECENT_HOSTS);
+            Optional<Ledger.DueBlocks> due =
+                    log.ledger().due(host).filter(_ -> ledger.undoOptions().runsAlways());
+            int play = due.map(Ledger.DueBlocks::play).orElse(0);
+            List<BatchFailure.OpenBlock> blocks =
+                    due.map(Ledger.DueBlocks::blocks).orElse(List.of());
+            List<Act> approved = plan.tasks().stream()
+                    .flatMap(task -> task.on(host).stream())
+                    .flatMap(TaskPlan.HostPlan::changingActs)
+                    .toList();
+            rollback.undo(
+                    host,
+                    undoable.getOrDefault(host, List.of()),
+                    ledger.undoOptions(),
+                    approved,
+                    namedBy(play, host, blocks));
+            Optional<Failure> always = blocks.isEmpty()
+                    ? Optional.empty()
+                    : runAlways(schedules.create(play, List.of(host)), host, blocks);
+            if (always.isPresent()) {
+                throw HostFailure.combine(
+                        List.of(new HostFailure(host, always.get()).withFailedAlways(always.get())), true);
+            }
+        }
+        rollback.requireStillRestored(plan.hosts().size());
+    }
+
+    /** Selects the paths whose file names occur in the arguments of the {@code always} tasks of some blocks. */
+    private Predicate<String> namedBy(int play, String host, List<BatchFailure.OpenBlock> blocks) {
+        String arguments = blocks.stream()
+                .flatMap(block -> playbook.play(play).tasks().subList(block.always(), block.end()).stream())
+                .flatMap(task -> Stream.concat(
+                        task.argumentSources().values().stream(),
+                        playbook.ignoringConditions(play, task, host)
+                                .map(call -> call.call().args().toString())))
+                .collect(Collectors.joining("\n"));
+        return path -> !arguments.isEmpty()
+                && Pattern.compile("(?<![\\w.-])" + Pattern.quote(path.substring(path.lastIndexOf('/') + 1))
+                                + "(?![\\w.=-])")
+                        .matcher(arguments)
+                        .find();
+    }
+
+    /** Runs a host's remaining {@code always} tasks, innermost block first. Returns the first failure. */
+    private Optional<Failure> runAlways(BatchSchedule schedule, String host, List<BatchFailure.OpenBlock> blocks)
+            throws InterruptedException {
+        Optional<Failure> first = Optional.empty();
+        for (BatchFailure.OpenBlock block : blocks) {
+            control.beginBatch(List.of(host));
+            Optional<Failure> failed = schedule.runAlways(host, block);
+            first = first.or(() -> failed);
+        }
+        // After a failure, whoever finishes those tasks needs their files.
+        return first.or(() -> rollback.afterAlways(host));
+    }
+}
