@@ -18,6 +18,10 @@
     etcd_backup_job: "" # schedules that share a directory need different jobs; the default is the playbook's name
     etcd_backup_keep: 30 # 0 keeps all
     etcd_backup_max_age: 0s # such as 7d; 0s sets no limit
+    etcd_backup_keep_hourly: 0 # also keep the last snapshot of each of this many hours, days and weeks
+    etcd_backup_keep_daily: 0
+    etcd_backup_keep_weekly: 0
+    etcd_backup_remote: "" # REMOTE:PATH of rclone: also copy the snapshot there, and prune there
     etcd_backup_compare: true # false: do not hash the members' data first, which stalls a large member for seconds
     etcd_backup_test_restore: false # true: also restore the snapshot into a temporary directory on the follower's host
   tasks:
@@ -27,6 +31,10 @@
         job: "{{etcd_backup_job}}"
         keep: "{{etcd_backup_keep}}"
         max_age: "{{etcd_backup_max_age}}"
+        keep_hourly: "{{etcd_backup_keep_hourly}}"
+        keep_daily: "{{etcd_backup_keep_daily}}"
+        keep_weekly: "{{etcd_backup_keep_weekly}}"
+        remote: "{{etcd_backup_remote}}"
         prefer_follower: true
         compare: "{{etcd_backup_compare}}"
         test_restore: "{{etcd_backup_test_restore}}"

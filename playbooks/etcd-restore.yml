@@ -5,10 +5,12 @@
 #   rappel plan etcd-restore.yml -i INVENTORY -e etcd_snapshot=backups/etcd-….db
 #   rappel run plan-….json
 #
+# The snapshot may also be on an rclone remote: -e etcd_snapshot=REMOTE:PATH/etcd-….db
+#
 # The new cluster consists of the inventory's hosts. Exclude lost hosts, for example with -l 'etcd,!etcd2,!etcd3'. Once
 # the cluster serves again, add new hosts with etcd-replace-member.yml.
 #
-# After an interruption, run the playbook again. The old data is kept on each host, in a directory that the run prints.
+# After an interruption, use `rappel resume`. The old data is kept on each host, in a directory that the run prints.
 # To return to it, stop etcd on all hosts and rename that directory to `member`.
 #
 # The revision is bumped, so that watchers notice the restore. -e etcd_restore_bump_revision=N overrides how far.
@@ -23,11 +25,13 @@
   become: true
   defaults: &defaults # the inventory or -e can override these
     etcd_restore_while_serving: false # true: restore a serving cluster too, to return to older data
+    etcd_restore_binaries: false # true: also put back the binaries and options that a version change has kept
   tasks:
     - name: Check the snapshot and the hosts
       etcd.restore_preflight:
         snapshot: "{{etcd_snapshot}}"
         while_serving: "{{etcd_restore_while_serving}}"
+        kept_version: "{{etcd_restore_binaries}}"
       run_once: true
       register: restore
 
@@ -45,6 +49,40 @@
   become: true
   defaults: *defaults
   tasks:
+    - name: Put the snapshot's version back
+      when: restore.other_minor != ''
+      block:
+        - name: Find the kept binaries
+          etcd.binary:
+            version: "{{restore.minor}}"
+            back: true
+            stage: true
+          register: binary
+
+        - name: Restore the previous configuration
+          etcd.config:
+            from: "{{restore.other_minor}}"
+            to: "{{restore.minor}}"
+          when: binary.installed.startsWith(restore.other_minor + '.')
+
+        - name: Restore the configuration of an unfinished version change
+          etcd.config:
+            from: "{{restore.other_minor}}"
+            to: "{{restore.minor}}"
+            translate: false
+          when: "!binary.installed.startsWith(restore.other_minor + '.')"
+
+        - name: Restore the previous configuration of units sharing the binary
+          etcd.config:
+            unit: "{{item}}"
+            to: "{{restore.minor}}"
+          loop: "{{binary.shared}}"
+
+        - name: Replace the binary
+          etcd.binary:
+            version: "{{restore.minor}}"
+            back: true
+
     - name: Restart with the restored data
       etcd.restore:
         snapshot: "{{etcd_snapshot}}"
@@ -76,7 +114,15 @@
   hosts: etcd
   become: true
   tasks:
+    # The credentials of the snapshot's time may be unknown.
+    - name: Wait until the member serves
+      etcd.serving:
+      when: restore.auth
+
     - name: Check the cluster health
       etcd.health:
         timeout: 60s
+        allow_alarms: true # the plan has listed those of the snapshot
+        allow_divergence: true
       run_once: true
+      when: "!restore.auth"

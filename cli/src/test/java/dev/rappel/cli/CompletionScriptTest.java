@@ -2,7 +2,7 @@ package dev.rappel.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rappel.lab.process.LocalCommand;
+import dev.rappel.engine.platform.LocalCommand;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -2,9 +2,9 @@ package dev.rappel.dist;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rappel.engine.platform.LocalCommand;
 import dev.rappel.lab.host.DockerCli;
 import dev.rappel.lab.process.CacheDirectory;
-import dev.rappel.lab.process.LocalCommand;
 import dev.rappel.lab.process.ProgressListener;
 import dev.rappel.testkit.LabTest;
 import java.io.IOException;

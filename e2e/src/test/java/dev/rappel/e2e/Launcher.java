@@ -1,7 +1,7 @@
 package dev.rappel.e2e;
 
+import dev.rappel.engine.platform.LocalCommand;
 import dev.rappel.engine.text.Failure;
-import dev.rappel.lab.process.LocalCommand;
 import dev.rappel.testkit.LabTest;
 import java.net.URL;
 import java.nio.file.Path;

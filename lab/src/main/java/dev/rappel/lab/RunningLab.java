@@ -1,5 +1,6 @@
 package dev.rappel.lab;
 
+import dev.rappel.engine.platform.LocalCommand;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.lab.cluster.ClusterStatus;
 import dev.rappel.lab.cluster.LabCluster;
@@ -8,7 +9,6 @@ import dev.rappel.lab.host.LabHosts;
 import dev.rappel.lab.load.ClientPemFiles;
 import dev.rappel.lab.load.LoadSpec;
 import dev.rappel.lab.patroni.PatroniCluster;
-import dev.rappel.lab.process.LocalCommand;
 import dev.rappel.lab.twin.Twin;
 import java.nio.file.Path;
 import java.util.List;

@@ -5,6 +5,8 @@ import dev.rappel.engine.plan.check.LocalInputs;
 import dev.rappel.engine.playbook.model.Play;
 import dev.rappel.engine.playbook.model.Task;
 import dev.rappel.engine.text.Failure;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -45,6 +47,12 @@ final class RestoreSources {
         inputs.files(RestoreSources::restores)
                 .forEach(file -> users.computeIfAbsent(file.sha256(), _ -> new TreeMap<>())
                         .put(cluster, file.path()));
+        // A remote snapshot is known only by its name.
+        inputs.paths(RestoreSources::restores).stream()
+                .filter(Files::notExists)
+                .map(Path::toString)
+                .forEach(name ->
+                        users.computeIfAbsent(name, _ -> new TreeMap<>()).put(cluster, name));
     }
 
     /** Returns the refusal of a cluster whose snapshot another one would restore too. */

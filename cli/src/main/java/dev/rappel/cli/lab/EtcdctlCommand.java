@@ -1,9 +1,9 @@
 package dev.rappel.cli.lab;
 
 import dev.rappel.cli.help.Examples;
+import dev.rappel.engine.platform.LocalCommand;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.lab.LabLifecycle;
-import dev.rappel.lab.process.LocalCommand;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rappel.cli.Main;
 import dev.rappel.cli.RappelProcess;
-import dev.rappel.lab.process.LocalCommand;
+import dev.rappel.engine.platform.LocalCommand;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;

@@ -2,9 +2,9 @@ package dev.rappel.e2e.ansible;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rappel.engine.platform.LocalCommand;
 import dev.rappel.lab.process.CacheDirectory;
 import dev.rappel.lab.process.InterprocessLock;
-import dev.rappel.lab.process.LocalCommand;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;

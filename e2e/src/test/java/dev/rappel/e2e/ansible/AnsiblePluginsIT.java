@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.rappel.e2e.Launcher;
-import dev.rappel.lab.process.LocalCommand;
+import dev.rappel.engine.platform.LocalCommand;
 import java.io.File;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rappel.e2e.commands.Site;
 import dev.rappel.engine.event.Event;
-import dev.rappel.lab.process.LocalCommand;
+import dev.rappel.engine.platform.LocalCommand;
 import dev.rappel.testkit.LabTest;
 import java.nio.file.Path;
 import java.util.List;

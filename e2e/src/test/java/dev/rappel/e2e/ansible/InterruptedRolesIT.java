@@ -6,7 +6,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.rappel.e2e.commands.Site;
-import dev.rappel.lab.process.LocalCommand;
+import dev.rappel.engine.platform.LocalCommand;
 import dev.rappel.testkit.LabTest;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;

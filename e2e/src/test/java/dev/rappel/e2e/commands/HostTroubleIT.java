@@ -2,10 +2,10 @@ package dev.rappel.e2e.commands;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rappel.engine.platform.LocalCommand;
 import dev.rappel.lab.host.HostFault;
 import dev.rappel.lab.host.HostFaults;
 import dev.rappel.lab.host.LabHost;
-import dev.rappel.lab.process.LocalCommand;
 import dev.rappel.testkit.LabTest;
 import java.io.IOException;
 import java.net.InetAddress;

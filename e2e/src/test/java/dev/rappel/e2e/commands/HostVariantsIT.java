@@ -2,7 +2,7 @@ package dev.rappel.e2e.commands;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rappel.lab.process.LocalCommand;
+import dev.rappel.engine.platform.LocalCommand;
 import dev.rappel.testkit.LabTest;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -4,11 +4,11 @@ import static dev.rappel.e2e.Launcher.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rappel.e2e.Launcher;
+import dev.rappel.engine.platform.LocalCommand;
 import dev.rappel.lab.LabLifecycle;
 import dev.rappel.lab.host.DockerCli;
 import dev.rappel.lab.host.LabClientProcess;
 import dev.rappel.lab.process.CacheDirectory;
-import dev.rappel.lab.process.LocalCommand;
 import dev.rappel.lab.process.ProgressListener;
 import dev.rappel.testkit.LabTest;
 import java.net.Socket;

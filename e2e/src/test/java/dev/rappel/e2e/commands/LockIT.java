@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rappel.engine.event.Event;
 import dev.rappel.engine.event.JournalReader;
+import dev.rappel.engine.platform.LocalCommand;
 import dev.rappel.lab.host.HostFault;
 import dev.rappel.lab.host.HostFaults;
-import dev.rappel.lab.process.LocalCommand;
 import dev.rappel.testkit.LabTest;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rappel.e2e.Launcher;
 import dev.rappel.engine.module.Module;
+import dev.rappel.engine.platform.LocalCommand;
 import dev.rappel.engine.text.Failure;
-import dev.rappel.lab.process.LocalCommand;
 import dev.rappel.testkit.MemoryHosts;
 import java.io.IOException;
 import java.lang.reflect.Method;

@@ -3,7 +3,7 @@ package dev.rappel.e2e.commands;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.contentOf;
 
-import dev.rappel.lab.process.LocalCommand;
+import dev.rappel.engine.platform.LocalCommand;
 import dev.rappel.testkit.LabTest;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

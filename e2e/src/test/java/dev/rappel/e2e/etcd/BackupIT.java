@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.rappel.engine.platform.LocalCommand;
 import dev.rappel.lab.cluster.ClusterSpec;
 import dev.rappel.lab.cluster.KeyFormat;
 import dev.rappel.lab.cluster.TlsMode;
 import dev.rappel.lab.host.HostOptions;
 import dev.rappel.lab.host.LabHost;
 import dev.rappel.lab.load.LoadClient;
-import dev.rappel.lab.process.LocalCommand;
 import dev.rappel.testkit.LabTest;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -3,8 +3,8 @@ package dev.rappel.e2e.etcd;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rappel.e2e.Launcher;
+import dev.rappel.engine.platform.LocalCommand;
 import dev.rappel.engine.text.Failure;
-import dev.rappel.lab.process.LocalCommand;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;

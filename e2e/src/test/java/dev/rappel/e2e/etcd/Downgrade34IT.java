@@ -3,6 +3,7 @@ package dev.rappel.e2e.etcd;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.rappel.engine.platform.LocalCommand;
 import dev.rappel.lab.cluster.ClusterSpec;
 import dev.rappel.lab.cluster.ConfigStyle;
 import dev.rappel.lab.cluster.KeyFormat;
@@ -12,7 +13,6 @@ import dev.rappel.lab.host.LabHost;
 import dev.rappel.lab.load.LoadClient;
 import dev.rappel.lab.load.LoadReport;
 import dev.rappel.lab.load.LoadSpec;
-import dev.rappel.lab.process.LocalCommand;
 import dev.rappel.lab.process.ProgressListener;
 import dev.rappel.lab.release.Release;
 import dev.rappel.lab.release.ReleaseArch;

@@ -4,13 +4,13 @@ import static dev.rappel.e2e.etcd.TestSite.NEW;
 import static dev.rappel.e2e.etcd.TestSite.OLD;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rappel.engine.platform.LocalCommand;
 import dev.rappel.lab.cluster.ClusterSpec;
 import dev.rappel.lab.cluster.KeyFormat;
 import dev.rappel.lab.cluster.TlsMode;
 import dev.rappel.lab.host.LabHost;
 import dev.rappel.lab.load.LoadClient;
 import dev.rappel.lab.load.LoadReport;
-import dev.rappel.lab.process.LocalCommand;
 import dev.rappel.lab.release.Release;
 import dev.rappel.testkit.LabTest;
 import java.nio.file.Path;

@@ -4,6 +4,7 @@ import static dev.rappel.e2e.etcd.TestSite.NEW;
 import static dev.rappel.e2e.etcd.TestSite.OLD;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rappel.engine.platform.LocalCommand;
 import dev.rappel.lab.cluster.ClusterSpec;
 import dev.rappel.lab.cluster.KeyFormat;
 import dev.rappel.lab.cluster.LabMember;
@@ -11,7 +12,6 @@ import dev.rappel.lab.cluster.TlsMode;
 import dev.rappel.lab.host.HostOptions;
 import dev.rappel.lab.load.LoadClient;
 import dev.rappel.lab.load.LoadReport;
-import dev.rappel.lab.process.LocalCommand;
 import dev.rappel.testkit.LabTest;
 import java.net.URI;
 import org.junit.jupiter.api.Tag;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.rappel.engine.platform.LocalCommand;
 import dev.rappel.lab.cluster.ClusterSpec;
 import dev.rappel.lab.cluster.KeyFormat;
 import dev.rappel.lab.cluster.TlsMode;
@@ -11,7 +12,6 @@ import dev.rappel.lab.host.HostFault;
 import dev.rappel.lab.host.HostFaults;
 import dev.rappel.lab.host.HostOptions;
 import dev.rappel.lab.load.LoadClient;
-import dev.rappel.lab.process.LocalCommand;
 import dev.rappel.lab.release.EtcdVersion;
 import dev.rappel.lab.release.Release;
 import dev.rappel.testkit.LabTest;

@@ -2,8 +2,8 @@ package dev.rappel.e2e.etcd;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rappel.engine.platform.LocalCommand;
 import dev.rappel.lab.LabLifecycle;
-import dev.rappel.lab.process.LocalCommand;
 import dev.rappel.testkit.LabTest;
 import java.nio.file.Path;
 import java.util.List;

@@ -2,7 +2,7 @@ package dev.rappel.e2e.etcd;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rappel.lab.process.LocalCommand;
+import dev.rappel.engine.platform.LocalCommand;
 import java.nio.file.Path;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;

@@ -3,6 +3,7 @@ package dev.rappel.e2e.etcd;
 import static dev.rappel.e2e.etcd.TestSite.OLD;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rappel.engine.platform.LocalCommand;
 import dev.rappel.lab.cluster.ClusterSpec;
 import dev.rappel.lab.cluster.KeyFormat;
 import dev.rappel.lab.cluster.TlsMode;
@@ -10,7 +11,6 @@ import dev.rappel.lab.host.HostFault;
 import dev.rappel.lab.host.HostFaults;
 import dev.rappel.lab.host.HostOptions;
 import dev.rappel.lab.host.LabHost;
-import dev.rappel.lab.process.LocalCommand;
 import dev.rappel.testkit.LabTest;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -6,12 +6,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rappel.e2e.etcd.sweep.StartFault;
 import dev.rappel.engine.module.Parallel;
+import dev.rappel.engine.platform.LocalCommand;
 import dev.rappel.lab.cluster.ClusterSpec;
 import dev.rappel.lab.cluster.KeyFormat;
 import dev.rappel.lab.cluster.TlsMode;
 import dev.rappel.lab.load.LoadClient;
 import dev.rappel.lab.load.LoadReport;
-import dev.rappel.lab.process.LocalCommand;
 import dev.rappel.testkit.LabTest;
 import java.nio.file.Path;
 import java.util.List;

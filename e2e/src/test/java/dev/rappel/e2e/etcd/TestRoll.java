@@ -2,6 +2,7 @@ package dev.rappel.e2e.etcd;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rappel.engine.platform.LocalCommand;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.lab.cluster.ClusterStatus;
 import dev.rappel.lab.cluster.LabCluster;
@@ -10,7 +11,6 @@ import dev.rappel.lab.cluster.LabMemberStatus;
 import dev.rappel.lab.host.LabHost;
 import dev.rappel.lab.load.ClientPemFiles;
 import dev.rappel.lab.load.LoadSpec;
-import dev.rappel.lab.process.LocalCommand;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;

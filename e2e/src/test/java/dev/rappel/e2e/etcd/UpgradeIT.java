@@ -2,10 +2,10 @@ package dev.rappel.e2e.etcd;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rappel.engine.platform.LocalCommand;
 import dev.rappel.lab.cluster.ClusterSpec;
 import dev.rappel.lab.load.LoadClient;
 import dev.rappel.lab.load.LoadReport;
-import dev.rappel.lab.process.LocalCommand;
 import dev.rappel.lab.release.EtcdVersion;
 import dev.rappel.testkit.LabTest;
 import java.nio.file.Files;

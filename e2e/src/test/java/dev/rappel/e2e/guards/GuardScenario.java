@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.rappel.e2e.etcd.Command;
+import dev.rappel.engine.platform.LocalCommand;
 import dev.rappel.lab.host.LabHost;
-import dev.rappel.lab.process.LocalCommand;
 import dev.rappel.testkit.LabTest;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

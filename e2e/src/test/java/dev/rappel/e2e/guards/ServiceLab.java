@@ -3,6 +3,7 @@ package dev.rappel.e2e.guards;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rappel.engine.module.Parallel;
+import dev.rappel.engine.platform.LocalCommand;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.lab.cluster.CertificateAuthority;
 import dev.rappel.lab.cluster.KeyFormat;
@@ -13,7 +14,6 @@ import dev.rappel.lab.host.HostSpec;
 import dev.rappel.lab.host.LabHost;
 import dev.rappel.lab.host.LabHosts;
 import dev.rappel.lab.process.CacheDirectory;
-import dev.rappel.lab.process.LocalCommand;
 import dev.rappel.lab.process.ProgressListener;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,8 +2,8 @@ package dev.rappel.e2e.guards;
 
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.rappel.engine.platform.LocalCommand;
 import dev.rappel.lab.host.LabHost;
-import dev.rappel.lab.process.LocalCommand;
 import java.time.Duration;
 import org.junit.jupiter.api.Tag;
 

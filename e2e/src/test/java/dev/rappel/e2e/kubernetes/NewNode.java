@@ -3,10 +3,10 @@ package dev.rappel.e2e.kubernetes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rappel.e2e.etcd.TestSite;
+import dev.rappel.engine.platform.LocalCommand;
 import dev.rappel.lab.host.LabHost;
 import dev.rappel.lab.kubeadm.KubeadmEtcdHost;
 import dev.rappel.lab.kubeadm.NodePackageCache;
-import dev.rappel.lab.process.LocalCommand;
 import dev.rappel.lab.process.ProgressListener;
 import dev.rappel.lab.release.Release;
 import java.io.InputStream;

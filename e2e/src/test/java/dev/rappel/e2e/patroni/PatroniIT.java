@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rappel.e2e.etcd.Command;
 import dev.rappel.e2e.etcd.TestSite;
+import dev.rappel.engine.platform.LocalCommand;
 import dev.rappel.lab.cluster.ClusterSpec;
 import dev.rappel.lab.cluster.KeyFormat;
 import dev.rappel.lab.cluster.TlsMode;
@@ -11,7 +12,6 @@ import dev.rappel.lab.host.HostOptions;
 import dev.rappel.lab.host.LabHost;
 import dev.rappel.lab.patroni.RowCounter;
 import dev.rappel.lab.patroni.RowReport;
-import dev.rappel.lab.process.LocalCommand;
 import dev.rappel.lab.release.EtcdVersion;
 import dev.rappel.testkit.LabTest;
 import java.nio.file.Path;

@@ -11,5 +11,17 @@ public enum ArgumentTextKind {
     /** The path of a local file, resolved relative to the file that refers to it. */
     FILE,
     /** The path of a local template file; compiled at load time. */
-    TEMPLATE
+    TEMPLATE,
+    /** Like {@link #FILE}. If there is no such file, it may be a {@link RemotePath}, which the module fetches. */
+    LOCAL_OR_REMOTE_FILE;
+
+    /** Whether the argument names a file that is used as it is. */
+    public boolean isFile() {
+        return this == FILE || this == LOCAL_OR_REMOTE_FILE;
+    }
+
+    /** Whether the text names a remote file, provided that no local file has that name. */
+    public boolean mayBeRemote(String text) {
+        return this == LOCAL_OR_REMOTE_FILE && RemotePath.parse(text).isPresent();
+    }
 }

@@ -1,10 +1,10 @@
 package dev.rappel.lab.cluster;
 
 import dev.rappel.engine.module.Parallel;
+import dev.rappel.engine.platform.LocalCommand;
 import dev.rappel.engine.platform.RandomHex;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.lab.host.LabHost;
-import dev.rappel.lab.process.LocalCommand;
 import dev.rappel.lab.process.ProgressListener;
 import dev.rappel.lab.release.Release;
 import java.nio.file.Path;

@@ -1,8 +1,8 @@
 package dev.rappel.lab.cluster;
 
 import dev.rappel.engine.module.ShellResource;
+import dev.rappel.engine.platform.LocalCommand;
 import dev.rappel.engine.text.Failure;
-import dev.rappel.lab.process.LocalCommand;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumSet;

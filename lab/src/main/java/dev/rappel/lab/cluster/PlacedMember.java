@@ -1,8 +1,8 @@
 package dev.rappel.lab.cluster;
 
+import dev.rappel.engine.platform.LocalCommand;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.lab.host.LabHost;
-import dev.rappel.lab.process.LocalCommand;
 import java.time.Duration;
 import java.util.List;
 

@@ -1,7 +1,7 @@
 package dev.rappel.lab.host;
 
+import dev.rappel.engine.platform.LocalCommand;
 import dev.rappel.engine.text.Failure;
-import dev.rappel.lab.process.LocalCommand;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -1,9 +1,9 @@
 package dev.rappel.lab.host;
 
+import dev.rappel.engine.platform.LocalCommand;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.lab.process.CacheDirectory;
 import dev.rappel.lab.process.Cleanup;
-import dev.rappel.lab.process.LocalCommand;
 import dev.rappel.lab.process.ProgressListener;
 import java.io.IOException;
 import java.nio.file.Files;

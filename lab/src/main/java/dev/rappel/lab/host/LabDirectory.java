@@ -1,9 +1,9 @@
 package dev.rappel.lab.host;
 
 import dev.rappel.engine.platform.AtomicFile;
+import dev.rappel.engine.platform.LocalCommand;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.lab.process.CacheDirectory;
-import dev.rappel.lab.process.LocalCommand;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -1,8 +1,8 @@
 package dev.rappel.lab.kubeadm;
 
+import dev.rappel.engine.platform.LocalCommand;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.lab.host.LabHost;
-import dev.rappel.lab.process.LocalCommand;
 import dev.rappel.lab.process.ProgressListener;
 import dev.rappel.lab.release.Release;
 import dev.rappel.lab.release.ReleaseImage;

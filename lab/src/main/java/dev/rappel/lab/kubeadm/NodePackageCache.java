@@ -1,10 +1,10 @@
 package dev.rappel.lab.kubeadm;
 
 import dev.rappel.engine.module.ShellResource;
+import dev.rappel.engine.platform.LocalCommand;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.lab.host.LabHost;
 import dev.rappel.lab.process.CacheDirectory;
-import dev.rappel.lab.process.LocalCommand;
 import dev.rappel.lab.process.ProgressListener;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -2,10 +2,10 @@ package dev.rappel.lab.patroni;
 
 import dev.rappel.engine.module.Parallel;
 import dev.rappel.engine.module.ShellResource;
+import dev.rappel.engine.platform.LocalCommand;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.lab.host.DebianPackages;
 import dev.rappel.lab.host.LabHost;
-import dev.rappel.lab.process.LocalCommand;
 import dev.rappel.lab.process.ProgressListener;
 import java.io.IOException;
 import java.net.URI;

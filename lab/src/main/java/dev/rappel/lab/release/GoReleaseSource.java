@@ -1,8 +1,8 @@
 package dev.rappel.lab.release;
 
 import dev.rappel.engine.module.Sha256;
+import dev.rappel.engine.platform.LocalCommand;
 import dev.rappel.engine.text.Failure;
-import dev.rappel.lab.process.LocalCommand;
 import dev.rappel.lab.process.ProgressListener;
 import java.io.IOException;
 import java.io.InputStream;

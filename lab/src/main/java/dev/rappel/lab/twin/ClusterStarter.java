@@ -1,10 +1,10 @@
 package dev.rappel.lab.twin;
 
 import dev.rappel.engine.module.Parallel;
+import dev.rappel.engine.platform.LocalCommand;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.lab.cluster.LabMemberStatus;
 import dev.rappel.lab.load.EtcdLogin;
-import dev.rappel.lab.process.LocalCommand;
 import dev.rappel.lab.process.ProgressListener;
 import dev.rappel.lab.release.EtcdVersion;
 import java.time.Duration;

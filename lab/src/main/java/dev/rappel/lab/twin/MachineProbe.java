@@ -1,8 +1,8 @@
 package dev.rappel.lab.twin;
 
+import dev.rappel.engine.platform.LocalCommand;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.lab.host.DockerCli;
-import dev.rappel.lab.process.LocalCommand;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -1,8 +1,8 @@
 package dev.rappel.lab.twin;
 
 import dev.rappel.engine.module.Sha256;
+import dev.rappel.engine.platform.LocalCommand;
 import dev.rappel.engine.text.Failure;
-import dev.rappel.lab.process.LocalCommand;
 import java.io.FilterOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;

@@ -1,6 +1,7 @@
 package dev.rappel.lab.twin;
 
 import dev.rappel.engine.module.Parallel;
+import dev.rappel.engine.platform.LocalCommand;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.lab.cluster.ClusterStatus;
 import dev.rappel.lab.host.LabDirectory;
@@ -8,7 +9,6 @@ import dev.rappel.lab.host.LabHost;
 import dev.rappel.lab.host.LabHosts;
 import dev.rappel.lab.load.ClientPemFiles;
 import dev.rappel.lab.load.LoadSpec;
-import dev.rappel.lab.process.LocalCommand;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.temporal.ChronoUnit;

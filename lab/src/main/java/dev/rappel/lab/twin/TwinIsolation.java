@@ -1,11 +1,11 @@
 package dev.rappel.lab.twin;
 
 import dev.rappel.engine.module.Parallel;
+import dev.rappel.engine.platform.LocalCommand;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.lab.host.Isolation;
 import dev.rappel.lab.host.LabHost;
 import dev.rappel.lab.host.LabHosts;
-import dev.rappel.lab.process.LocalCommand;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;

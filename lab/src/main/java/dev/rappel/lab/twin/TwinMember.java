@@ -1,5 +1,6 @@
 package dev.rappel.lab.twin;
 
+import dev.rappel.engine.platform.LocalCommand;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.lab.cluster.LabMember;
 import dev.rappel.lab.cluster.LabMemberStatus;
@@ -8,7 +9,6 @@ import dev.rappel.lab.cluster.UnitErrorLines;
 import dev.rappel.lab.host.LabHost;
 import dev.rappel.lab.host.LabHosts;
 import dev.rappel.lab.load.EtcdLogin;
-import dev.rappel.lab.process.LocalCommand;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,8 +1,8 @@
 package dev.rappel.lab.twin;
 
 import dev.rappel.engine.module.ShellResource;
+import dev.rappel.engine.platform.LocalCommand;
 import dev.rappel.engine.text.Failure;
-import dev.rappel.lab.process.LocalCommand;
 import java.util.List;
 
 /** Loads and runs the shell scripts of this package. */

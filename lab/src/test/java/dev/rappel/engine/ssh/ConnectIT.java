@@ -3,6 +3,7 @@ package dev.rappel.engine.ssh;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.rappel.engine.platform.LocalCommand;
 import dev.rappel.engine.ssh.config.LocalUserAndHost;
 import dev.rappel.engine.ssh.config.SshConfigQuery;
 import dev.rappel.engine.ssh.config.SshSettings;
@@ -22,7 +23,6 @@ import dev.rappel.lab.host.HostSpec;
 import dev.rappel.lab.host.LabHost;
 import dev.rappel.lab.host.LabHosts;
 import dev.rappel.lab.process.CacheDirectory;
-import dev.rappel.lab.process.LocalCommand;
 import dev.rappel.lab.process.ProgressListener;
 import dev.rappel.testkit.LabTest;
 import java.io.IOException;

@@ -3,7 +3,7 @@ package dev.rappel.lab.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.rappel.lab.process.LocalCommand;
+import dev.rappel.engine.platform.LocalCommand;
 import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;

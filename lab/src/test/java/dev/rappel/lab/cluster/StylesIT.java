@@ -3,9 +3,9 @@ package dev.rappel.lab.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rappel.engine.module.Parallel;
+import dev.rappel.engine.platform.LocalCommand;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.lab.host.LabHost;
-import dev.rappel.lab.process.LocalCommand;
 import dev.rappel.lab.release.Release;
 import dev.rappel.lab.release.StandIn34;
 import dev.rappel.testkit.LabTest;

@@ -3,8 +3,8 @@ package dev.rappel.lab.host;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.rappel.engine.platform.LocalCommand;
 import dev.rappel.engine.text.Failure;
-import dev.rappel.lab.process.LocalCommand;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,8 +2,8 @@ package dev.rappel.lab.host;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rappel.engine.platform.LocalCommand;
 import dev.rappel.lab.process.CacheDirectory;
-import dev.rappel.lab.process.LocalCommand;
 import dev.rappel.testkit.LabTest;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;

@@ -2,7 +2,7 @@ package dev.rappel.lab.release;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rappel.lab.process.LocalCommand;
+import dev.rappel.engine.platform.LocalCommand;
 import dev.rappel.lab.process.ProgressListener;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,8 +3,8 @@ package dev.rappel.lab.release;
 import static dev.rappel.lab.release.TestArchive.ID;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rappel.engine.platform.LocalCommand;
 import dev.rappel.engine.text.Failure;
-import dev.rappel.lab.process.LocalCommand;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -1,7 +1,7 @@
 package dev.rappel.lab.twin;
 
+import dev.rappel.engine.platform.LocalCommand;
 import dev.rappel.lab.load.EtcdLogin;
-import dev.rappel.lab.process.LocalCommand;
 import dev.rappel.lab.release.Release;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -2,7 +2,6 @@ package dev.rappel.engine.plan.check;
 
 import dev.rappel.engine.inventory.Inventory;
 import dev.rappel.engine.inventory.InventoryVariable;
-import dev.rappel.engine.module.ArgumentTextKind;
 import dev.rappel.engine.plan.Plan;
 import dev.rappel.engine.plan.ValueJson;
 import dev.rappel.engine.plan.resolve.CallBuilder;
@@ -40,6 +39,16 @@ public record LocalInputs(List<Play> plays, Inventory inventory, Function<String
 
     /** Returns the files of the selected tasks that exist. */
     public List<Plan.FileHash> files(Predicate<Task> selected) {
+        LocalFileDigestCache digests = new LocalFileDigestCache();
+        return paths(selected).stream()
+                .filter(path -> Files.isRegularFile(path) && Files.isReadable(path))
+                .map(digests::file)
+                .map(file -> new Plan.FileHash(file.file().toString(), file.sha256()))
+                .toList();
+    }
+
+    /** Returns the paths that the selected tasks name, whether or not there is such a file. */
+    public Set<Path> paths(Predicate<Task> selected) {
         Set<Path> paths = new TreeSet<>();
         for (Play play : plays) {
             play.tasks().stream()
@@ -48,12 +57,7 @@ public record LocalInputs(List<Play> plays, Inventory inventory, Function<String
                             .forEach((name, value) ->
                                     paths(play, task, name, value).forEach(paths::add)));
         }
-        LocalFileDigestCache digests = new LocalFileDigestCache();
-        return paths.stream()
-                .filter(path -> Files.isRegularFile(path) && Files.isReadable(path))
-                .map(digests::file)
-                .map(file -> new Plan.FileHash(file.file().toString(), file.sha256()))
-                .toList();
+        return paths;
     }
 
     private Stream<Path> paths(Play play, Task task, String argument, TemplatedValue value) {
@@ -61,7 +65,7 @@ public record LocalInputs(List<Play> plays, Inventory inventory, Function<String
             return Stream.of(template.file());
         } else if (task.module()
                 .argument(argument)
-                .filter(declared -> declared.meaning() == ArgumentTextKind.FILE)
+                .filter(declared -> declared.meaning().isFile())
                 .isEmpty()) {
             return Stream.empty();
         }

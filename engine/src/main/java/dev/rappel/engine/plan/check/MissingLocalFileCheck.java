@@ -71,24 +71,23 @@ public final class MissingLocalFileCheck {
                     argument.getValue() instanceof TemplatedValue.Fallback(String _, TemplatedValue value)
                             ? value
                             : argument.getValue();
-            if (given instanceof TemplatedValue.Filled path
-                    && task.loop().isEmpty()
-                    && task.module()
-                            .argument(argument.getKey())
-                            .map(DeclaredArgument::meaning)
-                            .filter(ArgumentTextKind.FILE::equals)
-                            .isPresent()) {
+            ArgumentTextKind meaning = task.module()
+                    .argument(argument.getKey())
+                    .map(DeclaredArgument::meaning)
+                    .orElse(ArgumentTextKind.VALUE);
+            if (given instanceof TemplatedValue.Filled path && task.loop().isEmpty() && meaning.isFile()) {
                 play.hosts().stream()
                         .flatMap(name -> inventory.host(name).stream())
-                        .forEach(host -> file(task, host, path));
+                        .forEach(host -> file(task, host, meaning, path));
             }
         }
     }
 
-    private void file(Task task, Host host, TemplatedValue.Filled path) {
+    private void file(Task task, Host host, ArgumentTextKind meaning, TemplatedValue.Filled path) {
         NameBindings names = task.scope().bindings(host, assigned.on(host.name()));
         if (task.conditions().stream().allMatch(condition -> holds(condition, names))
                 && TemplatedValueEvaluator.evaluate(path, names) instanceof EvaluationResult.Known(Value.Scalar value)
+                && !meaning.mayBeRemote(value.written())
                 && isMissing(value.written(), path)) {
             missing.computeIfAbsent(value.written(), _ -> new LinkedHashMap<>()).putIfAbsent(path.span(), path);
         }

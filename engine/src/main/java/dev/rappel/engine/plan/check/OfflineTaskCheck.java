@@ -115,7 +115,7 @@ public final class OfflineTaskCheck {
         return task.arguments().keySet().stream()
                 .flatMap(name -> task.module().argument(name).stream())
                 .map(DeclaredArgument::meaning)
-                .anyMatch(ArgumentTextKind.FILE::equals);
+                .anyMatch(ArgumentTextKind::isFile);
     }
 
     private Optional<Diagnostic> errors(Play play, Task task) {

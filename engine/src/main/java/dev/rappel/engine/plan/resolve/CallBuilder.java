@@ -113,7 +113,7 @@ public final class CallBuilder<A extends Record> {
                     values.put(name, v);
                     given.put(name, new Value.Text(written(input)));
                 });
-            case FILE -> value(input).ifPresent(v -> file(name, v, input));
+            case FILE, LOCAL_OR_REMOTE_FILE -> value(input).ifPresent(v -> file(name, meaning, v, input));
             case TEMPLATE ->
                 value(input).ifPresent(v -> {
                     registerSecrets(input, v);
@@ -159,7 +159,7 @@ public final class CallBuilder<A extends Record> {
         }
     }
 
-    private void file(String name, Value path, TemplatedValue input) {
+    private void file(String name, ArgumentTextKind meaning, Value path, TemplatedValue input) {
         Value revealed = path instanceof Value.Secret hidden ? hidden.reveal() : path;
         String text = revealed instanceof Value.Scalar scalar ? scalar.written() : "";
         if (text.isEmpty()) {
@@ -167,6 +167,10 @@ public final class CallBuilder<A extends Record> {
         }
         try {
             Path file = local(Path.of(text), input);
+            if (meaning.mayBeRemote(text) && !Files.exists(file)) {
+                given.put(name, new Value.Text(text));
+                return;
+            }
             Optional<Diagnostic> encrypted = VaultDetector.inFile(file, input.span());
             if (encrypted.isPresent()) {
                 fail(encrypted.get());

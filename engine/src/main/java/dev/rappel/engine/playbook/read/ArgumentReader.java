@@ -198,7 +198,7 @@ final class ArgumentReader {
             case EXPRESSION ->
                 inputs.expression(node, ValueType.Simple.ANY)
                         .map(e -> new TemplatedValue.Computed(e, ValueType.Simple.ANY, e.span()));
-            case FILE, TEMPLATE -> file(argument, node);
+            case FILE, LOCAL_OR_REMOTE_FILE, TEMPLATE -> file(argument, node);
         };
         return input;
     }
@@ -233,6 +233,9 @@ final class ArgumentReader {
             return path;
         }
         String text = value instanceof Value.Scalar scalar ? scalar.written() : "";
+        if (argument.meaning().mayBeRemote(text)) {
+            return path;
+        }
         Optional<Path> file = PlaybookFileLoader.find(text, directory, place, problems);
         if (file.isEmpty()) {
             return Optional.empty();
@@ -242,7 +245,7 @@ final class ArgumentReader {
             problems.add(encrypted.get());
             return Optional.empty();
         }
-        if (argument.meaning() == ArgumentTextKind.FILE) {
+        if (argument.meaning().isFile()) {
             if (!Files.isRegularFile(file.get()) || !Files.isReadable(file.get())) {
                 String name = "`" + file.get() + "`";
                 problems.add(

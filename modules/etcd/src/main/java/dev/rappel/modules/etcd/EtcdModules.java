@@ -28,6 +28,7 @@ import dev.rappel.modules.etcd.preflight.PreflightModule;
 import dev.rappel.modules.etcd.restore.HostTestRestore;
 import dev.rappel.modules.etcd.restore.RestoreModule;
 import dev.rappel.modules.etcd.restore.RestorePreflightModule;
+import dev.rappel.modules.etcd.restore.ServingModule;
 import dev.rappel.modules.etcd.rpc.ClientWarmUp;
 import dev.rappel.modules.etcd.snapshot.SnapshotModule;
 import dev.rappel.modules.etcd.snapshot.SnapshotReader;
@@ -76,6 +77,7 @@ public final class EtcdModules implements ModuleSource {
                 new ModuleRegistration(CertificateFilesModule.SPEC, () -> new CertificateFilesModule(host.discovery())),
                 new ModuleRegistration(
                         RestorePreflightModule.SPEC, () -> new RestorePreflightModule(host.discovery(), snapshots)),
+                new ModuleRegistration(ServingModule.SPEC, ServingModule::new),
                 new ModuleRegistration(RestoreModule.SPEC, () -> new RestoreModule(host.discovery(), snapshots)),
                 new ModuleRegistration(CompactionModule.SPEC, CompactionModule::new),
                 new ModuleRegistration(DefragModule.SPEC, DefragModule::new),

@@ -217,7 +217,20 @@ final class EtcdModulesIT {
     private static SnapshotArguments snapshotArguments(Path directory, int keep) {
         Duration timeout = Duration.ofMinutes(1);
         return new SnapshotArguments(
-                directory, "test", keep, Duration.ZERO, true, true, false, timeout, timeout, MemberAccess.DEFAULTS);
+                directory,
+                "test",
+                keep,
+                Duration.ZERO,
+                0,
+                0,
+                0,
+                "",
+                true,
+                true,
+                false,
+                timeout,
+                timeout,
+                MemberAccess.DEFAULTS);
     }
 
     private static VerifyArguments verify(String version) {

@@ -50,7 +50,7 @@ public record HostTestRestore(MemberDiscovery discovery) implements TestRestore 
             throw failure;
         }
         ScriptResult reply = host.run(Script.of(
-                PodRestoreTool.FUNCTIONS + ScriptFactory.text(HostTestRestore.class, "test-restore.sh"),
+                ImageRestoreTool.POD_FUNCTIONS + ScriptFactory.text(HostTestRestore.class, "test-restore.sh"),
                 timeout,
                 ScriptFactory.values(Stream.of(
                         directory,

@@ -7,7 +7,6 @@ import dev.rappel.modules.ScriptFactory;
 import dev.rappel.modules.etcd.cluster.ClusterProblem;
 import dev.rappel.modules.etcd.host.member.DiscoveredMember;
 import dev.rappel.modules.etcd.host.member.HostProblem;
-import dev.rappel.modules.etcd.host.member.MemberContainer;
 import dev.rappel.modules.etcd.host.member.MemberDiscovery;
 import dev.rappel.modules.etcd.rpc.Endpoint;
 import dev.rappel.modules.etcd.snapshot.SnapshotSummary;
@@ -37,12 +36,16 @@ record MemberToRestore(String host, DiscoveredMember member, Map<String, String>
         state = Map.copyOf(state);
     }
 
-    static MemberToRestore on(HostAccess host, MemberDiscovery discovery, String unit)
+    /** @param minor the snapshot's version. If the host has only kept that, the member is described as it will be with it */
+    static MemberToRestore on(HostAccess host, MemberDiscovery discovery, String unit, Optional<MinorVersion> minor)
             throws Failure, InterruptedException {
-        DiscoveredMember member = discovery.on(host, unit);
-        MemberContainer.requireNone(member, "restoring a snapshot");
+        DiscoveredMember found = discovery.on(host, unit);
+        Optional<DiscoveredMember> kept = minor.flatMap(wanted -> KeptVersion.putBack(found, wanted));
+        DiscoveredMember member = kept.orElse(found);
         Optional<String> directory = member.hostPath("data-dir");
         Map<String, String> state = new HashMap<>();
+        kept.flatMap(_ -> found.installedMinor())
+                .ifPresent(installed -> state.put("other_minor", installed.toString()));
         if (directory.isPresent()) {
             state.putAll(ScriptFactory.parseOutput(
                     host.run(ScriptFactory.reading(
@@ -52,9 +55,9 @@ record MemberToRestore(String host, DiscoveredMember member, Map<String, String>
                             walDir(member))),
                     "cannot inspect the etcd data directory"));
         }
-        Optional<PodRestoreTool> podTool = PodRestoreTool.of(member);
-        if (podTool.isPresent() && podTool.get().isAvailable(host)) {
-            state.put("pod_tool", "yes");
+        Optional<ImageRestoreTool> imageTool = ImageRestoreTool.of(member);
+        if (imageTool.isPresent() && imageTool.get().isAvailable(host)) {
+            state.put("image_tool", "yes");
         }
         return new MemberToRestore(
                 host.name(),
@@ -63,9 +66,14 @@ record MemberToRestore(String host, DiscoveredMember member, Map<String, String>
                 directory.isEmpty() ? StoredData.NONE : StoredData.read(host, directory.get(), state));
     }
 
+    /** The minor version that is installed in the place of the snapshot's, which the host has kept. */
+    Optional<String> otherMinor() {
+        return Optional.ofNullable(state.get("other_minor"));
+    }
+
     /** The restore tool, as the plan names it. */
     String tool() {
-        return PodRestoreTool.of(member)
+        return ImageRestoreTool.of(member)
                 .map(tool -> "that of the image " + tool.image())
                 .or(() -> RestoreTool.find(member))
                 .orElseThrow();
@@ -217,7 +225,9 @@ record MemberToRestore(String host, DiscoveredMember member, Map<String, String>
 
     /** Whether the restore tool supports {@code --bump-revision}. */
     boolean canBumpRevision() {
-        return PodRestoreTool.of(member).map(PodRestoreTool::canBumpRevision).orElse(state.containsKey("bumps"));
+        return ImageRestoreTool.of(member)
+                .map(ImageRestoreTool::canBumpRevision)
+                .orElse(state.containsKey("bumps"));
     }
 
     boolean isRunning() {
@@ -226,9 +236,10 @@ record MemberToRestore(String host, DiscoveredMember member, Map<String, String>
 
     /** Returns why no snapshot can be restored on this host. */
     Optional<ClusterProblem> blocker() {
-        Optional<ClusterProblem> ofPod = member.isPod() ? podBlocker() : Optional.empty();
-        if (ofPod.isPresent()) {
-            return ofPod;
+        boolean hasImage = member.isPod() || member.container().isPresent();
+        Optional<ClusterProblem> ofImage = hasImage ? imageBlocker() : Optional.empty();
+        if (ofImage.isPresent()) {
+            return ofImage;
         }
         if (!member.isUnit() || member.installed().isEmpty()) {
             return problem(
@@ -236,7 +247,7 @@ record MemberToRestore(String host, DiscoveredMember member, Map<String, String>
                     "exclude such hosts, for example with -l 'etcd,!%s', and add them afterwards: etcd-replace-member.yml"
                             .formatted(host));
         }
-        if (!member.isPod() && RestoreTool.find(member).isEmpty()) {
+        if (!hasImage && RestoreTool.find(member).isEmpty()) {
             return problem(
                     "etcdutl %s is required to restore the snapshot, but is not installed"
                             .formatted(minor().orElseThrow()),
@@ -250,25 +261,33 @@ record MemberToRestore(String host, DiscoveredMember member, Map<String, String>
                 : Optional.empty();
     }
 
-    private Optional<ClusterProblem> podBlocker() {
+    private Optional<ClusterProblem> imageBlocker() {
         Optional<HostProblem> refusal = member.supervisor().refusal(member);
         if (refusal.isPresent()) {
             return problem(refusal.get().what(), refusal.get().help());
         }
+        String definition = member.isPod() ? member.property("Manifest") : member.displayName();
         if (minor().isEmpty()) {
             return problem(
-                    "the etcd version of the image in %s is unknown".formatted(member.property("Manifest")),
+                    "the etcd version of the image of %s is unknown".formatted(definition),
                     "add the version's tag to the image name");
         }
         for (String option : List.of("data-dir", "wal-dir")) {
             if (member.option(option).isPresent() && member.hostPath(option).isEmpty()) {
                 return problem(
-                        "its %s is not on a hostPath volume".formatted(option),
-                        "mount a directory of the host there, in " + member.property("Manifest"));
+                        "its %s is not known to be on a %s"
+                                .formatted(option, member.isPod() ? "hostPath volume" : "mount of the host"),
+                        "mount a directory of the host there, in " + definition);
             }
         }
-        return state.containsKey("pod_tool")
-                ? Optional.empty()
+        if (state.containsKey("image_tool")) {
+            return Optional.empty();
+        }
+        ImageRestoreTool tool = ImageRestoreTool.of(member).orElseThrow();
+        return tool.engine().isPresent()
+                ? problem(
+                        "the image " + tool.image() + " is not on the host",
+                        "pull it: " + tool.engine().get() + " pull " + tool.image())
                 : problem(
                         "etcdutl %s is required to restore the snapshot, but the pod is not running and ctr does not find its image"
                                 .formatted(minor().orElseThrow()),

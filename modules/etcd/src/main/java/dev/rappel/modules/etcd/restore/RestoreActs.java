@@ -29,8 +29,8 @@ record RestoreActs(MemberToRestore member, RestoreArguments args, SnapshotSummar
         String directory = member.stagingDirectory();
         String file = directory + "/snapshot.db";
         List<String> arguments = new ArrayList<>(List.of(member.dataDir()));
-        Optional<PodRestoreTool> podTool = PodRestoreTool.of(member.member());
-        arguments.addAll(podTool.map(PodRestoreTool::command).orElseGet(() -> List.of(member.tool())));
+        Optional<ImageRestoreTool> imageTool = ImageRestoreTool.of(member.member());
+        arguments.addAll(imageTool.map(tool -> tool.command(directory)).orElseGet(() -> List.of(member.tool())));
         arguments.addAll(List.of("snapshot", "restore", file));
         arguments.addAll(List.of("--name", member.name(), "--initial-cluster", args.members()));
         arguments.addAll(List.of("--initial-advertise-peer-urls", member.peerUrls()));
@@ -45,7 +45,7 @@ record RestoreActs(MemberToRestore member, RestoreArguments args, SnapshotSummar
                 step(text("folder.sh"), DIRECTORY_TIMEOUT, member.dataDir(), member.owner()),
                 new Step.Put(new Upload(snapshot.content(), file, "600", Optional.empty())),
                 step(
-                        (podTool.isPresent() ? PodRestoreTool.FUNCTIONS : "") + text("unpack.sh"),
+                        imageTool.map(ImageRestoreTool::functions).orElse("") + text("unpack.sh"),
                         args.deadline(),
                         arguments.toArray(String[]::new)));
     }

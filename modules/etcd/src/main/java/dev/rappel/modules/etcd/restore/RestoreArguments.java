@@ -14,10 +14,11 @@ import java.time.Duration;
 
 /** Arguments of {@code etcd.restore}. */
 public record RestoreArguments(
-        @Doc("The snapshot, or a copy of a member's `member/snap/db`: a file on the machine that runs rappel, which"
-                + " may be compressed with gzip.")
+        @Doc(
+                "The snapshot, or a copy of a member's `member/snap/db`: a file on the machine that runs rappel, or `REMOTE:PATH` of rclone. It"
+                        + " may be compressed with gzip.")
         @ExampleValue("backups/etcd-prod.db")
-        @InterpretedAs(ArgumentTextKind.FILE)
+        @InterpretedAs(ArgumentTextKind.LOCAL_OR_REMOTE_FILE)
         String snapshot,
 
         @Doc("All members of the new cluster, as returned by `etcd.restore_preflight`.")

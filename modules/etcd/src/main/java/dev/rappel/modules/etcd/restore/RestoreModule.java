@@ -56,7 +56,7 @@ public record RestoreModule(MemberDiscovery discovery, SnapshotReader snapshots)
     public static final ModuleSpec<RestoreArguments> SPEC = ModuleSpec.of(
                     "etcd.restore", RestoreArguments.class, """
                     Restores the member from a snapshot into a new cluster. The host's own etcdutl or \
-                    etcdctl, or that of a static pod's image, stages the data next to the current data; then the member is stopped, its \
+                    etcdctl, or that of its image, stages the data next to the current data; then the member is stopped, its \
                     old data is renamed and kept, and it is started. It serves once a majority of the \
                     new cluster runs. All hosts do this at the same time, with the shared values that \
                     `etcd.restore_preflight` returns.\
@@ -83,9 +83,10 @@ public record RestoreModule(MemberDiscovery discovery, SnapshotReader snapshots)
     @Override
     public ObservationMethod<State> observe(ModuleCall<RestoreArguments> call) {
         return new ObservationMethod.Direct<>(host -> {
+            SnapshotSummary snapshot = snapshot(call);
             MemberToRestore member =
-                    MemberToRestore.on(host, discovery, call.args().access().unit());
-            return new State(member, snapshots.open(SnapshotArgument.of(call)), splits(host, member, call));
+                    MemberToRestore.on(host, discovery, call.args().access().unit(), snapshot.minor());
+            return new State(member, snapshot, splits(host, member, call));
         });
     }
 
@@ -184,6 +185,11 @@ public record RestoreModule(MemberDiscovery discovery, SnapshotReader snapshots)
         return ModuleCall.nothing();
     }
 
+    private SnapshotSummary snapshot(ModuleCall<RestoreArguments> call) throws Failure, InterruptedException {
+        return SnapshotArgument.open(
+                snapshots, call, call.args().snapshot(), call.args().deadline());
+    }
+
     private String log(HostAccess host, ModuleCall<RestoreArguments> call) throws Failure, InterruptedException {
         DiscoveredMember member = discovery.on(host, call.args().access().unit());
         return member.supervisor().log(member.unit());
@@ -192,10 +198,11 @@ public record RestoreModule(MemberDiscovery discovery, SnapshotReader snapshots)
     /** The values that the scripts record with the restored data. */
     private Map<String, String> variables(HostAccess host, ModuleCall<RestoreArguments> call)
             throws Failure, InterruptedException {
-        StoredData current =
-                MemberToRestore.on(host, discovery, call.args().access().unit()).data();
+        StoredData current = MemberToRestore.on(
+                        host, discovery, call.args().access().unit(), Optional.empty())
+                .data();
         Set<String> origins = new TreeSet<>(current.origins());
-        snapshots.open(SnapshotArgument.of(call)).cluster().ifPresent(origins::add);
+        snapshot(call).cluster().ifPresent(origins::add);
         return Map.of(
                 "token",
                 call.args().token(),

@@ -5,6 +5,7 @@ import static dev.rappel.modules.etcd.restore.RestorePreflightArguments.BUMP_VAR
 import dev.rappel.engine.module.Act;
 import dev.rappel.modules.etcd.rpc.ListedMember;
 import dev.rappel.modules.etcd.rpc.MemberAlarm;
+import dev.rappel.modules.etcd.snapshot.BackendSummary;
 import dev.rappel.modules.etcd.snapshot.SnapshotSummary;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
@@ -88,12 +89,29 @@ final class RestoreNotices {
                     "warning: this is a copy of member/snap/db. It has no hash, so corrupt values cannot be detected,"
                             + " and it lacks writes that were only in the write-ahead log");
         }
+        if (snapshot.backend().auth()) {
+            add(
+                    "authentication",
+                    "warning: enabled in the snapshot. Clients need the users, passwords and roles of that time, and so does Rappel: etcd_auth_user and etcd_auth_password");
+        } else if (cluster.members().stream()
+                .flatMap(member -> member.data().backend().stream())
+                .anyMatch(BackendSummary::auth)) {
+            add(
+                    "authentication",
+                    "warning: enabled now, but not in the snapshot. Every client that can connect has full access until `etcdctl auth enable` is run");
+        }
+        snapshot.backend()
+                .downgrade()
+                .ifPresent(target -> add(
+                        "downgrade",
+                        "warning: a downgrade to " + target
+                                + " is enabled in the snapshot; finish it, or run `etcdctl downgrade cancel`"));
         List<MemberAlarm> alarms = snapshot.backend().alarms();
         add(
                 "alarms",
                 alarms.isEmpty()
                         ? "none in the snapshot"
-                        : "warning: the snapshot contains the alarm %s, which is also restored. The cluster rejects writes and fails the final health check until the cause is fixed and `etcdctl alarm disarm` is run"
+                        : "warning: the snapshot contains the alarm %s, which is also restored. The cluster rejects writes until the cause is fixed and `etcdctl alarm disarm` is run"
                                 .formatted(join(
                                         alarms.stream().map(MemberAlarm::kind).distinct())));
     }

@@ -10,14 +10,16 @@ import dev.rappel.engine.value.Doc;
 import dev.rappel.engine.value.ExampleValue;
 import dev.rappel.engine.value.FlattenedRecord;
 import dev.rappel.modules.etcd.cluster.MemberAccess;
+import java.time.Duration;
 import java.util.Optional;
 
 /** Arguments of {@code etcd.restore_preflight}. */
 public record RestorePreflightArguments(
-        @Doc("The snapshot, or a copy of a member's `member/snap/db`: a file on the machine that runs rappel, which"
-                + " may be compressed with gzip.")
+        @Doc(
+                "The snapshot, or a copy of a member's `member/snap/db`: a file on the machine that runs rappel, or `REMOTE:PATH` of rclone. It"
+                        + " may be compressed with gzip.")
         @ExampleValue("backups/etcd-prod.db")
-        @InterpretedAs(ArgumentTextKind.FILE)
+        @InterpretedAs(ArgumentTextKind.LOCAL_OR_REMOTE_FILE)
         String snapshot,
 
         @Doc("Restore even if the cluster is serving, replacing its data.") @DefaultValue("false") @ExampleValue("true")
@@ -33,6 +35,18 @@ public record RestorePreflightArguments(
         @DefaultFromVariable(RestorePreflightArguments.BUMP_VARIABLE)
         @ExampleValue("1000000000")
         Optional<Long> bumpRevision,
+
+        @Doc(
+                "Accept hosts on the next minor version if they have kept the snapshot's. The play must then put that back, as `etcd-restore` does.")
+        @DefaultValue("false")
+        @ExampleValue("true")
+        boolean keptVersion,
+
+        @Doc("The timeout for downloading a remote snapshot.")
+        @DefaultFromVariable("etcd_snapshot_timeout")
+        @DefaultValue("10m")
+        @ExampleValue("30m")
+        Duration downloadTimeout,
 
         @FlattenedRecord MemberAccess access)
         implements QueriesExcludedHosts, RestoresClusterData {

@@ -18,6 +18,7 @@ import dev.rappel.modules.etcd.host.member.MemberDiscovery;
 import dev.rappel.modules.etcd.rpc.ListedMember;
 import dev.rappel.modules.etcd.snapshot.SnapshotReader;
 import dev.rappel.modules.etcd.snapshot.SnapshotSummary;
+import dev.rappel.modules.etcd.version.MinorVersion;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -71,7 +72,11 @@ public record RestorePreflightModule(MemberDiscovery discovery, SnapshotReader s
                     Outputs.integer(
                             "bump_revision",
                             "How far the revision is bumped; 0 if a host's restore tool does not support it."),
-                    Outputs.integer("revision", "The newest revision in the snapshot."));
+                    Outputs.integer("revision", "The newest revision in the snapshot."),
+                    Outputs.text("minor", "The snapshot's minor version; empty if it is unknown."),
+                    Outputs.text(
+                            "other_minor", "The minor version that a host has installed instead; empty if none has."),
+                    Outputs.bool("auth", "Whether authentication is enabled in the snapshot."));
 
     @Override
     public ModuleSpec<RestorePreflightArguments> spec() {
@@ -91,10 +96,11 @@ public record RestorePreflightModule(MemberDiscovery discovery, SnapshotReader s
     private State inspect(HostAccess host, ModuleCall<RestorePreflightArguments> call)
             throws Failure, InterruptedException {
         MemberAccessByHost connections = MemberAccessByHost.of(call, RestorePreflightArguments::access);
-        SnapshotSummary snapshot = snapshots.open(SnapshotArgument.of(call));
+        SnapshotSummary snapshot = SnapshotArgument.open(
+                snapshots, call, call.args().snapshot(), call.args().downloadTimeout());
         List<MemberToRestore> members = Parallel.all(
                 host.partitionHosts(),
-                h -> MemberToRestore.on(h, discovery, connections.of(h).unit()));
+                h -> MemberToRestore.on(h, discovery, connections.of(h).unit(), snapshot.minor()));
         // The play may cover only some of the hosts, so one member with a quorum means that the
         // cluster
         // serves.
@@ -138,6 +144,9 @@ public record RestorePreflightModule(MemberDiscovery discovery, SnapshotReader s
                 .ifPresent(problems::add);
         state.excluded.forEach(probe -> probe.problem(cluster.members()).ifPresent(problems::add));
         problems.addAll(cluster.problems());
+        if (!call.args().keptVersion()) {
+            problems.addAll(cluster.keptVersionProblems());
+        }
         if (call.resumed().isPresent()) {
             problems.addAll(cluster.resumeProblems());
         }
@@ -171,6 +180,20 @@ public record RestorePreflightModule(MemberDiscovery discovery, SnapshotReader s
                 .put("token", state.cluster.token().text())
                 .put("bump_revision", state.cluster.bumpRevision())
                 .put("revision", state.cluster.snapshot().revision())
+                .put(
+                        "minor",
+                        state.cluster
+                                .snapshot()
+                                .minor()
+                                .map(MinorVersion::toString)
+                                .orElse(""))
+                .put(
+                        "other_minor",
+                        state.cluster.members().stream()
+                                .flatMap(member -> member.otherMinor().stream())
+                                .findFirst()
+                                .orElse(""))
+                .put("auth", state.cluster.snapshot().backend().auth())
                 .fields();
     }
 

@@ -154,6 +154,22 @@ record RestoredCluster(
                 && members.stream().map(MemberToRestore::peerUrls).distinct().count() == members.size();
     }
 
+    /** Returns a problem for each host that has only kept the snapshot's version. */
+    List<ClusterProblem> keptVersionProblems() {
+        return members.stream()
+                .flatMap(
+                        member -> member.otherMinor().stream()
+                                .map(
+                                        installed -> new ClusterProblem(
+                                                member.host(),
+                                                "etcd %s is installed, but the snapshot is from %s, which is kept on the host"
+                                                        .formatted(
+                                                                installed,
+                                                                snapshot.minor().orElseThrow()),
+                                                "to put the kept binaries and options back as well, add -e etcd_restore_binaries=true")))
+                .toList();
+    }
+
     List<ClusterProblem> problems() {
         List<ClusterProblem> found = new ArrayList<>();
         members.forEach(member -> member.blocker(snapshot, token).ifPresent(found::add));

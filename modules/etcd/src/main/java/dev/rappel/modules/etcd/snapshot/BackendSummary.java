@@ -10,6 +10,7 @@ import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 
@@ -20,13 +21,17 @@ import java.util.Optional;
  * @param revision the revision at which a member starts with this database; higher than that of the
  *     newest key once a compaction has removed the latest deletions
  * @param storage the storage version; empty before 3.6
+ * @param auth whether authentication is enabled
+ * @param downgrade the target version of an enabled downgrade
  */
 public record BackendSummary(
         long lastKeyRevision,
         long revision,
         Optional<MinorVersion> storage,
         List<ListedMember> members,
-        List<MemberAlarm> alarms) {
+        List<MemberAlarm> alarms,
+        boolean auth,
+        Optional<String> downgrade) {
     /** Random access to a database file. */
     @FunctionalInterface
     public interface Source {
@@ -57,7 +62,11 @@ public record BackendSummary(
                     tree.value("meta", "storageVersion")
                             .flatMap(text -> MinorVersion.parse(new String(text, StandardCharsets.US_ASCII))),
                     members,
-                    alarms);
+                    alarms,
+                    tree.value("auth", "authEnabled")
+                            .filter(flag -> Arrays.equals(flag, new byte[] {1}))
+                            .isPresent(),
+                    downgrade(tree));
         } catch (IndexOutOfBoundsException | BufferUnderflowException e) {
             throw new IOException("a page is corrupt", e);
         }
@@ -69,6 +78,13 @@ public record BackendSummary(
      */
     private static long revision(Optional<byte[]> stored) {
         return stored.map(bytes -> ByteBuffer.wrap(bytes).getLong()).orElse(1L);
+    }
+
+    private static Optional<String> downgrade(BoltTree tree) throws IOException {
+        JsonNode json =
+                new ObjectMapper().readTree(tree.value("cluster", "downgrade").orElse(new byte[0]));
+        return Optional.of(json.path("target-version").asText())
+                .filter(_ -> json.path("enabled").asBoolean());
     }
 
     private static ListedMember member(ByteBuffer stored) throws IOException {

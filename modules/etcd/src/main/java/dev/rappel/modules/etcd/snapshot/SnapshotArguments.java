@@ -1,5 +1,6 @@
 package dev.rappel.modules.etcd.snapshot;
 
+import dev.rappel.engine.module.RemotePath;
 import dev.rappel.engine.value.DefaultFromVariable;
 import dev.rappel.engine.value.DefaultValue;
 import dev.rappel.engine.value.Doc;
@@ -8,6 +9,7 @@ import dev.rappel.engine.value.FlattenedRecord;
 import dev.rappel.modules.etcd.cluster.MemberAccess;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Map;
 
 /** Arguments of {@code etcd.snapshot}. */
 public record SnapshotArguments(
@@ -32,6 +34,26 @@ public record SnapshotArguments(
         @ExampleValue("30d")
         Duration maxAge,
 
+        @Doc(
+                "Also keep the last snapshot of each of this many hours, whatever its age. If this or one of the next two is set, `keep: 0` no longer keeps all.")
+        @DefaultValue("0")
+        @ExampleValue("24")
+        int keepHourly,
+
+        @Doc("Also keep the last snapshot of each of this many days, in UTC.") @DefaultValue("0") @ExampleValue("7")
+        int keepDaily,
+
+        @Doc("Also keep the last snapshot of each of this many weeks, which begin on Monday.")
+        @DefaultValue("0")
+        @ExampleValue("8")
+        int keepWeekly,
+
+        @Doc(
+                "A directory of an rclone remote, `REMOTE:PATH`. The snapshot is copied there and read back before anything is pruned, here or there.")
+        @DefaultValue("\"\"")
+        @ExampleValue("vault:etcd/prod")
+        String remote,
+
         @Doc("Take the snapshot from a healthy follower, and from the leader only if there is none.")
         @DefaultValue("false")
         @ExampleValue("true")
@@ -48,7 +70,7 @@ public record SnapshotArguments(
         @ExampleValue("true")
         boolean testRestore,
 
-        @Doc("The timeout for taking the snapshot, and for the test restore.")
+        @Doc("The timeout for taking the snapshot, for the test restore, and for each call of rclone.")
         @DefaultFromVariable("etcd_snapshot_timeout")
         @DefaultValue("10m")
         @ExampleValue("30m")
@@ -62,8 +84,12 @@ public record SnapshotArguments(
 
         @FlattenedRecord MemberAccess access) {
     public SnapshotArguments {
-        if (keep < 0) {
-            throw new IllegalArgumentException("`keep` must not be negative");
+        if (keep < 0 || keepHourly < 0 || keepDaily < 0 || keepWeekly < 0) {
+            throw new IllegalArgumentException(
+                    "`keep` must not be negative, nor `keep_hourly`, `keep_daily` or `keep_weekly`");
+        }
+        if (!remote.isEmpty() && RemotePath.parse(remote).isEmpty()) {
+            throw new IllegalArgumentException("`remote` must be REMOTE:PATH, with a remote from `rclone listremotes`");
         }
     }
 
@@ -72,8 +98,35 @@ public record SnapshotArguments(
         return folder.toAbsolutePath().normalize();
     }
 
-    SnapshotArguments withFolder(Path other) {
+    SnapshotRetention retention() {
+        return new SnapshotRetention(
+                keep,
+                maxAge,
+                Map.of(
+                        SnapshotRetention.Period.HOUR,
+                        keepHourly,
+                        SnapshotRetention.Period.DAY,
+                        keepDaily,
+                        SnapshotRetention.Period.WEEK,
+                        keepWeekly));
+    }
+
+    /** Returns arguments that write to no other directory, and to no remote. */
+    SnapshotArguments confinedTo(Path other) {
         return new SnapshotArguments(
-                other, job, keep, maxAge, preferFollower, compare, testRestore, timeout, hashTimeout, access);
+                other,
+                job,
+                keep,
+                maxAge,
+                keepHourly,
+                keepDaily,
+                keepWeekly,
+                "",
+                preferFollower,
+                compare,
+                testRestore,
+                timeout,
+                hashTimeout,
+                access);
     }
 }

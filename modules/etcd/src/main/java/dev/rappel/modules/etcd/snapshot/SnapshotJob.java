@@ -3,6 +3,7 @@ package dev.rappel.modules.etcd.snapshot;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.Parallel;
+import dev.rappel.engine.module.RemotePath;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.etcd.cluster.ClusterQuery;
 import dev.rappel.modules.etcd.cluster.ClusterState;
@@ -25,11 +26,11 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
-/** One run of a job: compares the members, saves and verifies a snapshot, tests it, and only then prunes older ones. */
+/** One run of a job: compares the members, saves and verifies a snapshot, tests and uploads it, and only then prunes older ones. */
 final class SnapshotJob {
     private final HostAccess host;
     private final SnapshotArguments args;
@@ -38,7 +39,21 @@ final class SnapshotJob {
     private final String name;
     private final SnapshotRetention retention;
 
+    private final Optional<RemoteSnapshots> remote;
+
     private record Download(StoredSnapshot stored, SnapshotFile content) {}
+
+    /**
+     * The cluster's snapshots before the new one.
+     *
+     * @param remoteFailure why the remote could not be listed
+     */
+    private record Earlier(List<StoredSnapshot> local, List<StoredSnapshot> remote, Optional<Failure> remoteFailure) {
+        int nextGeneration(long revision) {
+            return Math.max(
+                    StoredSnapshot.generationAfter(local, revision), StoredSnapshot.generationAfter(remote, revision));
+        }
+    }
 
     SnapshotJob(HostAccess host, ModuleCall<SnapshotArguments> call) {
         this.host = host;
@@ -46,21 +61,36 @@ final class SnapshotJob {
         this.connections = MemberAccessByHost.of(call, SnapshotArguments::access);
         this.directory = args.directory();
         this.name = args.job().isEmpty() ? call.playbook() : args.job();
-        this.retention = new SnapshotRetention(args.keep(), args.maxAge());
+        this.retention = args.retention();
+        this.remote =
+                RemotePath.parse(args.remote()).map(path -> new RemoteSnapshots(path, new Rclone(args.timeout())));
     }
 
     /** Describes what a run would do now, without writing anything. */
-    String preview(MemberReport.Answered source) {
+    String preview(MemberReport.Answered source) throws InterruptedException {
         List<String> lines =
                 new ArrayList<>(List.of("a verified snapshot" + (name.isEmpty() ? "" : " for the job " + name)));
         if (args.testRestore()) {
             lines.add("test-restored in a temporary directory on a member's host");
         }
+        remote.ifPresent(copies -> lines.add("copied to " + copies.directory() + " and read back"));
         retention.describe().ifPresent(limits -> lines.add("keeps, per job and cluster, " + limits));
         try {
-            List<StoredSnapshot> expired = retention.expired(
-                    earlier(source), source.clusterVersion(), source.status().revision(), Instant.now());
-            expired.forEach(old -> lines.add("deletes " + old.name()));
+            Earlier earlier = earlier(source);
+            long revision = source.status().revision();
+
+            StoredSnapshot next = new StoredSnapshot(
+                    directory,
+                    name,
+                    clusterId(source),
+                    source.clusterVersion(),
+                    earlier.nextGeneration(revision),
+                    revision,
+                    Instant.now());
+            earlier.remoteFailure.ifPresent(failure -> lines.add("warning: " + failure.getMessage()));
+            retention.expired(earlier.local, next).forEach(old -> lines.add("deletes " + old.name()));
+            remote.ifPresent(copies ->
+                    retention.expired(earlier.remote, next).forEach(old -> lines.add("deletes " + copies.locate(old))));
         } catch (IOException reportedByRun) {
             // A directory that cannot be listed fails the run before anything is deleted.
         }
@@ -70,7 +100,8 @@ final class SnapshotJob {
     SnapshotResult run(SharedSnapshots shared, TestRestore testRestore) throws Failure, InterruptedException {
         ClusterState cluster = ClusterQuery.at(host, connections);
         MemberReport.Answered source = SnapshotSource.choose(cluster, host.name(), args.preferFollower());
-        Object request = List.of(directory, name, retention, args.preferFollower(), args.compare(), args.testRestore());
+        Object request =
+                List.of(directory, remote, name, retention, args.preferFollower(), args.compare(), args.testRestore());
         return shared.take(clusterId(source), request, starting -> {
             if (args.compare()) {
                 new DataComparator(host, connections)
@@ -88,13 +119,13 @@ final class SnapshotJob {
                 .filter(other -> other.name().equals(source.host()))
                 .findFirst()
                 .orElseThrow();
-        List<StoredSnapshot> earlier;
+        Earlier earlier;
         Download download;
         try {
             Files.createDirectories(directory);
             SnapshotClaim.deleteAbandoned(directory, clusterId(source), Instant.now());
             earlier = earlier(source);
-            download = download(member, clusterId(source));
+            download = download(member, clusterId(source), earlier);
         } catch (IOException e) {
             throw Failure.of(Failure.Kind.FAILED, "cannot save the snapshot in " + directory)
                     .why(
@@ -107,26 +138,51 @@ final class SnapshotJob {
         if (args.testRestore()) {
             test(testRestore, member, download.content());
         }
+        Optional<Failure> uploadFailure = earlier.remoteFailure.isPresent() ? earlier.remoteFailure : upload(taken);
+        List<String> preserved = new ArrayList<>();
+        SnapshotRetention.beforeDataLoss(earlier.local, taken)
+                .forEach(old -> preserved.add(old.file().toString()));
+        remote.ifPresent(copies -> SnapshotRetention.beforeDataLoss(earlier.remote, taken)
+                .forEach(old -> preserved.add(copies.locate(old))));
         return new SnapshotResult(
                 taken,
                 download.content(),
                 member.name(),
                 args.testRestore(),
-                prune(earlier, taken),
-                earlier.stream()
-                        .filter(old -> old.revision() > taken.revision())
-                        .max(Comparator.comparingLong(StoredSnapshot::revision)));
+                remote.map(copies -> new SnapshotResult.RemoteCopy(copies.locate(taken), uploadFailure)),
+                uploadFailure.isPresent() ? List.of() : prune(earlier, taken),
+                preserved);
     }
 
-    private List<StoredSnapshot> earlier(MemberReport.Answered source) throws IOException {
-        return StoredSnapshot.list(directory, name, clusterId(source));
+    /** A remote that fails does not prevent the local snapshot. */
+    private Earlier earlier(MemberReport.Answered source) throws IOException, InterruptedException {
+        List<StoredSnapshot> local = StoredSnapshot.list(directory, clusterId(source));
+        try {
+            return new Earlier(
+                    local, remote.isPresent() ? remote.get().list(clusterId(source)) : List.of(), Optional.empty());
+        } catch (Failure failure) {
+            return new Earlier(local, List.of(), Optional.of(failure));
+        }
+    }
+
+    private Optional<Failure> upload(StoredSnapshot taken) throws InterruptedException {
+        try {
+            if (remote.isPresent()) {
+                host.reportProgress("copying the snapshot to " + remote.get().directory());
+                remote.get().upload(taken);
+            }
+            return Optional.empty();
+        } catch (Failure failure) {
+            return Optional.of(failure);
+        }
     }
 
     private static String clusterId(MemberReport.Answered member) {
         return MemberStatus.hex(member.status().cluster());
     }
 
-    private Download download(HostAccess member, String cluster) throws Failure, InterruptedException, IOException {
+    private Download download(HostAccess member, String cluster, Earlier earlier)
+            throws Failure, InterruptedException, IOException {
         try (EtcdClient rpc = MemberConnector.open(member, connections);
                 Parallel.Pending<String> version = Parallel.start(rpc::clusterVersion)) {
             // The snapshot contains every write that completed before this read.
@@ -143,11 +199,11 @@ final class SnapshotJob {
             try (SnapshotClaim claim = SnapshotClaim.acquire(directory, cluster, now, revision)) {
                 receive(rpc, claim.partialFile());
                 SnapshotFile content = SnapshotFile.verified(claim.partialFile());
-                new SnapshotMetadataFile(claim.file()).write(content, status, clusterVersion, revision, now, name);
+                StoredSnapshot stored = new StoredSnapshot(
+                        claim.file(), name, cluster, clusterVersion, earlier.nextGeneration(revision), revision, now);
+                new SnapshotMetadataFile(claim.file()).write(content, status, stored);
                 claim.publish();
-                return new Download(
-                        new StoredSnapshot(claim.file(), name, cluster, clusterVersion, revision, now),
-                        new SnapshotFile(claim.file(), content.size(), content.sha256()));
+                return new Download(stored, new SnapshotFile(claim.file(), content.size(), content.sha256()));
             }
         }
     }
@@ -181,19 +237,25 @@ final class SnapshotJob {
         }
     }
 
-    private List<StoredSnapshot> prune(List<StoredSnapshot> earlier, StoredSnapshot taken) throws Failure {
-        List<StoredSnapshot> deleted = new ArrayList<>();
-        for (StoredSnapshot old : retention.expired(earlier, taken.clusterVersion(), taken.revision(), taken.time())) {
-            try {
+    /** Returns the locations of the snapshots that it has deleted. */
+    private List<String> prune(Earlier earlier, StoredSnapshot taken) throws Failure, InterruptedException {
+        List<String> deleted = new ArrayList<>();
+        try {
+            for (StoredSnapshot old : retention.expired(earlier.local, taken)) {
                 if (old.delete()) {
-                    deleted.add(old);
+                    deleted.add(old.file().toString());
                 }
-            } catch (IOException e) {
-                throw Failure.of(Failure.Kind.FAILED, "cannot delete the old snapshot " + old.file())
-                        .why(e + "; " + taken.file() + " was saved"
-                                + (deleted.isEmpty() ? "" : "; deleted " + SnapshotResult.names(deleted)))
-                        .help("check the file's owner and attributes, or delete it by hand");
             }
+            for (StoredSnapshot old : retention.expired(earlier.remote, taken)) {
+                if (remote.orElseThrow().delete(old)) {
+                    deleted.add(remote.orElseThrow().locate(old));
+                }
+            }
+        } catch (IOException | Failure e) {
+            throw Failure.of(Failure.Kind.FAILED, "cannot delete an old snapshot")
+                    .why(e.getMessage() + "; " + taken.file() + " was saved"
+                            + (deleted.isEmpty() ? "" : "; deleted " + SnapshotResult.names(deleted)))
+                    .help("check the permissions and attributes of that file, or delete it by hand");
         }
         return deleted;
     }

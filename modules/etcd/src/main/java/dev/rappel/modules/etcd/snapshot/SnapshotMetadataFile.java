@@ -24,23 +24,27 @@ import java.util.Optional;
  */
 record SnapshotMetadataFile(Path snapshot) {
     Path file() {
-        return snapshot.resolveSibling(snapshot.getFileName() + ".json");
+        return snapshot.resolveSibling(nameFor(String.valueOf(snapshot.getFileName())));
     }
 
-    void write(SnapshotFile taken, MemberStatus status, String clusterVersion, long revision, Instant now, String job)
-            throws IOException {
+    static String nameFor(String snapshot) {
+        return snapshot + ".json";
+    }
+
+    void write(SnapshotFile taken, MemberStatus status, StoredSnapshot stored) throws IOException {
         Map<String, Object> tree = new LinkedHashMap<>();
         String name = String.valueOf(snapshot.getFileName());
         tree.put("file", name);
-        tree.put("time", now.toString());
-        tree.put("job", job);
+        tree.put("time", stored.time().toString());
+        tree.put("job", stored.job());
         tree.put("size", taken.size());
         tree.put("sha256", taken.sha256());
-        tree.put("revision", revision);
+        tree.put("revision", stored.revision());
+        tree.put("generation", stored.generation());
         tree.put("cluster", MemberStatus.hex(status.cluster()));
         tree.put("member", MemberStatus.hex(status.id()));
         tree.put("server_version", status.version());
-        tree.put("cluster_version", clusterVersion);
+        tree.put("cluster_version", stored.clusterVersion());
         status.storage().ifPresent(s -> tree.put("storage_version", s));
         tree.put("restore", RestoreCommand.of(name, status.version()));
         tree.put(
@@ -68,26 +72,33 @@ record SnapshotMetadataFile(Path snapshot) {
      * truncated snapshot, a symlink and a snapshot without a job give empty.
      */
     Optional<StoredSnapshot> stored() {
-        JsonNode json = read();
         try {
             BasicFileAttributes actual =
                     Files.readAttributes(snapshot, BasicFileAttributes.class, LinkOption.NOFOLLOW_LINKS);
-            boolean describesFile = actual.isRegularFile()
-                    && json.path("file").asText().equals(String.valueOf(snapshot.getFileName()))
-                    && json.path("size").asLong(-1) == actual.size();
-            String job = json.path("job").asText("");
-            return describesFile && !job.isEmpty() && json.path("revision").isIntegralNumber()
-                    ? Optional.of(new StoredSnapshot(
-                            snapshot,
-                            job,
-                            json.path("cluster").asText(),
-                            json.path("cluster_version").asText(),
-                            json.path("revision").asLong(),
-                            Instant.parse(json.path("time").asText())))
-                    : Optional.empty();
-        } catch (IOException | DateTimeParseException unknown) {
+            return actual.isRegularFile() ? describing(snapshot, actual.size()) : Optional.empty();
+        } catch (IOException unknown) {
             return Optional.empty();
         }
+    }
+
+    /** Like {@link #stored}, for a snapshot of this size that is stored elsewhere. */
+    Optional<StoredSnapshot> describing(Path file, long size) {
+        JsonNode json = read();
+        String job = json.path("job").asText("");
+        boolean complete = json.path("file").asText().equals(String.valueOf(file.getFileName()))
+                && json.path("size").asLong(-1) == size
+                && !job.isEmpty()
+                && json.path("revision").isIntegralNumber();
+        return time(json)
+                .filter(_ -> complete)
+                .map(time -> new StoredSnapshot(
+                        file,
+                        job,
+                        json.path("cluster").asText(),
+                        json.path("cluster_version").asText(),
+                        json.path("generation").asInt(),
+                        json.path("revision").asLong(),
+                        time));
     }
 
     /** Returns the version of the member that the snapshot was taken from; empty if unknown. */
@@ -107,8 +118,12 @@ record SnapshotMetadataFile(Path snapshot) {
 
     /** Returns when the snapshot was taken; empty if unknown. */
     Optional<Instant> time() {
+        return time(read());
+    }
+
+    private static Optional<Instant> time(JsonNode json) {
         try {
-            return Optional.of(Instant.parse(read().path("time").asText()));
+            return Optional.of(Instant.parse(json.path("time").asText()));
         } catch (DateTimeParseException unknown) {
             return Optional.empty();
         }

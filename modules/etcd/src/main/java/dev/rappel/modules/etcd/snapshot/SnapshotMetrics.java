@@ -16,6 +16,12 @@ final class SnapshotMetrics {
     private static final Gauge PRUNED =
             new Gauge("rappel_etcd_snapshot_pruned", "The number of older snapshots that the run has deleted.");
 
+    private static final Gauge UPLOADED =
+            new Gauge("rappel_etcd_snapshot_uploaded", "Whether the new snapshot has been read back from the remote.");
+    private static final Gauge BEFORE_DATA_LOSS = new Gauge(
+            "rappel_etcd_snapshot_before_data_loss",
+            "The number of snapshots that are kept because the cluster's revision has decreased since.");
+
     private SnapshotMetrics() {}
 
     /** Returns no samples unless a snapshot was taken. */
@@ -32,7 +38,12 @@ final class SnapshotMetrics {
                         SIZE.of(fields.get("size"), labels),
                         REVISION.of(fields.get("revision"), labels),
                         TESTED.of(fields.get("tested"), labels),
-                        Stream.of(PRUNED.sample(pruned.size(), labels)))
+                        Stream.of(PRUNED.sample(pruned.size(), labels)),
+                        UPLOADED.of(fields.get("uploaded"), labels)
+                                .filter(_ -> !new Value.Text("").equals(fields.get("remote"))),
+                        Stream.of(BEFORE_DATA_LOSS.sample(
+                                fields.get("before_data_loss") instanceof Value.ListValue(var kept) ? kept.size() : 0,
+                                labels)))
                 .flatMap(samples -> samples)
                 .toList();
     }

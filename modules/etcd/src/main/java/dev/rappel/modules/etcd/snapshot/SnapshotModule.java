@@ -37,7 +37,7 @@ public final class SnapshotModule implements LocalFileWriter<SnapshotArguments, 
                     Takes a snapshot from the member on the task's host, or from another voter if that member \
                     is a learner or does not serve, and saves it on the machine that runs rappel, readable only by the \
                     current user. Its hash and pages are verified, and a JSON file next to it records \
-                    its job, its origin and how to restore it. Only then are older snapshots of the same job and \
+                    its job, its origin and how to restore it. It can be copied to a remote with rclone. Only then are older snapshots of the same job and \
                     cluster pruned. No snapshot is taken if the members' data differs. Hosts that run the task \
                     at the same time share one snapshot.\
                     """, """
@@ -75,7 +75,7 @@ public final class SnapshotModule implements LocalFileWriter<SnapshotArguments, 
 
     @Override
     public Optional<SnapshotArguments> redirectOutput(SnapshotArguments args, Path directory) {
-        return Optional.of(args.withFolder(directory));
+        return Optional.of(args.confinedTo(directory));
     }
 
     @Override
@@ -130,9 +130,9 @@ public final class SnapshotModule implements LocalFileWriter<SnapshotArguments, 
         try {
             return Files.notExists(file)
                     && result.fields().get("revision") instanceof Value.Int revision
-                    && StoredSnapshot.list(file.resolveSibling(""), text(result, "job"), text(result, "cluster_id"))
-                            .stream()
-                            .anyMatch(other -> other.revision() >= revision.number());
+                    && StoredSnapshot.list(file.resolveSibling(""), text(result, "cluster_id")).stream()
+                            .anyMatch(other ->
+                                    other.job().equals(text(result, "job")) && other.revision() >= revision.number());
         } catch (IOException unknown) {
             return false;
         }

@@ -1,17 +1,24 @@
 package dev.rappel.modules.etcd.snapshot;
 
 import dev.rappel.engine.module.FileContent;
+import dev.rappel.engine.module.RemotePath;
 import dev.rappel.engine.module.Sha256;
+import dev.rappel.engine.platform.DirectoryDeleter;
 import dev.rappel.engine.platform.UserCacheDirectory;
 import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.text.syntax.ShellWords;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.zip.GZIPInputStream;
 
 /**
@@ -38,11 +45,12 @@ public final class SnapshotReader {
 
     private final Path directory;
     private final Map<FileContent.Local, SnapshotSummary> opened = new HashMap<>();
+    private final Map<RemotePath, FileContent.Local> downloaded = new HashMap<>();
 
     /**
      * Creates a reader.
      *
-     * @param directory where decompressed copies are stored; created when needed
+     * @param directory where downloaded and decompressed copies are stored; created when needed
      */
     public SnapshotReader(Path directory) {
         this.directory = directory;
@@ -67,6 +75,60 @@ public final class SnapshotReader {
         return summary;
     }
 
+    /** Downloads a snapshot and its metadata, and opens it like a local one. */
+    public synchronized SnapshotSummary open(RemotePath file, Duration timeout) throws Failure, InterruptedException {
+        FileContent.Local copy = downloaded.get(file);
+        if (copy == null) {
+            copy = download(file, new Rclone(timeout));
+            downloaded.put(file, copy);
+        }
+        try {
+            return open(copy);
+        } catch (Failure corrupt) {
+            throw corrupt.what("cannot use the snapshot " + file).help("choose another one: " + listCommand(file));
+        }
+    }
+
+    private FileContent.Local download(RemotePath file, Rclone rclone) throws Failure, InterruptedException {
+        Set<String> names;
+        try {
+            names = new HashSet<>(rclone.sizes(file.parent()).keySet());
+        } catch (Failure failure) {
+            throw failure.what(file + " is no local file, and " + failure.what());
+        }
+        if (!names.contains(file.name())) {
+            throw Failure.of(Failure.Kind.INVALID, "there is no file " + file + ", here or on that remote")
+                    .help("list the snapshots: " + listCommand(file));
+        }
+        names.retainAll(List.of(
+                file.name(),
+                SnapshotMetadataFile.nameFor(file.name()),
+                SnapshotMetadataFile.nameFor(file.name().replaceFirst("\\.gz$", ""))));
+        try {
+            Path copies = privateDirectory();
+            names.forEach(name -> copies.resolve(name).toFile().deleteOnExit());
+            rclone.download(file.parent(), names, copies);
+            Path copy = copies.resolve(file.name());
+            return new FileContent.Local(copy, Sha256.of(copy), Files.size(copy));
+        } catch (IOException e) {
+            throw UserCacheDirectory.unusable(directory, e);
+        }
+    }
+
+    private static String listCommand(RemotePath file) {
+        return "rclone lsl " + ShellWords.quote(file.parent().toString());
+    }
+
+    /** Creates a directory that only its owner can read, and that is deleted on exit if it is empty by then. */
+    private Path privateDirectory() throws IOException {
+        Files.createDirectories(directory);
+        deleteAbandonedCopies();
+        Path created =
+                Files.createTempDirectory(directory, ProcessHandle.current().pid() + "-");
+        created.toFile().deleteOnExit();
+        return created;
+    }
+
     private FileContent.Local uncompressed(FileContent.Local file) throws IOException, Failure {
         String magic;
         try (InputStream in = Files.newInputStream(file.file())) {
@@ -85,10 +147,7 @@ public final class SnapshotReader {
     private FileContent.Local gunzip(Path file) throws IOException, Failure {
         Path copy;
         try {
-            Files.createDirectories(directory);
-            deleteAbandonedCopies();
-            // A temporary file is readable by its owner only.
-            copy = Files.createTempFile(directory, ProcessHandle.current().pid() + "-", ".db");
+            copy = Files.createTempFile(privateDirectory(), "", ".db");
         } catch (IOException e) {
             throw UserCacheDirectory.unusable(directory, e);
         }
@@ -109,7 +168,7 @@ public final class SnapshotReader {
                 String pid = String.valueOf(copy.getFileName()).split("-", 2)[0];
                 if (pid.matches("[0-9]{1,9}")
                         && ProcessHandle.of(Long.parseLong(pid)).isEmpty()) {
-                    Files.deleteIfExists(copy);
+                    DirectoryDeleter.delete(copy);
                 }
             }
         }

@@ -1,6 +1,7 @@
 package dev.rappel.modules.etcd.snapshot;
 
 import dev.rappel.engine.module.DeclaredOutput;
+import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.text.QuantityText;
 import dev.rappel.engine.value.Value;
 import dev.rappel.modules.Outputs;
@@ -16,18 +17,24 @@ import java.util.stream.Collectors;
  *
  * @param host the host of the member that the snapshot was taken from
  * @param tested whether it has passed a test restore
- * @param pruned the snapshots that were deleted
- * @param ahead the job's snapshot with the highest revision, if that is above the new one's
+ * @param copy empty without a remote
+ * @param pruned the locations of the snapshots that were deleted
+ * @param beforeDataLoss the locations of the snapshots that are kept because the cluster has lost data since
  */
 record SnapshotResult(
         StoredSnapshot stored,
         SnapshotFile content,
         String host,
         boolean tested,
-        List<StoredSnapshot> pruned,
-        Optional<StoredSnapshot> ahead) {
+        Optional<RemoteCopy> copy,
+        List<String> pruned,
+        List<String> beforeDataLoss) {
+    /** @param failure why the snapshot is not at that location */
+    record RemoteCopy(String location, Optional<Failure> failure) {}
+
     SnapshotResult {
         pruned = List.copyOf(pruned);
+        beforeDataLoss = List.copyOf(beforeDataLoss);
     }
 
     static DeclaredOutput[] outputs() {
@@ -40,7 +47,11 @@ record SnapshotResult(
             Outputs.text("cluster_id", "The ID of the cluster."),
             Outputs.text("source", "The host of the member that the snapshot was taken from."),
             Outputs.bool("tested", "Whether the snapshot has passed a test restore."),
-            Outputs.texts("pruned", "The paths of the snapshots that were deleted.")
+            Outputs.texts("pruned", "The paths of the snapshots that were deleted."),
+            Outputs.text("remote", "Its location on the remote; empty without one."),
+            Outputs.bool("uploaded", "Whether the remote copy has been read back."),
+            Outputs.texts(
+                    "before_data_loss", "The snapshots that are not pruned, because the revision has decreased since.")
         };
     }
 
@@ -48,17 +59,19 @@ record SnapshotResult(
     static Value.MapValue placeholder() {
         Path none = Path.of("");
         return new SnapshotResult(
-                        new StoredSnapshot(none, "", "", "", 0, Instant.EPOCH),
+                        new StoredSnapshot(none, "", "", "", 0, 0, Instant.EPOCH),
                         new SnapshotFile(none, 0, ""),
                         "",
                         false,
+                        Optional.empty(),
                         List.of(),
-                        Optional.empty())
+                        List.of())
                 .fields();
     }
 
+    /** A failed upload fails the task through its result, which still has the figures for the metrics. */
     Value.MapValue fields() {
-        return new ResultBuilder()
+        ResultBuilder result = new ResultBuilder()
                 .put("path", stored.file().toString())
                 .put("sha256", content.sha256())
                 .put("size", content.size())
@@ -67,20 +80,39 @@ record SnapshotResult(
                 .put("cluster_id", stored.cluster())
                 .put("source", host)
                 .put("tested", tested)
-                .put("pruned", pruned.stream().map(old -> old.file().toString()).toList())
-                .fields();
+                .put("pruned", pruned)
+                .put("remote", copy.map(RemoteCopy::location).orElse(""))
+                .put("uploaded", isUploaded())
+                .put("before_data_loss", beforeDataLoss);
+        copy.flatMap(RemoteCopy::failure)
+                .ifPresent(failure -> result.put("failed", true)
+                        .put(
+                                "msg",
+                                "%s; %s is kept, and nothing was pruned; %s"
+                                        .formatted(failure.getMessage(), stored.file(), failure.help())));
+        return result.fields();
+    }
+
+    private boolean isUploaded() {
+        return copy.filter(remote -> remote.failure.isEmpty()).isPresent();
     }
 
     String describe() {
         return "%s (%s, revision %d, verified) from %s"
                         .formatted(stored.file(), QuantityText.size(content.size()), stored.revision(), host)
                 + (tested ? "; test restore passed" : "")
+                + (isUploaded() ? "; copied to " + copy.orElseThrow().location : "")
                 + (pruned.isEmpty() ? "" : "; deleted " + names(pruned))
-                + ahead.map(old -> "; warning: the cluster's revision has decreased since " + old.name() + " was taken")
-                        .orElse("");
+                + (beforeDataLoss.isEmpty()
+                        ? ""
+                        : "; warning: the cluster's revision has decreased, so it has lost data; kept until you delete it: "
+                                + names(beforeDataLoss));
     }
 
-    static String names(List<StoredSnapshot> snapshots) {
-        return snapshots.stream().map(StoredSnapshot::name).collect(Collectors.joining(", "));
+    /** Omits the local directory, which the line has named before. */
+    static String names(List<String> locations) {
+        return locations.stream()
+                .map(location -> location.replaceFirst("^/.*/", ""))
+                .collect(Collectors.joining(", "));
     }
 }

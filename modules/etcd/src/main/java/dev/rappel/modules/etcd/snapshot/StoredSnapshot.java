@@ -12,19 +12,29 @@ import java.util.stream.Stream;
  * A snapshot of a job, as its metadata describes it.
  *
  * @param cluster the cluster ID
+ * @param generation how often the cluster's revision had been seen to decrease, which means that it lost data
  * @param revision the snapshot contains all writes up to this revision
  */
-record StoredSnapshot(Path file, String job, String cluster, String clusterVersion, long revision, Instant time) {
-    /** Returns the snapshots of one job and cluster in a directory, which need not exist. */
-    static List<StoredSnapshot> list(Path directory, String job, String cluster) throws IOException {
+record StoredSnapshot(
+        Path file, String job, String cluster, String clusterVersion, int generation, long revision, Instant time) {
+    /** Returns the snapshots of a cluster in a directory, which need not exist. */
+    static List<StoredSnapshot> list(Path directory, String cluster) throws IOException {
         try (Stream<Path> files = Files.list(directory)) {
             return files.filter(file -> SnapshotClaim.isSnapshotOf(cluster, file))
                     .flatMap(file -> new SnapshotMetadataFile(file).stored().stream())
-                    .filter(snapshot -> snapshot.job.equals(job) && snapshot.cluster.equals(cluster))
+                    .filter(snapshot -> snapshot.cluster.equals(cluster))
                     .toList();
         } catch (NoSuchFileException e) {
             return List.of();
         }
+    }
+
+    /** Returns the generation of a snapshot at this revision that is taken after these, whatever their jobs. */
+    static int generationAfter(List<StoredSnapshot> earlier, long revision) {
+        return earlier.stream()
+                .mapToInt(old -> old.generation + (old.revision > revision ? 1 : 0))
+                .max()
+                .orElse(0);
     }
 
     String name() {

@@ -2,7 +2,7 @@ package dev.rappel.modules.etcd.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rappel.lab.process.LocalCommand;
+import dev.rappel.engine.platform.LocalCommand;
 import dev.rappel.lab.process.ProgressListener;
 import dev.rappel.lab.release.EtcdVersion;
 import dev.rappel.lab.release.ReleaseArch;

@@ -3,7 +3,7 @@ package dev.rappel.modules.etcd.preflight;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rappel.engine.module.Parallel;
-import dev.rappel.lab.process.LocalCommand;
+import dev.rappel.engine.platform.LocalCommand;
 import dev.rappel.lab.release.Release;
 import dev.rappel.modules.Countdown;
 import java.io.IOException;

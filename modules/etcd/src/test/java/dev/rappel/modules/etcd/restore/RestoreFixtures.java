@@ -32,7 +32,7 @@ final class RestoreFixtures {
                 NOW,
                 minor,
                 cluster,
-                new BackendSummary(7, 7, storage, List.of(), List.of()));
+                new BackendSummary(7, 7, storage, List.of(), List.of(), false, Optional.empty()));
     }
 
     static SnapshotSummary snapshotOf(String cluster) {
@@ -55,7 +55,9 @@ final class RestoreFixtures {
                         revision,
                         Optional.empty(),
                         Stream.of(members).map(RestoreFixtures::listed).toList(),
-                        List.of())));
+                        List.of(),
+                        false,
+                        Optional.empty())));
     }
 
     static MemberToRestore host(String name, StoredData data) {

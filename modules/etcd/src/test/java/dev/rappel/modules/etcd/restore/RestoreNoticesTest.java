@@ -12,6 +12,7 @@ import dev.rappel.modules.etcd.cluster.MemberAccess;
 import dev.rappel.modules.etcd.host.TestMember;
 import dev.rappel.modules.etcd.snapshot.SnapshotReader;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -24,8 +25,8 @@ final class RestoreNoticesTest {
                 RestoredCluster.of(snapshotOf("c1"), List.of(host("a", data("c1", Set.of(), 900))), false, false, NOW);
         RestorePreflightModule module =
                 new RestorePreflightModule(TestMember.discovery(), new SnapshotReader(Path.of("unused")));
-        RestorePreflightArguments args =
-                new RestorePreflightArguments("s.db", false, Optional.empty(), Optional.empty(), MemberAccess.DEFAULTS);
+        RestorePreflightArguments args = new RestorePreflightArguments(
+                "s.db", false, Optional.empty(), Optional.empty(), false, Duration.ZERO, MemberAccess.DEFAULTS);
 
         assertThat(RestoreNotices.of(cluster, List.of()))
                 .filteredOn(act -> act.subject().equals("data loss"))

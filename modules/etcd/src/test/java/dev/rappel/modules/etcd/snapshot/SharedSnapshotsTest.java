@@ -16,12 +16,13 @@ final class SharedSnapshotsTest {
         starting.run();
         Path file = Path.of(host);
         return new SnapshotResult(
-                new StoredSnapshot(file, "job", "9", "3.6.0", 1, Instant.EPOCH),
+                new StoredSnapshot(file, "job", "9", "3.6.0", 0, 1, Instant.EPOCH),
                 new SnapshotFile(file, 0, ""),
                 host,
                 false,
+                Optional.empty(),
                 List.of(),
-                Optional.empty());
+                List.of());
     }
 
     /** Returns the source of the snapshot that a second host gets if it asks while the first is at work. */

@@ -4,12 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.rappel.modules.etcd.snapshot.SnapshotRetention.Period;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -42,10 +44,53 @@ final class SnapshotRetentionTest {
     }
 
     private List<Path> expired(int keep, int maxDays) throws IOException {
-        return new SnapshotRetention(keep, Duration.ofDays(maxDays))
-                .expired(StoredSnapshot.list(directory, "hourly", "9"), "3.6.0", 300, NOW).stream()
-                        .map(StoredSnapshot::file)
-                        .toList();
+        return expired(new SnapshotRetention(keep, Duration.ofDays(maxDays), Map.of()));
+    }
+
+    private List<Path> expired(SnapshotRetention retention) throws IOException {
+        List<StoredSnapshot> earlier = StoredSnapshot.list(directory, "9");
+        StoredSnapshot taken = new StoredSnapshot(
+                directory, "hourly", "9", "3.6.0", StoredSnapshot.generationAfter(earlier, 300), 300, NOW);
+        return retention.expired(earlier, taken).stream()
+                .map(StoredSnapshot::file)
+                .toList();
+    }
+
+    @Test
+    void the_last_snapshot_before_each_loss_outlasts_every_limit_after_the_revision_has_passed_it() throws Exception {
+        Path first = snapshot(99, 5);
+        snapshot(98, 6);
+        Path empty = snapshot(97, 1, json -> json.put("generation", 1));
+        snapshot(96, 2, json -> json.put("generation", 1));
+        Path recent = snapshot(0, 1, json -> json.put("generation", 2));
+
+        assertThat(expired(1, 1)).containsExactly(first, empty, recent);
+    }
+
+    @Test
+    void a_loss_that_only_another_job_has_seen_counts() throws Exception {
+        snapshot(9, 5);
+        snapshot(8, 301, json -> json.put("job", "daily"));
+
+        assertThat(expired(1, 1)).isEmpty();
+    }
+
+    @Test
+    void the_last_of_each_period_is_kept_whatever_the_count_and_the_age() throws Exception {
+        // NOW is a Tuesday.
+        Path monday = snapshot(1, 200);
+        Path mondayEarlier = snapshot(1, 190);
+        Path sunday = snapshot(2, 180);
+        Path saturday = snapshot(3, 170);
+        Path lastMonth = snapshot(30, 160);
+        Path lastYear = snapshot(365, 150);
+
+        assertThat(expired(new SnapshotRetention(0, Duration.ZERO, Map.of(Period.DAY, 3))))
+                .containsExactly(lastYear, lastMonth, saturday, mondayEarlier);
+        assertThat(expired(new SnapshotRetention(1, Duration.ofHours(1), Map.of(Period.WEEK, 3))))
+                .containsExactly(lastYear, saturday, mondayEarlier, monday);
+        assertThat(expired(new SnapshotRetention(3, Duration.ZERO, Map.of(Period.HOUR, 2))))
+                .containsExactly(lastYear, lastMonth, saturday, sunday);
     }
 
     @Test
@@ -96,7 +141,7 @@ final class SnapshotRetentionTest {
     void a_snapshot_without_a_job_belongs_to_no_job() throws Exception {
         snapshot(99, 1, json -> json.remove("job"));
         snapshot(99, 2, json -> json.put("job", ""));
-        assertThat(StoredSnapshot.list(directory, "", "9")).isEmpty();
+        assertThat(StoredSnapshot.list(directory, "9")).isEmpty();
     }
 
     @Test
@@ -109,7 +154,7 @@ final class SnapshotRetentionTest {
     @Test
     void the_metadata_is_deleted_with_its_snapshot() throws Exception {
         snapshot(1, 100);
-        StoredSnapshot stored = StoredSnapshot.list(directory, "hourly", "9").getFirst();
+        StoredSnapshot stored = StoredSnapshot.list(directory, "9").getFirst();
         assertThat(stored.delete()).isTrue();
         assertThat(stored.delete()).isFalse();
         assertThat(directory).isEmptyDirectory();

@@ -1,4 +1,4 @@
-package dev.rappel.lab.process;
+package dev.rappel.engine.platform;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;

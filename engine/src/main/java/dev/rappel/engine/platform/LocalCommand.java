@@ -1,6 +1,5 @@
-package dev.rappel.lab.process;
+package dev.rappel.engine.platform;
 
-import dev.rappel.engine.platform.Threads;
 import dev.rappel.engine.text.Failure;
 import java.io.BufferedReader;
 import java.io.IOException;

@@ -1,0 +1,61 @@
+package dev.rappel.modules.etcd.restore;
+
+import dev.rappel.engine.module.HostAccess;
+import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.value.VersionNumber;
+import dev.rappel.modules.ScriptFactory;
+import dev.rappel.modules.etcd.host.member.DiscoveredMember;
+import dev.rappel.modules.etcd.host.member.MemberScripts;
+import dev.rappel.modules.etcd.snapshot.RestoreCommand;
+import dev.rappel.modules.etcd.version.MinorVersion;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The restore tool of a static pod or a container, whose host usually has it only inside the image.
+ *
+ * @param engine {@code docker} or {@code podman}; empty for a static pod
+ */
+record ImageRestoreTool(String image, VersionNumber version, Optional<String> engine) {
+    /** The shell functions for the tool of a static pod, or of any running container. */
+    static final String POD_FUNCTIONS =
+            MemberScripts.POD_FUNCTIONS + ScriptFactory.text(ImageRestoreTool.class, "pod-tool.sh");
+
+    /** Returns empty for a process of the host, and for an image of unknown version. */
+    static Optional<ImageRestoreTool> of(DiscoveredMember member) {
+        Optional<String> engine =
+                member.container().map(container -> container.current().engine());
+        return Optional.ofNullable(member.binaries().get("etcd"))
+                .filter(_ -> member.isPod() || engine.isPresent())
+                .flatMap(image -> image.version().map(version -> new ImageRestoreTool(image.path(), version, engine)));
+    }
+
+    /** Whether the tool or its image is on the host. Neither mounts nor starts the image. */
+    boolean isAvailable(HostAccess host) throws Failure, InterruptedException {
+        String query = engine.isPresent()
+                ? "\"$3\" image inspect \"$2\" > /dev/null 2>&1"
+                : "find_tool \"$1\" || can_mount \"$2\"";
+        return host.run(ScriptFactory.reading(POD_FUNCTIONS + query, minor(), image, engine.orElse("")))
+                .ok();
+    }
+
+    boolean canBumpRevision() {
+        return RestoreCommand.canBumpRevision(version);
+    }
+
+    /** Returns the shell functions that {@link #command} needs. */
+    String functions() {
+        return POD_FUNCTIONS
+                + (engine.isPresent() ? ScriptFactory.text(ImageRestoreTool.class, "container-tool.sh") : "");
+    }
+
+    /** @param directory has the files that the tool reads and writes */
+    List<String> command(String directory) {
+        return engine.map(name -> List.of("container_tool", name, minor(), image, directory))
+                .orElse(List.of("pod_tool", minor(), image));
+    }
+
+    private String minor() {
+        return MinorVersion.of(version).toString();
+    }
+}

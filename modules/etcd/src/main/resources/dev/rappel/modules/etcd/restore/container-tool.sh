@@ -1,0 +1,19 @@
+# shellcheck shell=sh disable=SC2154 # tool is set by tool_below
+# Runs the restore tool of a Docker or Podman image, or else one on the host, on files below a directory.
+# $1 the engine, $2 the minor version, $3 the image, $4 the directory, then the tool's arguments
+container_tool() (
+  engine=$1 minor=$2 image=$3 directory=$4
+  shift 4
+  export ETCDCTL_API=3
+  case $minor in 3.[45]) names='etcdutl etcdctl' ;; *) names=etcdutl ;; esac
+  for name in $names; do
+    "$engine" run --rm --network none --entrypoint "$name" "$image" version > /dev/null 2>&1 < /dev/null || continue
+    exec "$engine" run --rm --network none --user 0:0 --security-opt label=disable -e ETCDCTL_API \
+      -v "$directory:$directory" --entrypoint "$name" "$image" "$@" < /dev/null
+  done
+  if ! tool_below "$minor" ''; then
+    echo "cannot run etcdutl $minor from the image $image; copy it from the release archive to /usr/local/bin"
+    exit 1
+  fi
+  "$tool" "$@"
+)
