@@ -469,4 +469,21 @@ final class UndoCommandTest {
         rappel("undo", "-y").expect(0);
         assertThat(read("one.conf")).isEqualTo("old\nappended\n");
     }
+
+@ParameterizedTest
+@ValueSource(booleans = {true, false})
+void interleaved_edits_of_one_file_by_several_hosts_are_reverted_together(boolean fails) throws Exception {
+  write("p.yml", """
+      - hosts: all
+        tasks:
+          - {lineinfile: {path: '@/two.conf', line: 'http {{inventory_hostname}}'}, delegate_to: two}
+          - {lineinfile: {path: '@/two.conf', line: 'https {{inventory_hostname}}'}, delegate_to: two}
+          - {lineinfile: {path: '@/one.conf', line: '{{inventory_hostname}}'}, delegate_to: one}
+      """ + (fails ? "    - {" + FAIL + "}\n" : ""));
+
+  rappel("run", "-y", directory + "/p.yml", "-i", directory + "/hosts.ini").expect(fails ? 8 : 0);
+  if (!fails) { rappel("undo", "-y").expect(0); }
+
+  assertThat(read("one.conf") + read("two.conf")).isEqualTo("old\nold\n");
+}
 }

@@ -196,7 +196,14 @@ public record Ledger(
                 origin, outline, entries, outcomes, phases, batches, List.of(), hosts, lookups, records, due, options);
     }
 
-    public Ledger with(Outline other) {
+    /** Returns the changes that this {@code undo} reverts in the turn of each of its hosts. */
+public SequencedMap<String, List<Entry>> toUndo() {
+  SequencedMap<String, List<Entry>> changes = undoable();
+  changes.keySet().retainAll(Set.copyOf(undoing));
+  return SharedPaths.regroup(changes);
+}
+
+public Ledger with(Outline other) {
         return new Ledger(
                 origin,
                 other,

@@ -57,7 +57,8 @@ record RecoveryRunner(
 
     /** Handles a failure that is in the ledger. Returns the hosts that have failed, with the results of their rollbacks. */
     List<HostFailure> handle(BatchFailure failure) throws InterruptedException {
-        List<HostRollback.Result> results = control.each(failure.hosts(), host -> rollBack(host, failure));
+        rollback.revertSharedPaths(failure.hosts());
+List<HostRollback.Result> results = control.each(failure.hosts(), host -> rollBack(host, failure));
         boolean othersRolledBack = results.stream().anyMatch(HostRollback.Result::rolledBack);
         // One schedule for all hosts, so that a `run_once` task in `always` runs once.
         BatchSchedule schedule = schedules.create(
@@ -98,7 +99,7 @@ record RecoveryRunner(
 
     /** Undoes one host after the other, and stops at the first that fails. */
     void undo(Ledger ledger) throws Failure, InterruptedException {
-        Map<String, List<Entry>> undoable = ledger.undoable();
+        Map<String, List<Entry>> undoable = ledger.toUndo();
         PlayPlan plan = playbook.plan(0);
         for (String host : plan.hosts()) {
             control.checkStop();

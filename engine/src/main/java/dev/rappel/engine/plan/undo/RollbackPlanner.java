@@ -33,7 +33,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -78,9 +77,7 @@ public final class RollbackPlanner {
     }
 
     private List<PlayPlan> undo(Map<String, List<HostRecord>> records) throws Failure, InterruptedException {
-        SequencedMap<String, List<Entry>> changes = ledger.undoable();
-        changes.keySet().retainAll(Set.copyOf(ledger.undoing()));
-        UndoCheck.Result result = check.of(changes, records, parallel);
+        UndoCheck.Result result = check.of(ledger.toUndo(), records, parallel);
         for (Ledger.DueBlocks due : ledger.due()) {
             List<Reversal.Line> lines = result.lines().get(due.host());
             if (lines != null

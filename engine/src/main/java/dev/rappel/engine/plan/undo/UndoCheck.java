@@ -6,6 +6,7 @@ import dev.rappel.engine.ledger.Entry;
 import dev.rappel.engine.ledger.HostRecord;
 import dev.rappel.engine.ledger.Interruption;
 import dev.rappel.engine.ledger.RollbackScope;
+import dev.rappel.engine.ledger.SharedPaths;
 import dev.rappel.engine.module.Disruption;
 import dev.rappel.engine.module.GuardSettings;
 import dev.rappel.engine.module.GuardVerdict;
@@ -57,7 +58,7 @@ record UndoCheck(List<Play> plays, Inventory inventory, CallResolver calls, Host
                 .map(
                         List.copyOf(changes.sequencedKeySet().reversed()),
                         host -> examine(
-                                host, changes.getOrDefault(host, List.of()), records.getOrDefault(host, List.of())))
+                                host, changes.getOrDefault(host, List.of()), records))
                 .stream()
                 .sorted(Comparator.comparingInt(HostFindings::rank))
                 .toList();
@@ -107,9 +108,9 @@ record UndoCheck(List<Play> plays, Inventory inventory, CallResolver calls, Host
                 (on, user) -> HostAccessWithPeers.alone(hosts.to(on, user), hosts, user), this::call, calls.secrets());
     }
 
-    private HostFindings examine(String host, List<Entry> entries, List<HostRecord> records)
+    private HostFindings examine(String host, List<Entry> entries, Map<String, List<HostRecord>> records)
             throws Failure, InterruptedException {
-        Reversal reversal = planner().undo(entries, records, calls.ledger().undoOptions());
+        Reversal reversal = planner().undo(entries, SharedPaths.records(host, entries, other -> records.getOrDefault(other, List.of())), calls.ledger().undoOptions());
         List<Reversal.Line> lines = new ArrayList<>(reversal.lines());
         RollbackScope scope = reversal.scope();
         List<Entry> pending =

@@ -6,6 +6,7 @@ import dev.rappel.engine.ledger.Entry;
 import dev.rappel.engine.ledger.HostRecord;
 import dev.rappel.engine.ledger.Place;
 import dev.rappel.engine.ledger.RollbackScope;
+import dev.rappel.engine.ledger.SharedPaths;
 import dev.rappel.engine.ledger.UndoOptions;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Undo;
@@ -126,7 +127,22 @@ public final class HostRollback {
         return new Result(true, Optional.empty());
     }
 
-    private static long lastId(List<Entry> entries) {
+    /**
+ * Reverts the {@link SharedPaths} of hosts that are about to be rolled back. What fails here is tried again, and
+ * reported, by each host's own rollback.
+ */
+public void revertSharedPaths(List<BatchFailure.HostState> stopped) {
+  List<Entry> shared = SharedPaths.changes(stopped.stream()
+     .filter(host -> host.failure().filter(why -> why.kind() == Failure.Kind.UNREACHABLE).isEmpty())
+     .flatMap(host -> RollbackScope.of(log.ledger().open(host.host()), host.failure().isPresent()).reverted().stream())
+     .filter(entry -> entry.isInEffect() && !entry.controlsService()).toList());
+  if (control.settings().rollsBack() && !shared.isEmpty()) {
+    String host = shared.getLast().place().host();
+    Outcome _ = run(host, () -> planner(host).rollback(RollbackScope.everything(shared), shared, List.of()));
+  }
+}
+
+private static long lastId(List<Entry> entries) {
         return entries.isEmpty() ? -1 : entries.getLast().id();
     }
 
@@ -147,7 +163,7 @@ public final class HostRollback {
             throws Failure, InterruptedException {
         reserve(host, entries);
         // The host may have changed while it waited for the others.
-        Reversal reversal = planner(host).undo(entries, log.ledger().records(host), options);
+        Reversal reversal = planner(host).undo(entries, SharedPaths.records(host, entries, log.ledger()::records), options);
         Set<String> subjects = approved.stream().map(Act::subject).collect(Collectors.toSet());
         Optional<PlannedOutcome.Blocked> blocker = reversal.blocker()
                 .or(() -> reversal.lines().stream()

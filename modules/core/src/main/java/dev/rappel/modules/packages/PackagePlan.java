@@ -23,20 +23,21 @@ import java.util.stream.Collectors;
  * @param available the {@code name=version} of those packages that the repositories still offer
  * @param stale whether the package lists need a refresh, for a task that names no package
  * @param units the services of the changed packages
+ * @param automatic the changed packages that apt has installed only for others
  */
 public record PackagePlan(
-        boolean root, List<Changed> changes, Set<String> available, boolean stale, PackageUnits units) {
+        boolean root, List<Changed> changes, Set<String> available, boolean stale, PackageUnits units, Set<String> automatic) {
 
     PackagePlan(boolean root, List<Changed> changes, Set<String> available) {
-        this(root, changes, available, false, PackageUnits.NONE);
+        this(root, changes, available, false, PackageUnits.NONE, Set.of());
     }
 
     PackagePlan with(List<Changed> remaining) {
-        return new PackagePlan(root, remaining, available, stale, units);
+        return new PackagePlan(root, remaining, available, stale, units, automatic);
     }
 
     PackagePlan with(PackageUnits predicted) {
-        return new PackagePlan(root, changes, available, stale, predicted);
+        return new PackagePlan(root, changes, available, stale, predicted, automatic);
     }
 
     /**
@@ -85,7 +86,7 @@ public record PackagePlan(
         Set<String> sources = new HashSet<>(available);
         earlier.forEach(one -> one.after().ifPresent(version -> sources.add(one.name() + "=" + version)));
         return new PackagePlan(
-                root, left.values().stream().flatMap(List::stream).toList(), sources, stale, units);
+                root, left.values().stream().flatMap(List::stream).toList(), sources, stale, units, automatic);
     }
 
     /**
@@ -121,7 +122,7 @@ public record PackagePlan(
             throw refused(reply);
         }
         List<String> lines = reply.lines();
-        return new PackagePlan(lines.contains("me=0"), List.of(), Set.of(), lines.contains("stale"), PackageUnits.NONE);
+        return new PackagePlan(lines.contains("me=0"), List.of(), Set.of(), lines.contains("stale"), PackageUnits.NONE, Set.of());
     }
 
     static PackagePlan read(ScriptResult reply) throws Failure {
@@ -134,14 +135,14 @@ public record PackagePlan(
         List<String> rest = lines.subList(plan.size(), lines.size());
         Set<String> available = new HashSet<>();
         Map<String, String> installed = new HashMap<>();
+Set<String> automatic = new HashSet<>();
         for (String line : rest) {
             String[] words = line.split(" ", -1);
             Matcher there = AVAILABLE.matcher(line);
             if (there.matches()) {
                 available.add(there.group(1) + "=" + there.group(2).replaceFirst("^0:", ""));
             } else if (words.length == 3 && words[0].equals("rpm")) {
-                installed.put(words[1], words[2]);
-            }
+                installed.put(words[1], words[2]); } else if (words.length == 2 && words[0].equals("automatic")) { automatic.add(words[1]); }
         }
         List<Changed> changes = switch (plan.stream()
                 .filter(l -> l.startsWith("tool="))
@@ -158,7 +159,7 @@ public record PackagePlan(
                 available.add(found.get("name") + "=" + found.get("edition"));
             }
         }
-        return new PackagePlan(lines.contains("me=0"), changes, available).with(PackageUnits.parse(rest));
+        return new PackagePlan(lines.contains("me=0"), changes, available, false, PackageUnits.parse(rest), automatic);
     }
 
     /**

@@ -22,6 +22,7 @@ apt_report() {
   printf '%s\ncan be had\n' "$simulation"
   old=$(printf '%s\n' "$simulation" | sed -n 's/^\(Inst\|Remv\|Purg\) \([^ ]*\) \[.*/\2/p')
   [ -z "$old" ] || apt-cache "$@" madison $old
+  case $simulation in *Remv*) apt-mark showauto $old | sed 's/^/automatic /' ;; esac
   new=$(printf '%s\n' "$simulation" | sed -n 's/^Inst \([^ ]*\) (.*/\1/p')
   [ -z "$new" ] || dpkg-query -W -f 'state ${Package} ${db:Status-Status}\n' $new 2>/dev/null
   package_units apt $old

@@ -216,11 +216,12 @@ look_zypper() {
 }
 
 # Rolls packages back: name=version returns to that version, +name=version is installed again, and -name=version is
-# removed. Nothing is purged: that would delete configuration and data that were there before.
+# removed; ~name was installed only for others. Nothing is purged: that would delete configuration and data that were there before.
 # rpm keeps several versions of a kernel, so the version matters.
 back() {
-  old= names= gone= removed=
+  old= names= gone= removed= marks=
   for n in "$@"; do
+    case $n in '~'*) case "$names " in *" ${n#?} "*) marks="$marks ${n#?}" ;; esac; continue ;; esac
     p=${n#[+-]}
     ! printf '%s\n' "${rappel_skip-}" | grep -qxF "package ${p%%=*}" || continue
     case $tool/$n in apt/-*) n=${n%%=*} ;; */+*) n=${n#+} removed="$removed $n" ;; esac
@@ -241,7 +242,7 @@ back() {
     auto=$([ -z "$names" ] || apt-mark showauto $names)
     # All at once: what goes may be needed by what is there now.
     apt-get $apt_change --no-install-recommends install $old $(for n in $gone; do echo "$n-"; done) || return
-    [ -z "$auto" ] || apt-mark auto $auto
+    [ -z "$auto$marks" ] || apt-mark auto $auto $marks
     ;;
   zypper)
     if [ -n "$removed" ] && [ -n "$old" ]; then

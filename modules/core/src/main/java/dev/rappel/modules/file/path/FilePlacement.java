@@ -252,7 +252,7 @@ public record FilePlacement(
         if (plain.text().isPresent() && text.isPresent()) {
             long old = plain.text().get().lines().count();
             long fresh = text.get().lines().count();
-            String lines = fresh == 1 ? " line" : " lines";
+            String lines = fresh == 1 && old == 1 ? " line" : " lines";
             return "content, " + (old == fresh ? fresh : old + " → " + fresh) + lines;
         }
         String old = content.size() < 0 ? size : QuantityText.size(plain.size());
