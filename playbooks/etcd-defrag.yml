@@ -73,6 +73,7 @@
     - name: Check whether defragmenting is needed
       etcd.defrag:
         read_only: true
+        on_alarm: "{{health.nospace}}"
       register: database
 
     - name: Compare the members' data
@@ -82,6 +83,7 @@
     - name: Defragment the database
       etcd.defrag:
         always: "{{etcd_compact}}"
+        on_alarm: "{{health.nospace}}" # an alarm that is raised during the run adds no member to the plan
 
 - name: After
   hosts: etcd

@@ -77,9 +77,7 @@ public final class HostRollback {
         if (unreachable && !(delegated && open.isEmpty())) {
             log.emit(new Event.HostLost(log.now(), host, failure));
         }
-        if (open.isEmpty()) {
-            return failed;
-        }
+        if (leftHostAlone(open)) { return failed; }
         if (open.stream().allMatch(Entry::isIrreversible)
                 && (unreachable || open.stream().noneMatch(Entry::isIrrevocablyDone))) {
             return unreachable ? failed.withPendingChanges(open) : failed;
@@ -101,14 +99,19 @@ public final class HostRollback {
                 : failed.stuck(stuck.get(), open);
     }
 
-    private static boolean hasFailed(Entry change) {
+    /** Whether there is nothing to roll back, because these changes have written only to the control machine, if at all. */
+private boolean leftHostAlone(List<Entry> changes) {
+  return changes.stream().allMatch(change -> change.undo() instanceof Undo.Nothing && guards.callOf(change).filter(call -> call.module().writesOnlyLocally()).isPresent());
+}
+
+private static boolean hasFailed(Entry change) {
         return change.state() != Entry.State.STARTED && !change.hasSucceeded() && !change.has(Entry.Mark.LOST);
     }
 
     /** Handles a host that was partway through a play when another one failed. */
     public Result afterFailureOf(String host, BatchFailure cause, Predicate<String> needed) {
         RollbackScope scope = RollbackScope.of(log.ledger().open(host), false);
-        if (scope.reverted().isEmpty() || !control.settings().rollsBack()) {
+        if (leftHostAlone(scope.reverted()) || !control.settings().rollsBack()) {
             return new Result(false, Optional.empty());
         }
         // A successful run passes through this state too, unless a service is restarted on top of what stays.

@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -295,7 +296,7 @@ public final class ContainerDefinition {
     private void readQuadlet(UnitCommands unit) {
         String section = "Container";
         unit.words(section, "Volume").forEach(volume -> readVolume(quadletVolume(volume.value())));
-        unit.words(section, "Mount").forEach(mount -> readMount(mount.value()));
+        unit.words(section, "Mount").forEach(mount -> readMount(quadletMount(mount.value())));
         unit.words(section, "Tmpfs").forEach(path -> readOption("--tmpfs", path.value(), Optional.empty()));
         unit.words(section, "EnvironmentFile").forEach(file -> readEnvironmentFile(besideQuadlet(file.value())));
         unit.words(section, "EnvironmentHost").forEach(on -> readOption("--env-host", on.value(), Optional.empty()));
@@ -313,6 +314,10 @@ public final class ContainerDefinition {
         addition = addition.or(() -> Optional.of(variable -> new TextEdit(
                 line.unit().path(), start, start, "Environment=" + UnitWordSplitter.literal(variable) + "\n")));
     }
+
+    private String quadletMount(String mount) {
+return Stream.of(mount.split(",", -1)).map(field -> field.matches("(source|src)=.*") ? "source=" + quadletVolume(field.substring(field.indexOf('=') + 1)) : field).collect(Collectors.joining(","));
+}
 
     /** Resolves a relative path, or the name of a {@code .volume} file. */
     private String quadletVolume(String volume) {

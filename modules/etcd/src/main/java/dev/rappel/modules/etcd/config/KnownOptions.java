@@ -20,7 +20,7 @@ record KnownOptions(MinorVersion minor, Map<String, Option> flags, Set<String> k
 
     record Option(String defaultValue, String type) {}
 
-    private static final MinorVersion OLDEST = new MinorVersion(3, 4);
+    static final MinorVersion OLDEST = new MinorVersion(3, 4);
 
     /** Caches the loaded tables; the value is empty for a version without one. */
     private static final Map<MinorVersion, Optional<KnownOptions>> CACHE = new ConcurrentHashMap<>();
@@ -29,9 +29,14 @@ record KnownOptions(MinorVersion minor, Map<String, Option> flags, Set<String> k
         return find(minor).isPresent();
     }
 
-    static KnownOptions of(MinorVersion minor) {
-        return find(minor).orElseThrow(() -> new IllegalArgumentException("etcd " + minor));
-    }
+/** Returns the options of a version. Those of the nearest known one stand in for an unknown one, so that it can be read. */
+static KnownOptions of(MinorVersion minor) {
+  return find(minor).or(() -> find(minor.compareTo(OLDEST) < 0 ? OLDEST : newest())).orElseThrow();
+}
+
+static MinorVersion newest() {
+  return Stream.iterate(OLDEST, KnownOptions::isKnown, MinorVersion::next).reduce(OLDEST, (_, next) -> next);
+}
 
     private static Optional<KnownOptions> find(MinorVersion minor) {
         return CACHE.computeIfAbsent(minor, KnownOptions::read);

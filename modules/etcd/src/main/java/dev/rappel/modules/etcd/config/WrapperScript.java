@@ -26,7 +26,8 @@ final class WrapperScript {
     private static final Set<String> OPENING = Set.of("if", "case", "for", "while", "until", "{");
     private static final Set<String> CLOSING = Set.of("fi", "esac", "done", "}");
     private static final Set<String> PREFIXES = Set.of("then", "do", "else", "elif", "!", "exec", "readonly", "local");
-    private static final int MAX_SOURCED_FILES = 16;
+    private static final Pattern IMPLICIT = Pattern.compile("HOME|HOSTNAME|HOSTTYPE|LANG|LOGNAME|PATH|PP?ID|PWD|RANDOM|SHELL|TERM|USER|E?UID|BASH.*|.*_DIRECTORY|INVOCATION_ID|MAINPID|NOTIFY_SOCKET|PIDFILE|XDG_.*");
+private static final int MAX_SOURCED_FILES = 16;
 
     private final Map<String, String> files;
     private final Map<String, String> variables;
@@ -177,7 +178,7 @@ final class WrapperScript {
             if (c == '"') {
                 quoted = !quoted;
             } else if (bare.lookingAt()) {
-                value.append(lookUp(bare.group(1)).orElse("${" + bare.group(1) + "}"));
+                value.append(lookUp(bare.group(1)).orElseGet(() -> unset(bare.group(1))));
                 end = bare.end();
             } else if (part.length() == 1) {
                 value.append(c);
@@ -201,7 +202,7 @@ final class WrapperScript {
         }
         Optional<String> current = lookUp(braced.group(1));
         if (braced.group(2) == null) {
-            return current.orElse(expansion);
+            return current.orElseGet(() -> unset(braced.group(1)));
         }
         String value = current.filter(set -> !set.isEmpty()).orElseGet(() -> expand(braced.group(3)));
         if (braced.group(2).equals("=")) {
@@ -210,7 +211,13 @@ final class WrapperScript {
         return value;
     }
 
-    private Optional<String> lookUp(String name) {
+    /** A variable that nothing sets is empty, unless the shell, systemd or a command may have set it. */
+private String unset(String name) {
+  boolean unknown = IMPLICIT.matcher(name).matches() || commands.stream().flatMap(command -> command.words().stream()).anyMatch(word -> word.value().equals(name) || word.value().startsWith(name + "="));
+  return unknown ? "${" + name + "}" : "";
+}
+
+private Optional<String> lookUp(String name) {
         return name.matches("[0-9@*]") ? Optional.of(CommandWord.UNKNOWN) : Optional.ofNullable(variables.get(name));
     }
 }

@@ -15,6 +15,7 @@ import dev.rappel.modules.etcd.cluster.ClusterProblem;
 import dev.rappel.modules.etcd.cluster.ClusterQuery;
 import dev.rappel.modules.etcd.cluster.MemberAccessByHost;
 import dev.rappel.modules.etcd.cluster.MemberReport;
+import dev.rappel.modules.etcd.config.UnsupportedVersion;
 import dev.rappel.modules.etcd.host.binary.ArchiveVersionReader;
 import dev.rappel.modules.etcd.host.member.MemberDiscovery;
 import dev.rappel.modules.etcd.rpc.MemberStatus;
@@ -182,7 +183,9 @@ public record NextVersionModule(MemberDiscovery discovery)
     @Override
     public Change<State> diff(State state, ModuleCall<NextVersionArguments> call) {
         VersionNumber target = call.args().target();
-        List<String> missing = state.remainingMinors(target)
+Optional<UnsupportedVersion> unsupported = UnsupportedVersion.among(Stream.concat(state.running().stream(), Stream.of(target)).map(MinorVersion::of));
+if (unsupported.isPresent()) { return new Change.Blocked<>(unsupported.get().why(), unsupported.get().help()); }
+List<String> missing = state.remainingMinors(target)
                 .filter(minor -> state.releases().of(minor, target).isEmpty())
                 .map(minor -> MinorVersion.of(target).equals(minor) ? target.written() : minor.toString())
                 .toList();

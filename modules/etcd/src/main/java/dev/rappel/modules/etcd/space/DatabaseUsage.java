@@ -84,7 +84,7 @@ public record DatabaseUsage(String host, MemberStatus status, long quota, long u
     }
 
     long unused() {
-        return Math.max(0, status.dbSize() - status.dbInUse());
+        return status.dbInUse() == 0 ? 0 : Math.max(0, status.dbSize() - status.dbInUse());
     }
 
     public String describe() {

@@ -21,16 +21,24 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /** Disarms the NOSPACE alarm, so that the cluster accepts writes again. */
-public final class SpaceAlarmModule implements ResultlessModule<SpaceAlarmArguments, List<MemberAlarm>> {
+public final class SpaceAlarmModule implements ResultlessModule<SpaceAlarmArguments, SpaceAlarmModule.State> {
+/**
+ * The state of the alarm.
+ *
+ * @param imminent whether a member is so close to its quota that writes may raise the alarm at any time; only a plan asks
+ * @param expected whether the alarm may be raised by the time that the task runs
+ 
+ */
+public record State(boolean raised, boolean imminent, boolean expected) {}
+
 
     public static final ModuleSpec<SpaceAlarmArguments> SPEC =
             ModuleSpec.of("etcd.space_alarm", SpaceAlarmArguments.class, """
                 Disarms the NOSPACE alarm, so that the cluster accepts writes again. etcd \
                 raises it when the database reaches its quota and never clears it. Free \
                 space first with `etcd.compaction` and `etcd.defrag`, or raise \
-                `quota-backend-bytes`; otherwise the alarm returns immediately and the task \
-                fails. It also fails while a learner's file is at its quota, because a \
-                learner cannot be defragmented.\
+                `quota-backend-bytes`; while a member is at its quota, \
+            the alarm stays and the task fails. A learner cannot be defragmented.\
                 """, """
                 - name: Disarm the NOSPACE alarm
                   etcd.space_alarm:
@@ -48,42 +56,36 @@ public final class SpaceAlarmModule implements ResultlessModule<SpaceAlarmArgume
     }
 
     @Override
-    public ObservationMethod<List<MemberAlarm>> observe(ModuleCall<SpaceAlarmArguments> call) {
+    public ObservationMethod<State> observe(ModuleCall<SpaceAlarmArguments> call) {
         return new ObservationMethod.Direct<>(host -> {
             try (EtcdClient rpc = ClusterQuery.voter(host, connections(call))) {
-                return rpc.alarms().stream().filter(MemberAlarm::isNoSpace).toList();
-            }
-        });
-    }
+                return new State(rpc.alarms().stream().anyMatch(MemberAlarm::isNoSpace),
+  host.isPlanning() && DatabaseUsage.ofCluster(host, connections(call)).stream().anyMatch(usage -> usage.isFull() || usage.isFragmented()), false); } }); }
 
-    @Override
-    public Change<List<MemberAlarm>> diff(List<MemberAlarm> alarms, ModuleCall<SpaceAlarmArguments> call) {
-        return alarms.isEmpty()
-                ? new Change.None<>()
-                : new Change.Some<>(
-                        List.of(Act.quiet(Act.Kind.CHANGE, "alarm NOSPACE", "on → off")), List.of(), Set.of());
-    }
+@Override public State predict(State observed, ModuleCall<SpaceAlarmArguments> call, List<Act> earlier) { return new State(observed.raised, observed.imminent, observed.imminent); }
+
+@Override public Change<State> diff(State state, ModuleCall<SpaceAlarmArguments> call) {
+  return state.raised || state.expected
+     ? new Change.Some<>(List.of(Act.quiet(Act.Kind.CHANGE, "alarm NOSPACE", state.raised ? "on → off" : "disarm, if writes have raised it by then")), new State(false, false, false), Set.of())
+     : new Change.None<>();
+}
 
     @Override
     public Value.MapValue act(HostAccess host, ModuleCall<SpaceAlarmArguments> call, Act act)
             throws Failure, InterruptedException {
         try (EtcdClient rpc = ClusterQuery.voter(host, connections(call))) {
+// Each member applies writes on its own, so its alarm may come after the check below.
+List<DatabaseUsage> full = DatabaseUsage.ofCluster(host, connections(call)).stream()
+   .filter(usage -> usage.status().learner() ? usage.isFull() : usage.status().dbSize() >= usage.quota()).toList();
+if (!full.isEmpty()) {
+  throw Failure.of(Failure.Kind.FAILED, "the NOSPACE alarm stays, because a member would raise it again")
+    .why(full.stream().map(DatabaseUsage::describe).collect(Collectors.joining("; ")))
+    .help(full.stream().map(DatabaseUsage::remedy).distinct().collect(Collectors.joining("\n")));
+}
             for (MemberAlarm alarm : rpc.alarms()) {
                 if (alarm.isNoSpace()) {
                     rpc.disarm(alarm);
                 }
-            }
-            // A learner applies writes on its own, so its alarm may come after the check below.
-            List<DatabaseUsage> learners = DatabaseUsage.ofCluster(host, connections(call)).stream()
-                    .filter(usage -> usage.status().learner() && usage.isFull())
-                    .toList();
-            if (!learners.isEmpty()) {
-                throw Failure.of(
-                                Failure.Kind.FAILED, "the NOSPACE alarm is disarmed, but a learner will raise it again")
-                        .why(learners.stream().map(DatabaseUsage::describe).collect(Collectors.joining("; ")))
-                        .help(learners.stream()
-                                .map(DatabaseUsage::learnerRemedy)
-                                .collect(Collectors.joining("\n")));
             }
             if (isFull(rpc)) {
                 throw Failure.of(Failure.Kind.FAILED, "the NOSPACE alarm was raised again immediately")
@@ -112,7 +114,7 @@ public final class SpaceAlarmModule implements ResultlessModule<SpaceAlarmArgume
 
     @Override
     public Undo undo(
-            List<MemberAlarm> before, ModuleCall<SpaceAlarmArguments> call, Change.Some<List<MemberAlarm>> change) {
+            State before, ModuleCall<SpaceAlarmArguments> call, Change.Some<State> change) {
         return new Undo.Nothing();
     }
 }

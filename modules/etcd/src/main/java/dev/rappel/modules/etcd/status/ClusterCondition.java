@@ -8,6 +8,7 @@ import dev.rappel.modules.etcd.rpc.MemberAlarm;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /** The verdict on a cluster. The names are part of the module's result. */
@@ -15,13 +16,16 @@ enum ClusterCondition {
     HEALTHY,
     /** It has a quorum, and a problem. */
     DEGRADED,
-    /** A majority is stopped, or the voters that answer have no leader. */
+    /** A majority is stopped or waits for a leader, or the voters that answer have no leader. */
     NO_QUORUM,
     /** The check saw neither a quorum nor its loss. */
     UNKNOWN;
 
-    /** @param unqueriedHosts how many hosts of the play are unreachable or excluded */
-    static ClusterCondition of(ClusterState cluster, List<ClusterProblem> problems, int unqueriedHosts) {
+    /**
+ * @param unqueriedHosts how many hosts of the play are unreachable or excluded
+ * @param waiting see {@link LeaderlessMembers#waiting}
+ */
+    static ClusterCondition of(ClusterState cluster, List<ClusterProblem> problems, int unqueriedHosts, Set<String> waiting) {
         if (problems.isEmpty()) {
             return HEALTHY;
         }
@@ -35,7 +39,7 @@ enum ClusterCondition {
             return DEGRADED;
         }
         long stopped = cluster.unresponsive().stream()
-                .filter(report -> report.reason() == MemberReason.NOT_RUNNING)
+                .filter(report -> report.reason() == MemberReason.NOT_RUNNING || waiting.contains(report.host()))
                 .count();
         boolean leaderless = !voters.isEmpty() && voters.stream().allMatch(ClusterCondition::lacksLeader);
         return (representative && leaderless) || members - stopped <= members / 2 ? NO_QUORUM : UNKNOWN;

@@ -40,7 +40,7 @@ record MemberRow(String name, OptionalLong id, State state, Optional<Live> live,
     /**
      * The figures of a member that answered.
      *
-     * @param lag the entries that the leader had committed and the member had not applied; empty without a leader
+     * @param lag the entries that the leader had committed and the member had not applied; empty without a leader, and before etcd 3.4
      * @param usage empty if the quota is disabled or the metrics could not be read
      * @param fsyncMillis the 99th percentile of WAL fsync latency since the member started
      */
@@ -57,7 +57,7 @@ record MemberRow(String name, OptionalLong id, State state, Optional<Live> live,
             double fsync = parsed.fsync();
             return new Live(
                     status,
-                    leader.filter(known -> known.cluster() == status.cluster()).stream()
+                    leader.filter(known -> known.cluster() == status.cluster() && status.raftApplied() > 0).stream()
                             .mapToLong(known -> Math.max(0, known.raftIndex() - status.raftApplied()))
                             .findFirst(),
                     DatabaseUsage.of(name, status, metrics),
@@ -65,7 +65,10 @@ record MemberRow(String name, OptionalLong id, State state, Optional<Live> live,
                     parsed.hasSlowFsync());
         }
 
-        String role() {
+        /** Returns the bytes in use, which etcd reports from 3.4 on. */
+Optional<Long> dbInUse() { return Optional.of(status.dbInUse()).filter(bytes -> bytes > 0); }
+
+String role() {
             if (status.learner()) {
                 return "learner";
             }

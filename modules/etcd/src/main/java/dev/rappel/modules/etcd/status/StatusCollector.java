@@ -49,7 +49,9 @@ record StatusCollector(HostAccess host, MemberAccessByHost connections, MemberRe
             onHosts.get().forEach(entry -> files.put(entry.getKey(), entry.getValue()));
         }
         List<ClusterProblem> problems = problems(cluster, host.unreachableHosts());
-        DataComparator data = new DataComparator(host, connections);
+        LeaderlessMembers leaderless = LeaderlessMembers.find(host, connections, cluster);
+problems.addAll(0, leaderless.causes());
+DataComparator data = new DataComparator(host, connections);
         // Hash only once: in the run, unless other problems end a health check at its plan.
         boolean hash = args.hashes() && (!host.isPlanning() || !problems.isEmpty());
         problems.addAll((hash ? data.hashes(args.hash().hashTimeout()) : data.revisions(cluster)).problems());
@@ -61,7 +63,7 @@ record StatusCollector(HostAccess host, MemberAccessByHost connections, MemberRe
                 cluster,
                 MemberRows.of(cluster, live, files),
                 problems,
-                ClusterCondition.of(cluster, problems, unqueriedHosts),
+                ClusterCondition.of(cluster, problems, unqueriedHosts, leaderless.waiting()),
                 keys,
                 PendingDowngradeProbe.pending(host, connections, cluster) == DowngradeStatus.ON);
     }

@@ -59,7 +59,7 @@ final class StatusResult {
                     "warnings",
                     RECORDS,
                     "For each warning: `kind` (downgrade, mixed_versions, quota, disk_full, slow_disk, certificate, restart_pending,"
-                            + " restart_unsafe or unchecked), `members`, `message` and `remedy`."),
+                            + " restart_unsafe, unchecked or unsupported_version), `members`, `message` and `remedy`."),
             Outputs.text("error", "The problems as one message; empty if the cluster is healthy."),
             Outputs.text("help", "Their remedies as one message."),
             new DeclaredOutput(
@@ -110,7 +110,7 @@ final class StatusResult {
                 .put("version", text(status.map(MemberStatus::version)))
                 .put("role", text(live.map(MemberRow.Live::role)))
                 .put("db_size", number(status.map(MemberStatus::dbSize)))
-                .put("db_in_use", number(status.map(MemberStatus::dbInUse)))
+                .put("db_in_use", number(live.flatMap(MemberRow.Live::dbInUse)))
                 .put("quota", number(live.flatMap(MemberRow.Live::usage).map(DatabaseUsage::quota)))
                 .put("revision", number(status.map(MemberStatus::revision)))
                 .put("raft_term", number(status.map(MemberStatus::raftTerm)))

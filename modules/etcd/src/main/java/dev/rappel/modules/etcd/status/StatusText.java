@@ -150,7 +150,7 @@ final class StatusText {
                     case UNKNOWN -> "NO ANSWER";
                 },
                 live.map(known -> QuantityText.size(known.status().dbSize())).orElse(UNKNOWN),
-                live.map(known -> QuantityText.size(known.status().dbInUse())).orElse(UNKNOWN),
+                live.flatMap(MemberRow.Live::dbInUse).map(QuantityText::size).orElse(UNKNOWN),
                 live.flatMap(MemberRow.Live::usage)
                         .map(usage -> QuantityText.size(usage.quota()))
                         .orElse(UNKNOWN),

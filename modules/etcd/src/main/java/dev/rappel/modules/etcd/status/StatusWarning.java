@@ -23,8 +23,7 @@ record StatusWarning(Kind kind, List<String> members, String message, String rem
         SLOW_DISK,
         CERTIFICATE,
         RESTART_PENDING,
-        RESTART_UNSAFE,
-        UNCHECKED;
+        RESTART_UNSAFE, UNCHECKED, UNSUPPORTED_VERSION;
 
         String id() {
             return name().toLowerCase(Locale.ROOT);

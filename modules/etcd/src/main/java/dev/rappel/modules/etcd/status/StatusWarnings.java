@@ -2,6 +2,7 @@ package dev.rappel.modules.etcd.status;
 
 import dev.rappel.engine.value.VersionNumber;
 import dev.rappel.modules.etcd.cluster.PendingDowngradeProbe;
+import dev.rappel.modules.etcd.config.UnsupportedVersion;
 import dev.rappel.modules.etcd.host.member.ContainerDataCheck;
 import dev.rappel.modules.etcd.host.member.DiscoveredMember;
 import dev.rappel.modules.etcd.host.member.HostProblem;
@@ -28,7 +29,8 @@ final class StatusWarnings {
     static List<StatusWarning> of(StatusReport status, Duration certificateWarning) {
         List<StatusWarning> warnings = new ArrayList<>();
         downgrade(status).or(() -> mixedVersions(status)).ifPresent(warnings::add);
-        quota(status).forEach(warnings::add);
+        UnsupportedVersion.among(status.versions().stream().map(MinorVersion::of)).ifPresent(version -> warnings.add(new StatusWarning(Kind.UNSUPPORTED_VERSION, List.of(), version.why(), version.help())));
+quota(status).forEach(warnings::add);
         for (MemberRow row : status.members()) {
             List<String> member = List.of(row.name());
             long dbBytes = row.live().map(live -> live.status().dbSize()).orElse(0L);

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 /** Checks every translated option of every minor version against the real binaries. */
 @Tag("modules")
 final class OracleIT {
-    private static final ProgressListener QUIET = what -> new ProgressListener.Step() {
+    static final ProgressListener QUIET = what -> new ProgressListener.Step() {
         @Override
         public void done() {}
 

@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -115,7 +116,7 @@ final class StatusReportTest {
                 cluster,
                 MemberRows.of(cluster, live, files),
                 problems,
-                ClusterCondition.of(cluster, problems, unqueriedHosts),
+                ClusterCondition.of(cluster, problems, unqueriedHosts, Set.of()),
                 OptionalLong.of(12),
                 false);
     }

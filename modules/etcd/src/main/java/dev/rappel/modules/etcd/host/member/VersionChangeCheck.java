@@ -4,10 +4,12 @@ import dev.rappel.modules.etcd.cluster.OtherEtcdInstances;
 import dev.rappel.modules.etcd.config.ConfigTranslation;
 import dev.rappel.modules.etcd.config.ConfigTranslator;
 import dev.rappel.modules.etcd.config.MemberConfig;
+import dev.rappel.modules.etcd.config.UnsupportedVersion;
 import dev.rappel.modules.etcd.version.MinorVersion;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Preflight checks on one host for a change of the etcd version. */
 public final class VersionChangeCheck {
@@ -34,8 +36,9 @@ public final class VersionChangeCheck {
         if (!member.isRoot()) {
             found.add(new HostProblem("only root can read the member's state", "add `become: true` to the play"));
         }
-        if (!ConfigTranslator.supports(from, to)) {
-            found.add(new HostProblem(
+        Optional<UnsupportedVersion> unsupported = UnsupportedVersion.among(Stream.concat(member.runningMinor().stream(), Stream.of(from, to)));
+if (unsupported.isPresent()) { return List.of(new HostProblem(unsupported.get().why(), unsupported.get().help())); }
+if (!ConfigTranslator.supports(from, to)) { found.add(new HostProblem(
                     "cannot change directly from etcd " + from + " to " + to,
                     "change one minor version at a time, between 3.4 and 3.7"));
             return found;
@@ -46,7 +49,7 @@ public final class VersionChangeCheck {
         readOnlyDirectory(member).ifPresent(found::add);
         noexecDirectory(member).ifPresent(found::add);
         MemberConfig config = member.config(from);
-        ConfigTranslator.translate(config, from, to).refusals().forEach(r -> found.add(problem(r)));
+        CheckedTranslation.of(member, from, to).refusals().forEach(r -> found.add(problem(r)));
         RestartBlockers.blockers(member, config).forEach(found::add);
         checkDataSpace(member, config, freeSpaceFactor, found);
         if (from.equals(to)
@@ -72,7 +75,7 @@ public final class VersionChangeCheck {
             if (config.parseError().isPresent()) {
                 break;
             }
-            ConfigTranslation translation = ConfigTranslator.translate(config, from, to);
+            ConfigTranslation translation = CheckedTranslation.of(predicted, from, to);
             if (!translation.refusals().isEmpty()) {
                 return from.equals(first)
                         ? List.of()

@@ -19,6 +19,7 @@ import dev.rappel.modules.etcd.config.ConfigTranslation.FileChange;
 import dev.rappel.modules.etcd.config.ConfigTranslator;
 import dev.rappel.modules.etcd.host.binary.BinaryModule;
 import dev.rappel.modules.etcd.host.member.BinaryVersionCache;
+import dev.rappel.modules.etcd.host.member.CheckedTranslation;
 import dev.rappel.modules.etcd.host.member.ConfigFileInstaller;
 import dev.rappel.modules.etcd.host.member.DiscoveredMember;
 import dev.rappel.modules.etcd.host.member.DiscoveredMember.FoundText;
@@ -108,7 +109,7 @@ public final class ConfigTranslationModule implements Module<ConfigTranslationAr
         if (!call.args().translate()) {
             return new Change.None<>();
         }
-        ConfigTranslation translation = ConfigTranslator.translate(member.config(from.get()), from.get(), to);
+        ConfigTranslation translation = CheckedTranslation.of(member, from.get(), to);
         if (!translation.refusals().isEmpty()) {
             return new Change.Blocked<>(
                     translation.refusals().stream()

@@ -51,7 +51,7 @@ $({
       [ "$service" != "$id" ] || tr '\0' ' ' < "/proc/$client/cmdline"
     done
   } 2>/dev/null | grep -v '^[[:space:]]*#' |
-    grep -oE -- "(--env-file[= ]+|^EnvironmentFile=)[\"']?[./a-zA-Z][^ \"';]*|^Volume=[^:/]+\.volume" | sed "s/^[^= ]*[= ]*[\"']*//")
+    grep -oE -- "(--env-file[= ]+|^EnvironmentFile=)[\"']?[./a-zA-Z][^ \"';]*|(^Volume|source|src)=[^:/,]+\.volume" | sed "s/^[^= ]*[= ]*[\"']*//")
 X
 }
 

@@ -1,0 +1,62 @@
+package dev.rappel.modules.etcd.status;
+
+import dev.rappel.engine.module.HostAccess;
+import dev.rappel.engine.module.Parallel;
+import dev.rappel.engine.text.Failure;
+import dev.rappel.modules.etcd.cluster.ClusterProblem;
+import dev.rappel.modules.etcd.cluster.ClusterState;
+import dev.rappel.modules.etcd.cluster.MemberAccessByHost;
+import dev.rappel.modules.etcd.cluster.MemberReason;
+import dev.rappel.modules.etcd.cluster.MemberReport;
+import dev.rappel.modules.etcd.cluster.PeerListener;
+import dev.rappel.modules.etcd.host.restart.PeerMemberList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The members that run without a leader, and what keeps them from electing one. A member that has had no leader since
+ * it started accepts clients without answering them, but its peer port answers.
+ *
+ * @param waiting the hosts of such members
+ */
+record LeaderlessMembers(Set<String> waiting, List<ClusterProblem> causes) {
+    private static final String HELP = "members connect to the URLs in the member list, whatever their options say: make them reachable there."
+            + " If the addresses have changed for good, restore the cluster with etcd-restore.yml";
+
+    private record Finding(String host, PeerListener listener, SortedMap<String, String> unreachable) {}
+
+    /** Queries nothing if a voter serves. */
+    static LeaderlessMembers find(HostAccess host, MemberAccessByHost connections, ClusterState cluster) throws Failure, InterruptedException {
+        Set<String> silent = cluster.unresponsive().stream().filter(report -> report.reason() == MemberReason.TIMEOUT).map(MemberReport::host).collect(Collectors.toSet());
+        List<HostAccess> suspects = host.partitionHosts().stream()
+                .filter(each -> cluster.healthyVoters().isEmpty())
+                .filter(each -> silent.contains(each.name()) || cluster.on(each.name()).filter(member -> member.status().leader() == 0).isPresent())
+                .toList();
+        List<Finding> findings = Parallel.all(suspects, each -> probe(each, connections.of(each).unit())).stream().flatMap(Optional::stream).toList();
+        // A peer that is down is reported as such.
+        List<ClusterProblem> causes = findings.stream()
+                .flatMap(peer -> findings.stream()
+                        .flatMap(caller -> Stream.ofNullable(caller.unreachable.get(peer.listener.name())))
+                        .distinct()
+                        .map(why -> new ClusterProblem(peer.host, "it runs, but its peers cannot connect to its URL in the member list, %s (it listens at %s)".formatted(why, addresses(peer.listener)), HELP)))
+                .toList();
+        return new LeaderlessMembers(findings.stream().map(Finding::host).filter(silent::contains).collect(Collectors.toSet()), causes);
+    }
+
+    private static Optional<Finding> probe(HostAccess host, String unit) throws InterruptedException {
+        try {
+            PeerListener listener = PeerListener.of(host, unit);
+            return PeerMemberList.unreachablePeers(host, unit).map(peers -> new Finding(host.name(), listener, peers));
+        } catch (Failure unknown) {
+            return Optional.empty();
+        }
+    }
+
+    private static String addresses(PeerListener listener) {
+        return listener.urls().stream().map(url -> url.host() + ":" + url.port()).collect(Collectors.joining(", "));
+    }
+}
