@@ -101,14 +101,14 @@
       systemd:
         name: kubelet
         state: restarted
-      when: restored.static_pod && restored.changed
+      when: [restore.static_pods, restored.static_pod && restored.changed]
 
     - name: Restart the control plane
       kubernetes.restart:
         component: "{{item}}"
         watch: ["{{restored.data}}"]
       loop: [kube-apiserver, kube-controller-manager, kube-scheduler]
-      when: restored.static_pod
+      when: [restore.static_pods, restored.static_pod]
 
 - name: After
   hosts: etcd

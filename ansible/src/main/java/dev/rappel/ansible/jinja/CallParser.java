@@ -167,10 +167,8 @@ final class CallParser {
         if (own.isEmpty()) {
             references.useExternal(plugin);
         }
-        return new Expr(
-                plugin.span(),
-                scope -> own.orElseGet(() -> Plugins.require(plugin, scope.evaluation()))
-                        .apply(input.select(scope), arguments.apply(scope)));
+        String name = Plugins.shortName(plugin.name());
+return new Expr(plugin.span(), scope -> scope.evaluation().context().rules().ofFilter(name, own.orElseGet(() -> Plugins.require(plugin, scope.evaluation())).apply(input.select(scope), arguments.apply(scope))));
     }
 
     private Expr test(Expr input) {

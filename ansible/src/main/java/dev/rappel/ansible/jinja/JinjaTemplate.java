@@ -14,6 +14,7 @@ import dev.rappel.ansible.jinja.runtime.Statement;
 import dev.rappel.ansible.jinja.runtime.Strings;
 import dev.rappel.ansible.jinja.runtime.Syntax;
 import dev.rappel.ansible.jinja.runtime.TemplateLoader;
+import dev.rappel.ansible.jinja.runtime.TemplateRules;
 import dev.rappel.engine.text.Diagnostic;
 import dev.rappel.engine.text.DiagnosticCollector;
 import dev.rappel.engine.text.SourceSpan;
@@ -22,8 +23,9 @@ import dev.rappel.engine.value.Value;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 
-/** A compiled template, expression or condition with the semantics of ansible-core 2.19. It is thread-safe. */
+/** A compiled template, expression or condition with the semantics of ansible-core; see {@link TemplateRules}. It is thread-safe. */
 public final class JinjaTemplate implements TemplateLoader.Template {
     /** Where the text comes from, which decides how it is parsed and what it returns. */
     public enum Kind {
@@ -37,19 +39,21 @@ public final class JinjaTemplate implements TemplateLoader.Template {
         FILE
     }
 
-    private final Kind kind;
+    private static final Pattern VARIABLE = Pattern.compile("\\{\\{\\s*\\w+\\s*}}\\n?");
+
+private final Kind kind;
     private final SourceSpan span;
 
     private final References references = new References();
     private final Statement body;
     private final String newline;
-    private final int trailingNewlines;
+    private final int trailingNewlines; private final boolean isVariable; private final boolean isEnclosed;
 
     /** @param included whether another template includes or imports this one */
     JinjaTemplate(Kind kind, String text, EmbeddedPosition position, Syntax syntax, boolean included) {
         this.kind = kind;
         span = position.span(0, text.length());
-        newline = syntax.newline();
+        newline = syntax.newline(); isVariable = VARIABLE.matcher(text).matches(); isEnclosed = kind == Kind.CONDITION && syntax.isEnclosed(text.strip());
         if (included && text.startsWith(Syntax.HEADER)) {
             throw JinjaException.unsupported("a `#jinja2:` header in an included template")
                     .at(span);
@@ -60,7 +64,7 @@ public final class JinjaTemplate implements TemplateLoader.Template {
         if (textual && !included && !syntax.isTemplate(text)) {
 
             body = (_, output) -> output.add(text, span);
-        } else if (textual || (kind == Kind.CONDITION && syntax.isEnclosed(text.strip()))) {
+        } else if (textual || isEnclosed) {
             lexer = textual ? lexer : new Lexer(text.stripTrailing(), position, syntax);
             Tokens tokens = new Tokens(lexer.template(kind != Kind.FILE));
             body = new StatementParser(tokens, references, lexer.syntax()).template();
@@ -120,14 +124,10 @@ public final class JinjaTemplate implements TemplateLoader.Template {
 
     @Override
     public Object value(Evaluation evaluation) {
-        Object result = evaluation.reveal(Output.capture(
-                this, Scope.of(evaluation, name -> Functions.find(name).or(() -> Lookups.function(name)))));
-        return switch (result) {
-            case String text -> restoreNewlines(text);
+        Object result = evaluation.reveal(Output.ofTemplate(this, Scope.of(evaluation, name -> Functions.find(name).or(() -> Lookups.function(name)))));
+        return switch (kind == Kind.STRING ? evaluation.context().rules().ofString(result, isVariable, evaluation) : result) { case String text -> restoreNewlines(text);
             case Value.Text text -> restoreNewlines(text.text());
-            default -> result;
-        };
-    }
+            case Object other -> other; }; }
 
     @Override
     public String text(Evaluation evaluation) {
@@ -148,14 +148,17 @@ public final class JinjaTemplate implements TemplateLoader.Template {
 
     private Object condition(Evaluation evaluation) {
         Object result = evaluation.read(value(evaluation));
-        if (!(result instanceof Boolean)) {
+        // Text from a template in braces would have been evaluated again.
+if (evaluation.context().rules().acceptsAnyCondition() && !(isEnclosed && result instanceof String)) { return Py.isTrue(Py.defined(result)); }
+if (!(result instanceof Boolean)) {
             throw JinjaException.badValue("a condition must be a boolean, not " + Py.type(result));
         }
         return result;
     }
 
     private String restoreNewlines(String text) {
-        return text + newline.repeat(Math.max(0, trailingNewlines - trailingNewlines(text)));
+        int missing = trailingNewlines - trailingNewlines(text);
+return missing > 0 ? text + newline.repeat(missing) : text;
     }
 
     private static int trailingNewlines(String text) {

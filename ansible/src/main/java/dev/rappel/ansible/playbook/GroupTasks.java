@@ -14,10 +14,12 @@ import dev.rappel.ansible.vars.HostScope;
 import dev.rappel.ansible.vars.Membership;
 import dev.rappel.ansible.vars.RuntimeGroups;
 import dev.rappel.ansible.vars.Templates;
+import dev.rappel.engine.inventory.ConnectionVariables;
 import dev.rappel.engine.inventory.HostGroup;
 import dev.rappel.engine.inventory.Inventory;
 import dev.rappel.engine.playbook.model.ResultFormat;
 import dev.rappel.engine.text.Diagnostic;
+import dev.rappel.engine.text.DiagnosticCollector;
 import dev.rappel.engine.text.SourceSpan;
 import dev.rappel.engine.value.Value;
 import dev.rappel.engine.value.YamlNode;
@@ -77,7 +79,7 @@ final class GroupTasks {
         Evaluable groups = Templates.of(groupsNode).then((value, _) -> groupNames(value));
         Selection selection = expander.select(
                 task,
-                Templates.sequence(List.of(hostName, groups))
+                Templates.sequence(List.of(hostName.then(this::withUnchangedVariables), groups))
                         .then((names, _) -> new Binding.Known(
                                 new Value.Text(StaticValues.flatten(names).collect(Collectors.joining(SEPARATOR))))));
 
@@ -96,18 +98,31 @@ final class GroupTasks {
                 task.place());
     }
 
-    private void rejectUnsupported() throws Refusal {
+    /** Returns the host's name, if the variables that {@code add_host} gives it have the values that it already has. */
+private Binding withUnchangedVariables(Value name, HostScope scope) {
+  Optional<HostScope> added = name instanceof Value.Text(String host) ? scope.on(host) : Optional.empty();
+  for (YamlNode.Entry argument : task.action().arguments().values()) {
+    String variable = argument.key().text();
+    if (!isAddHost || added.isEmpty() || HOST_ARGUMENTS.contains(variable) || GROUP_ARGUMENTS.contains(variable)) { continue; }
+    Binding given = Templates.of(argument.value()).evaluate(scope).force();
+    if (given instanceof Binding.Known(Value value)) {
+      Binding present = added.get().lookup(variable).force();
+      if (present instanceof Binding.Unknown) { return present; }
+      if (!(present instanceof Binding.Known(Value own) && (own instanceof Value.Scalar one && value instanceof Value.Scalar other ? one.written().equals(other.written()) : own.equals(value)))) {
+        return new Binding.Failed(AnsibleErrorCode.unsupported("changing `" + variable + "` with `add_host`", argument.key().span()).help("set it in the inventory, or with `set_fact`"));
+      }
+    } else if (!(given instanceof Binding.Omitted)) { return given; }
+  }
+  return new Binding.Known(name);
+}
+
+private void rejectUnsupported() throws Refusal {
         String module = "`" + task.action().name() + "`";
         if (!expander.playbook().isAnsible()) {
             throw Refusal.unsupported(module + " in a native play", span)
                     .help("call the role from an Ansible playbook");
         }
-        task.action()
-                .allowOnly(
-                        isAddHost
-                                ? Stream.concat(HOST_ARGUMENTS.stream(), GROUP_ARGUMENTS.stream())
-                                        .collect(Collectors.toSet())
-                                : Set.of("key"));
+        if (!isAddHost) { task.action().allowOnly(Set.of("key")); }
         if (task.action().freeForm().isPresent()) {
             throw Refusal.unsupported("free-form text after " + module, span).help("write `name=value`, or a mapping");
         }
@@ -238,11 +253,13 @@ final class GroupTasks {
         }
         Optional<String> withVariables = runtimeGroups.groupWithVariables(one);
         if (withVariables.isPresent()) {
-            return Optional.of(
-                    refusal.help(
-                            "the variables of `" + withVariables.get()
-                                    + "` cannot change a host during a run: load them with `include_vars`, or list the host in that group"));
-        }
+  DiagnosticCollector files = new DiagnosticCollector();
+  // The connections and the guards are set up before the run.
+  Optional<String> fixed = runtimeGroups.variablesOf(one, files).stream().filter(name -> ConnectionVariables.NAMES.contains(name) || name.startsWith("rappel_")).findFirst();
+  if (files.hasErrors()) { return files.sorted().stream().filter(found -> found.severity() == Diagnostic.Severity.ERROR).findFirst(); }
+  else if (fixed.isPresent()) { return Optional.of(refusal.help("`" + fixed.get() + "` cannot change during a run: list the host in `" + withVariables.get() + "`")); }
+  else if (!change.named().contains(one)) { return Optional.of(refusal.help("`" + withVariables.get() + "` has variables, so its name must be known before the run: name it literally, with `when`")); }
+}
         return change.isPossible(one)
                 ? Optional.empty()
                 : Optional.of(refusal.help(

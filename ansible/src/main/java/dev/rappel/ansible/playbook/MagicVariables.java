@@ -1,13 +1,13 @@
 package dev.rappel.ansible.playbook;
 
-import dev.rappel.ansible.vars.AnsibleErrorCode;
+import dev.rappel.ansible.jinja.runtime.Binding;
 import dev.rappel.ansible.vars.Evaluable;
 import dev.rappel.ansible.vars.Layer;
 import dev.rappel.ansible.vars.Templates;
 import dev.rappel.engine.inventory.Host;
+import dev.rappel.engine.playbook.model.BuiltInNames;
 import dev.rappel.engine.playbook.model.Strategy;
 import dev.rappel.engine.playbook.read.PlaybookContext;
-import dev.rappel.engine.text.Diagnostic;
 import dev.rappel.engine.value.Value;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -25,18 +25,18 @@ import java.util.stream.Stream;
 /** The variables that Ansible defines for a run, a play and a role. */
 final class MagicVariables {
     private static final Value FALSE = new Value.Bool(false);
-    private static final int MAJOR = 2;
-    private static final int MINOR = 19;
+    
 
     private MagicVariables() {}
 
     static Layer ofRun(PlaybookContext context, Path playbookDirectory) {
         SequencedMap<String, Value> version = new LinkedHashMap<>();
-        version.put("string", new Value.Text(MAJOR + "." + MINOR + ".0"));
+        List<Integer> numbers = context.ansible().config().version();
+version.put("string", new Value.Text("%d.%d.%d".formatted(numbers.toArray())));
         version.put("full", version.get("string"));
-        version.put("major", new Value.Int(MAJOR));
-        version.put("minor", new Value.Int(MINOR));
-        version.put("revision", new Value.Int(0));
+        version.put("major", new Value.Int(numbers.get(0)));
+        version.put("minor", new Value.Int(numbers.get(1)));
+        version.put("revision", new Value.Int(numbers.get(2)));
         Set<String> tags = context.tags().only();
         Map<String, Value> values = new HashMap<>();
         values.put("playbook_dir", new Value.Text(playbookDirectory.toString()));
@@ -66,12 +66,11 @@ final class MagicVariables {
                 .orElseGet(
                         () -> Evaluable.of(texts(hosts.stream().map(Host::name).toList())));
         Evaluable remaining = meta.remaining(all);
-        Evaluable batch = !strategy.rolls()
-                ? remaining
+        // The run orders the hosts, so only it knows a batch of several.
+Evaluable batch = strategy.next(0, hosts.size(), hosts.size()) == hosts.size() ? remaining
                 : strategy.isSerial(hosts.size())
                         ? Templates.sequence(List.of(scope -> scope.lookup("inventory_hostname")))
-                        : unsupported(
-                                "`ansible_play_batch` in batches of several hosts, which are ordered during the run,");
+                        : meta.remaining(scope -> scope.learned(BuiltInNames.BATCH).orElseGet(() -> new Binding.Unknown("ansible_play_batch")));
         List<String> own = roles.stream().map(use -> use.role().qualifiedName()).toList();
         List<String> dependencies = roles.stream()
                 .flatMap(MagicVariables::dependencyNames)
@@ -127,9 +126,7 @@ final class MagicVariables {
         return Layer.ofValues(values);
     }
 
-    private static Evaluable unsupported(String what) {
-        return Evaluable.failing(Diagnostic.error(AnsibleErrorCode.UNSUPPORTED, what + " is not supported"));
-    }
+
 
     static Value texts(Collection<?> items) {
         return new Value.ListValue(items.stream()

@@ -48,8 +48,7 @@ final class PlaybookState {
         this.variables = new PlaybookVariables(
                 context.extra(),
                 new LocalFiles(Vault.current(), context.ansible().config()),
-                new AnsibleBridge(context.ansible()),
-                groups);
+                new AnsibleBridge(context.ansible()), groups, context.ansible().config());
         this.files = new YamlFiles(variables::addSource);
     }
 

@@ -104,9 +104,9 @@ final class RoleExpander {
         Selection.Choices choices =
                 selection.choices(expander.statics(), task.place().variables(), List::of, true);
         expander.store(selection, selection.expandedEntries(), task);
-        for (Selection.Choice choice : choices.all()) {
+        selection.expand(choices, expander.playbook(), choice -> {
             ExpansionPoint place = withParentParams(task.included(selection, choice));
-            selection.markExpanded(choice);
+            
             expander.attempt(place, name.span(), () -> {
                 RoleUse use = load(choice.target(), task, name);
                 if (flag(task, "public", false)) {
@@ -115,10 +115,7 @@ final class RoleExpander {
                             layers.stream().map(layer -> layer.onlyIf(included)).toList();
                     place.variables().play().export(once.apply(use.exportedDefaults()), once.apply(use.exportedVars()));
                 }
-                expand(use, place, task);
-            });
-        }
-    }
+                expand(use, place, task); }); }); }
 
     /** As in Ansible, the parameters of the including role override the {@code vars} of {@code include_role}. */
     private static ExpansionPoint withParentParams(ExpansionPoint place) {

@@ -30,6 +30,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Expands a play's lists of tasks, with their blocks, imports and includes. */
@@ -276,9 +277,10 @@ final class TaskExpander {
             conditions.addFirst(chooseFirstHost(task.place(), span));
         }
         Optional<NoLog> noLog = NoLog.of(task.place().context().keywords());
-        Optional<Loop> loop = task.loop()
-                .map(items -> noLog.map(hidden -> hidden.masking(items)).orElse(items));
-        return new Selection(playbook.newKey(span), span, loop, conditions, target);
+        Set<String> loopNames = task.node().entries().stream().filter(entry -> entry.key().text().matches("loop|with_.*"))
+  .flatMap(entry -> JinjaExpression.condition(target, entry.value()).names().stream()).collect(Collectors.toSet());
+Optional<Loop> loop = task.loop().map(items -> noLog.map(hidden -> hidden.masking(items)).orElse(items));
+        return new Selection(playbook.newKey(span), span, loop, loopNames, conditions, target);
     }
 
     /** Whether {@code run_once} shares what the task includes with all hosts. Tasks are included on one host only. */

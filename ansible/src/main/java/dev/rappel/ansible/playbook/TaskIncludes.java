@@ -52,13 +52,11 @@ record TaskIncludes(TaskExpander expander) {
         Selection.Choices choices =
                 selection.choices(expander.statics(), task.place().variables(), () -> guesses(written, task), true);
         expander.store(selection, selection.expandedEntries(), task);
-        for (Selection.Choice choice : choices.all()) {
+        selection.expand(choices, expander.playbook(), choice -> {
             ExpansionPoint place =
                     task.included(selection, choice).guessed(choices.guessed().contains(choice));
-            selection.markExpanded(choice);
-            expander.attempt(place, name.span(), () -> expander.expand(Path.of(choice.target()), place, name.span()));
-        }
-    }
+            
+            expander.attempt(place, name.span(), () -> expander.expand(Path.of(choice.target()), place, name.span())); }); }
 
     private static Path find(String name, Invocation task, boolean isImport) throws Refusal {
         return YamlFiles.find(task.place().taskDirectories(isImport), name)

@@ -112,7 +112,7 @@ record VariableIncludes(TaskExpander expander) {
         Selection selection = new Selection(
                 expander.playbook().newKey(name.span()),
                 name.span(),
-                Optional.empty(),
+                Optional.empty(), Set.of(),
                 List.of(),
                 target(name, place.searchPath(), Optional.empty(), Optional.empty()));
         List<String> possible = possibleTargets(selection, name, true, place, true);

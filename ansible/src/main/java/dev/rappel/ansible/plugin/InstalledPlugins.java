@@ -52,7 +52,9 @@ public final class InstalledPlugins {
             if (!description.has("known")) {
                 return Optional.empty();
             }
-            List<String> known = description
+            List<String> broken = description.path("broken").valueStream().map(JsonNode::asText).toList();
+if (!broken.isEmpty()) { return Optional.of(plugin.unsupported().note(String.join("; ", broken)).help("install what the plugin needs into the Python of ansible-core")); }
+List<String> known = description
                     .path("known")
                     .valueStream()
                     .map(JsonNode::asText)

@@ -2,6 +2,7 @@ package dev.rappel.ansible.task;
 
 import dev.rappel.ansible.jinja.runtime.Binding;
 import dev.rappel.ansible.jinja.runtime.JinjaErrorCode;
+import dev.rappel.ansible.jinja.runtime.TemplateRules;
 import dev.rappel.ansible.vars.AnsibleErrorCode;
 import dev.rappel.ansible.vars.Evaluable;
 import dev.rappel.ansible.vars.HostScope;
@@ -12,6 +13,7 @@ import dev.rappel.ansible.vars.Templates;
 import dev.rappel.engine.module.AnsibleModule;
 import dev.rappel.engine.playbook.model.TemplatedValue;
 import dev.rappel.engine.text.Diagnostic;
+import dev.rappel.engine.text.SourceSpan;
 import dev.rappel.engine.value.Value;
 import dev.rappel.engine.value.ValueType;
 import dev.rappel.engine.value.YamlNode;
@@ -73,6 +75,7 @@ final class FactNames {
     ModuleArguments.Compiled complete(ModuleArguments.Compiled compiled) {
         SequencedMap<String, TemplatedValue> arguments = new LinkedHashMap<>(compiled.arguments());
         List<Evaluable> parts = new ArrayList<>(compiled.parts());
+if (compiled.spec().anyName().isPresent() && TemplateRules.of(playbook.config()) != TemplateRules.CURRENT) { arguments.replaceAll((_, argument) -> asFact(argument)); }
         late.forEach((placeholder, name) -> {
             TemplatedValue.Computed argument =
                     (TemplatedValue.Computed) Objects.requireNonNull(arguments.remove(placeholder));
@@ -88,7 +91,11 @@ final class FactNames {
         return new ModuleArguments.Compiled(compiled.spec(), arguments, parts, compiled.unimplemented());
     }
 
-    private Binding variable(Value.Text text, YamlNode.Scalar node, Evaluable value, HostScope scope) {
+    private static TemplatedValue asFact(TemplatedValue argument) {
+return argument instanceof TemplatedValue.Computed(JinjaExpression given, ValueType type, SourceSpan span)
+  ? new JinjaExpression(given.evaluable().then((value, scope) -> new Binding.Known(scope.rules().ofFact(value))), given.text(), span, given.names(), given.testsForChange()).toValue(type) : argument; }
+
+private Binding variable(Value.Text text, YamlNode.Scalar node, Evaluable value, HostScope scope) {
         String name = text.text();
         if (!PendingVariables.isIdentifier(name)) {
             return new Binding.Failed(Diagnostic.error(

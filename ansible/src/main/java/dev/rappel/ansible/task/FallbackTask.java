@@ -210,7 +210,7 @@ final class FallbackTask {
             values.put(
                     name,
                     noLog.filter(_ -> !ModuleArguments.SUBJECTS.contains(name))
-                            .map(hidden -> hidden.concealing(value))
+                            .map(hidden -> hidden.concealing(name, value))
                             .orElse(value));
         });
         return Templates.mapping(values).then((all, _) -> new Binding.Known(PrivateKeys.conceal(all)));

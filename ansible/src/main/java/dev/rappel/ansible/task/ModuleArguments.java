@@ -351,7 +351,7 @@ final class ModuleArguments {
         if ((SUBJECTS.contains(name) && spec.argument(name).isPresent()) || typeOf(name) instanceof ValueType.Choice) {
             return argument;
         }
-        return noLog.concealing(argument);
+        return noLog.concealing(name, argument);
     }
 
     /** Decodes the arguments as the engine will, to find a value that the module rejects before the run. */

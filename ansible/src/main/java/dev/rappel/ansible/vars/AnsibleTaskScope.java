@@ -2,6 +2,7 @@ package dev.rappel.ansible.vars;
 
 import dev.rappel.ansible.jinja.runtime.JinjaErrorCode;
 import dev.rappel.engine.inventory.Host;
+import dev.rappel.engine.inventory.InventoryErrorCode;
 import dev.rappel.engine.playbook.model.TaskScope;
 import dev.rappel.engine.text.Diagnostic;
 import dev.rappel.engine.text.DiagnosticCode;
@@ -58,4 +59,7 @@ public record AnsibleTaskScope(VariableStack stack, List<Evaluable> parts, Sourc
     public void registerSecrets(NameBindings bindings) {
         parts.forEach(part -> JinjaExpression.evaluate(part, (HostScope) bindings, span));
     }
+
+@Override public boolean failsOnlyIfReached(Diagnostic error) {
+ return error.code() != AnsibleErrorCode.UNSUPPORTED && error.code() != JinjaErrorCode.UNSUPPORTED && error.code() != JinjaErrorCode.LIMIT && error.code() != InventoryErrorCode.ENCRYPTED; }
 }

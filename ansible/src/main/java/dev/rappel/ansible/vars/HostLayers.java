@@ -3,11 +3,14 @@ package dev.rappel.ansible.vars;
 import dev.rappel.ansible.jinja.runtime.Binding;
 import dev.rappel.engine.inventory.Host;
 import dev.rappel.engine.inventory.Inventory;
+import dev.rappel.engine.inventory.InventoryVariable;
+import dev.rappel.engine.inventory.VariableLayers;
 import dev.rappel.engine.playbook.model.BuiltInNames;
 import dev.rappel.engine.value.Value;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
@@ -20,12 +23,12 @@ final class HostLayers {
         @Override
         public Optional<Binding> find(String name, HostScope scope) {
             return (name.equals(RuntimeGroups.GROUP_NAMES) ? changedGroupNames(scope) : Optional.<Binding>empty())
-                    .or(() -> scope.inventoryVariables().find(name).map(found -> scope.evaluate(found.variable())));
+                    .or(() -> inventoryVariable(name, scope));
         }
 
         @Override
         public Collection<String> names(HostScope scope) {
-            return scope.inventoryVariables().all().keySet();
+            return joined(scope).map(JoinedVariables::widest).orElseGet(scope::inventoryVariables).all().keySet();
         }
     };
 
@@ -62,7 +65,25 @@ final class HostLayers {
 
     private HostLayers() {}
 
-    private static Binding groups(HostScope scope) {
+    private static Optional<JoinedVariables> joined(HostScope scope) { return scope.host().flatMap(scope.play()::joined); }
+
+private static Optional<Binding> inventoryVariable(String name, HostScope scope) {
+  Optional<VariableLayers> layers = joined(scope).filter(joined -> joined.mayDefine(name)).map(joined -> joined.current(scope.learnedValues())).orElseGet(() -> Optional.of(scope.inventoryVariables()));
+  return layers.isEmpty() ? Optional.of(new Binding.Unknown(name)) : definition(name, layers.get().layers(), scope);
+}
+
+private static Optional<Binding> definition(String name, List<VariableLayers.Layer> layers, HostScope scope) {
+  for (int index = layers.size() - 1; index >= 0; index--) {
+    InventoryVariable variable = layers.get(index).variables().get(name);
+    if (variable != null) {
+      List<VariableLayers.Layer> weaker = layers.subList(0, index);
+      return Optional.of(scope.merged(scope.evaluate(variable), () -> definition(name, weaker, scope).orElseGet(() -> new Binding.Undefined(name))));
+    }
+  }
+  return Optional.empty();
+}
+
+private static Binding groups(HostScope scope) {
         return scope.play()
                 .inventory()
                 .map(inventory -> scope.play().playbook().groups().groups(inventory, scope.learnedValues()))

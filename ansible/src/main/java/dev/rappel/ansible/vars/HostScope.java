@@ -5,6 +5,7 @@ import dev.rappel.ansible.jinja.LocalFiles;
 import dev.rappel.ansible.jinja.runtime.Binding;
 import dev.rappel.ansible.jinja.runtime.JinjaContext;
 import dev.rappel.ansible.jinja.runtime.JinjaErrorCode;
+import dev.rappel.ansible.jinja.runtime.TemplateRules;
 import dev.rappel.engine.inventory.Host;
 import dev.rappel.engine.inventory.InventoryVariable;
 import dev.rappel.engine.inventory.VariableLayers;
@@ -30,6 +31,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -71,7 +73,9 @@ public final class HostScope implements NameBindings {
         /** Whether the evaluation is that of a guard's setting. */
         boolean forSettings;
 
-        Shared(NameBindings learned, SecretSink mask, Optional<DeferredLookups> lookups) {
+@Nullable TemplateRules rules;
+
+Shared(NameBindings learned, SecretSink mask, Optional<DeferredLookups> lookups) {
             this.lookups = lookups;
             this.learned = learned;
             this.mask = mask;
@@ -184,21 +188,31 @@ public final class HostScope implements NameBindings {
         return known;
     }
 
-    private Binding resolve(String name) {
-        for (Layer layer : layers.reversed()) {
-            Optional<Binding> found = layer.find(name, this);
-            if (found.isPresent()) {
-                shared.noLog.ifPresent(task -> task.hideExtraValues(name, layer, found.get()));
-                return found.get();
-            }
-        }
-        return new Binding.Undefined(name);
+private Binding resolve(String name) { return resolve(name, layers.size()); }
+
+/** Looks a variable up in the weakest layers. */
+private Binding resolve(String name, int count) {
+  for (int index = count - 1; index >= 0; index--) {
+    Layer layer = layers.get(index);
+    Optional<Binding> found = layer.find(name, this);
+    if (found.isPresent()) {
+      shared.noLog.ifPresent(task -> task.hideExtraValues(name, layer, found.get()));
+      int weaker = index;
+      return merged(found.get(), () -> resolve(name, weaker));
     }
+  }
+  return new Binding.Undefined(name);
+}
+
+/** Applies {@code hash_behaviour} to a definition and to the one that it overrides. */
+Binding merged(Binding stronger, Supplier<Binding> weaker) {
+  return play().playbook().config().mergesMappings() ? MappingMerge.of(stronger, weaker) : stronger;
+}
 
     /** Returns a value that a task has set, or empty if none has. */
     public Optional<Binding> learned(String name) {
         return switch (learned.find(name)) {
-            case Known(Value value) -> Optional.of(new Binding.Known(value));
+            case Known(Value value) -> { rules().noteStored(value); yield Optional.of(new Binding.Known(value)); }
             case Unknown _ -> Optional.of(new Binding.Unknown(name));
             case Absent _ -> Optional.empty();
         };
@@ -229,8 +243,11 @@ public final class HostScope implements NameBindings {
     }
 
     public JinjaContext context() {
-        return new JinjaContext(this::lookup, files(), this::environment, new ScopePlugins(this));
-    }
+        return new JinjaContext(this::lookup, files(), this::environment, new ScopePlugins(this), rules()); }
+
+public TemplateRules rules() {
+ if (shared.rules == null) { shared.rules = TemplateRules.of(play().playbook().config()); }
+ return shared.rules; }
 
     public LocalFiles files() {
         return play().playbook().files();

@@ -3,9 +3,12 @@ package dev.rappel.ansible.vars;
 import dev.rappel.engine.inventory.Host;
 import dev.rappel.engine.inventory.HostGroup;
 import dev.rappel.engine.inventory.Inventory;
+import dev.rappel.engine.inventory.VariableLayers;
+import dev.rappel.engine.text.DiagnosticCollector;
 import dev.rappel.engine.value.Value;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -66,7 +69,14 @@ public record Membership(String host, String group) {
         return inventory.withMembers(new Inventory.Members(groups(added, inventory), hosts, shared));
     }
 
-    private static Stream<String> withAncestors(String group, Inventory inventory) {
+    /** Returns the variables of a host that has joined these groups. */
+static VariableLayers variables(List<Membership> memberships, Host host, Inventory inventory, DiagnosticCollector problems) { Inventory joined = apply(memberships, inventory).withVarsOfNewGroups(problems);
+  Comparator<HostGroup> precedence = Comparator.comparingInt(HostGroup::depth).thenComparingLong(HostGroup::priority).thenComparing(HostGroup::name);
+  List<String> groups = joined.host(host.name()).orElse(host).groups().stream().flatMap(name -> joined.group(name).stream()).sorted(precedence).map(HostGroup::name).toList();
+  return joined.vars(new Host(host.name(), host.declared(), groups));
+}
+
+private static Stream<String> withAncestors(String group, Inventory inventory) {
         return Stream.concat(
                 Stream.of(group),
                 inventory.groups().stream()

@@ -34,7 +34,7 @@ public record PendingVariables(Predicate<String> mayDefine, Predicate<HostScope>
 
     @Override
     public Optional<Binding> find(String name, HostScope scope) {
-        if (!isPending.test(scope) || !isIdentifier(name) || !mayDefine.test(name)) {
+        if (!mayDefine.test(name) || !isIdentifier(name) || !isPending.test(scope)) {
             return Optional.empty();
         } else if (scope.isForSettings()) {
             scope.play().playbook().usedBySettings().add(name);

@@ -15,7 +15,8 @@ public final class PlayVariables {
     private final Optional<Inventory> inventory;
     private final Layer settings;
     private final Map<String, VariableLayers> ofHosts = new ConcurrentHashMap<>();
-    private final List<Layer> own = new ArrayList<>();
+    private final Map<List<Object>, Optional<JoinedVariables>> joined = new ConcurrentHashMap<>();
+private final List<Layer> own = new ArrayList<>();
     private final List<Layer> publicDefaults = new ArrayList<>();
     private final List<Layer> publicVars = new ArrayList<>();
     private Layer magic = Layer.ofValues(Map.of());
@@ -56,7 +57,13 @@ public final class PlayVariables {
                 host.name(), _ -> inventory.map(all -> all.vars(host)).orElseGet(VariableLayers::empty));
     }
 
-    Layer settings() {
+    /** Returns empty if no task that has been read so far may give the host further variables. */
+Optional<JoinedVariables> joined(Host host) {
+  int count = playbook.groups().count();
+  return count == 0 ? Optional.empty() : joined.computeIfAbsent(List.of(host.name(), count), _ -> inventory.flatMap(all -> JoinedVariables.of(host, all, playbook.groups().changes())));
+}
+
+Layer settings() {
         return settings;
     }
 

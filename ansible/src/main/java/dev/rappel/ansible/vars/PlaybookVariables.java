@@ -4,6 +4,7 @@ import dev.rappel.ansible.bridge.AnsibleBridge;
 import dev.rappel.ansible.jinja.LocalFiles;
 import dev.rappel.ansible.plugin.InstalledPlugins;
 import dev.rappel.engine.inventory.InventoryVariable;
+import dev.rappel.engine.inventory.config.AnsibleConfig;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -21,7 +22,7 @@ import java.util.concurrent.ConcurrentSkipListSet;
  * afterwards.
  */
 public final class PlaybookVariables {
-    private final Layer extra;
+    private final AnsibleConfig config; private final Layer extra;
     private final LocalFiles files;
     private final AnsibleBridge bridge;
     private final InstalledPlugins plugins;
@@ -36,7 +37,7 @@ public final class PlaybookVariables {
 
     /** @param extra the {@code -e} variables */
     public PlaybookVariables(
-            List<InventoryVariable> extra, LocalFiles files, AnsibleBridge bridge, RuntimeGroups groups) {
+            List<InventoryVariable> extra, LocalFiles files, AnsibleBridge bridge, RuntimeGroups groups, AnsibleConfig config) { this.config = config;
         this.groups = groups;
         assigned.addAll(groups.keys());
         this.bridge = bridge;
@@ -45,7 +46,9 @@ public final class PlaybookVariables {
         this.files = files;
     }
 
-    public RuntimeGroups groups() {
+    public AnsibleConfig config() { return config; }
+
+public RuntimeGroups groups() {
         return groups;
     }
 

@@ -15,7 +15,7 @@ import socket
 import sys
 
 DIRECTORY = os.path.dirname(os.path.abspath(__file__))
-OLDEST_VERSION = (2, 15)
+OLDEST_VERSION = (2, 14)
 
 # These override ansible.cfg, so that Ansible leaves no arguments in files or logs.
 SETTINGS = {
@@ -35,12 +35,15 @@ def load_ansible(collections_path: list[str]) -> str:
     os.environ.update(SETTINGS)
     from ansible.release import __version__ as version
 
-    if tuple(int(part) for part in version.split(".")[:2]) < OLDEST_VERSION:
+    series = tuple(int(part) for part in version.split(".")[:2])
+    if series < OLDEST_VERSION:
         sys.exit("version %s is too old: Rappel needs %d.%d or later" % (version, *OLDEST_VERSION))
+    if series == (2, 14):  # It configures the loader when that is imported.
+        os.environ["ANSIBLE_COLLECTIONS_PATH"] = os.pathsep.join(collections_path)
     importlib.import_module("ansible.cli")
-    from ansible.plugins.loader import init_plugin_loader
-
-    init_plugin_loader(collections_path)
+    loader = importlib.import_module("ansible.plugins.loader")
+    if series > (2, 14):
+        loader.init_plugin_loader(collections_path)
     for name in PRELOADED:
         importlib.import_module(name)
     return version

@@ -2,8 +2,10 @@
 
 from __future__ import annotations
 
+import glob
 import os
 import re
+import runpy
 from collections.abc import Iterable, Mapping
 from typing import Any
 
@@ -41,7 +43,20 @@ def describe(kind: str, name: str) -> dict[str, list[str]]:
         return {"files": [plugin._original_path]}
     if name in JINJA_PLUGINS[kind]:
         return {"files": []}
-    return {"known": sorted({*JINJA_PLUGINS[kind], *(known._load_name.split(".")[-1] for known in loader.all())})}
+    known = {*JINJA_PLUGINS[kind], *(known._load_name.split(".")[-1] for known in loader.all())}
+    return {"known": sorted(known), "broken": _broken(loader)}
+
+
+def _broken(loader: Any) -> list[str]:
+    """Returns why each plugin file of the project cannot be imported. Ansible only warns, and skips it."""
+    errors = []
+    for directory in loader._extra_dirs:
+        for path in sorted(glob.glob(os.path.join(glob.escape(directory), "*.py"))):
+            try:
+                runpy.run_path(path)
+            except Exception as error:
+                errors.append("%s cannot be imported: %s" % (path, error))
+    return errors
 
 
 def _describe_lookup(name: str) -> dict[str, list[str]]:
@@ -78,7 +93,7 @@ def _evaluate(expression: str, loader: DataLoader, variables: Variables) -> Any:
         return templar.evaluate_expression(template.trust_as_template(expression))
     # Before 2.19, the result of a template is text.
     results: list[Any] = []
-    variables["_keep"] = lambda result: results.append(_plain(result))
+    variables["_keep"] = lambda result: results.append(result if rappel_objects.encode(result) else _plain(result))
     templar.template("{{ _keep(%s) }}" % expression)
     return results[0]
 

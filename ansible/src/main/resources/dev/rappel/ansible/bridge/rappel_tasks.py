@@ -157,6 +157,8 @@ def _normalized(raw: dict[str, Any]) -> dict[str, Any]:
         result["deprecations"] = [{"msg": _message(notice)} for notice in raw["deprecations"]]
     result["changed"] = bool(result.get("changed"))
     result["failed"] = bool(result.get("failed", result.get("rc", 0) not in (0, "0")))
+    if result["failed"] and not result.get("msg") and hasattr(raw.get("exception"), "event"):
+        result["msg"] = _message(raw["exception"])
     if result["failed"] and result.get("module_stderr"):
         result["msg"] = "%s\n%s" % (result.get("msg", ""), result["module_stderr"].strip())
     # A host must not be able to set a connection variable.

@@ -6,13 +6,15 @@ from collections.abc import Iterator, Mapping
 from typing import Any
 
 from ansible.errors import AnsibleError
+from ansible.release import __version__
 from rappel_channel import ask
 
-try:
-    from ansible._internal._templating import _jinja_bits
-except ImportError:  # Before 2.19, every string is a template unless it is marked.
+# Before 2.19, every string is a template unless it is marked.
+if tuple(int(part) for part in __version__.split(".")[:2]) < (2, 19):
     from ansible.utils.unsafe_proxy import wrap_var as untemplated
 else:
+    from ansible._internal._templating import _jinja_bits
+
     # The templar accepts no subclass of dict. It has nothing to template in this one.
     _flatten = _jinja_bits._flatten_and_lazify_vars
     _jinja_bits._flatten_and_lazify_vars = lambda layer: [layer] if isinstance(layer, Variables) else _flatten(layer)

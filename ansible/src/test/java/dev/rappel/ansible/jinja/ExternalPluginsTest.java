@@ -6,6 +6,7 @@ import dev.rappel.ansible.jinja.runtime.Binding;
 import dev.rappel.ansible.jinja.runtime.ExternalPlugins;
 import dev.rappel.ansible.jinja.runtime.JinjaContext;
 import dev.rappel.ansible.jinja.runtime.JinjaErrorCode;
+import dev.rappel.ansible.jinja.runtime.TemplateRules;
 import dev.rappel.engine.text.Diagnostic;
 import dev.rappel.engine.text.DiagnosticCollector;
 import dev.rappel.engine.value.JsonValues;
@@ -50,7 +51,7 @@ final class ExternalPluginsTest {
         return Templates.evaluate(
                 JinjaTemplate.Kind.STRING,
                 text,
-                new JinjaContext(own.variables(), own.files(), own.environment(), plugins));
+                new JinjaContext(own.variables(), own.files(), own.environment(), plugins, TemplateRules.CURRENT));
     }
 
     private Diagnostic error(String text) {

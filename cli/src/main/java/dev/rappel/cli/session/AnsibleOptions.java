@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
 import picocli.CommandLine.Option;
 
 /** The options that select Ansible's language and configuration. */
@@ -28,7 +29,17 @@ public final class AnsibleOptions {
             description = "Read this file instead of searching for ansible.cfg. Implies --ansible.")
     private @Nullable Path configFile;
 
-    private Optional<AnsibleConfig> config = Optional.empty();
+    @Option(names = "--ansible-version", paramLabel = "VERSION", converter = VersionConverter.class, description = "Follow the templating rules of this ansible-core, such as 2.18, and not those of 2.19. Implies --ansible.")
+private @Nullable String version;
+
+static final class VersionConverter implements CommandLine.ITypeConverter<String> {
+  @Override public String convert(String text) {
+    if (!AnsibleConfig.isVersion(text)) { throw new CommandLine.TypeConversionException("expected " + AnsibleConfig.VERSIONS); }
+    return text;
+  }
+}
+
+private Optional<AnsibleConfig> config = Optional.empty();
 
     /** Returns the options that a plan was created with. Its settings are used instead of reading any again. */
     static AnsibleOptions of(PlanRequest request) {
@@ -46,12 +57,12 @@ public final class AnsibleOptions {
     }
 
     boolean isEnabled() {
-        return ansible || configFile != null;
+        return ansible || configFile != null || version != null;
     }
 
     boolean agreesWith(PlanRequest request) {
         return (!isEnabled() || request.ansible())
-                && (configFile == null
+                && (version == null || request.config().text(AnsibleSetting.ANSIBLE_VERSION).equals(Optional.of(version))) && (configFile == null
                         || request.config()
                                 .file()
                                 .equals(Optional.of(
@@ -74,7 +85,7 @@ public final class AnsibleOptions {
             return;
         }
         AnsibleConfig read = reader.read(Optional.ofNullable(configFile));
-        config = Optional.of(read);
+        config = Optional.of(version == null ? read : read.with(AnsibleSetting.ANSIBLE_VERSION, version));
         List<String> inventories = read.list(AnsibleSetting.INVENTORY);
         hosts.useByDefault(
                 inventories.isEmpty() && Files.exists(DEFAULT_INVENTORY)

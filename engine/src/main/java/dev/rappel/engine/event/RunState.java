@@ -7,6 +7,7 @@ import dev.rappel.engine.ledger.Entry;
 import dev.rappel.engine.ledger.Ledger;
 import dev.rappel.engine.ledger.Place;
 import dev.rappel.engine.ledger.TaskIndex;
+import dev.rappel.engine.module.Disruption;
 import dev.rappel.engine.module.RollbackRecipe;
 import dev.rappel.engine.plan.PlannedOutcome;
 import dev.rappel.engine.plan.PlayPlan;
@@ -194,7 +195,12 @@ public final class RunState {
         return rollback;
     }
 
-    /** Whether a failure has deliberately left changes in place that {@code undo} can revert. */
+    /** Whether a change that cannot be rolled back has taken a whole service down. */
+synchronized boolean hasIrreversibleOutage() {
+  return ledger.all().stream().filter(Entry::isIrreversible).flatMap(entry -> entry.acts().stream()).flatMap(act -> act.effects(Disruption.class)).anyMatch(disruption -> disruption.extent() == Disruption.Extent.OUTAGE);
+}
+
+/** Whether a failure has deliberately left changes in place that {@code undo} can revert. */
     synchronized boolean isLeftForUndo() {
         return leftForUndo;
     }

@@ -1,6 +1,7 @@
 package dev.rappel.engine.plan;
 
 import dev.rappel.engine.inventory.config.AnsibleConfig;
+import dev.rappel.engine.inventory.config.AnsibleSetting;
 import dev.rappel.engine.text.syntax.ShellWords;
 import java.util.ArrayList;
 import java.util.List;
@@ -89,6 +90,7 @@ public record PlanRequest(
         if (ansible) {
             arguments.add("--ansible");
             config.file().ifPresent(file -> arguments.addAll(List.of("--ansible-config", file)));
+config.text(AnsibleSetting.ANSIBLE_VERSION).ifPresent(version -> arguments.addAll(List.of("--ansible-version", version)));
         }
         inventories.forEach(i -> arguments.addAll(List.of("-i", i)));
         cluster.ifPresent(

@@ -15,7 +15,10 @@ public sealed interface PlannedOutcome {
      */
     String SIDE_EFFECTS = "what later tasks find there";
 
-    /** Why a task that the installed ansible-core executes cannot be rolled back. */
+    /** The entry in {@link Acts#unknown} for acts that rest on a result which earlier changes may alter. */
+String PROVISIONAL = "whether the results that it uses still hold";
+
+/** Why a task that the installed ansible-core executes cannot be rolled back. */
     String EXECUTED_BY_ANSIBLE = "Ansible keeps no record of the previous state";
 
     /**
@@ -67,10 +70,12 @@ public sealed interface PlannedOutcome {
                 && acts.stream().anyMatch(a -> a.kind().changes());
     }
 
-    /** Whether the task may make changes that the plan cannot predict. */
+    /** Whether the run decides what the task does. */
+default boolean isKnownLater() { return this instanceof Later || (this instanceof Acts(var _, var _, var unknown) && unknown.contains(PROVISIONAL)); }
+
+/** Whether the task may make changes that the plan cannot predict. */
     default boolean isUnpredictable() {
-        return this instanceof Later
-                || (this instanceof Acts(var _, var _, var unknown) && unknown.contains(SIDE_EFFECTS));
+        return isKnownLater() || (this instanceof Acts(var _, var _, var unknown) && unknown.contains(SIDE_EFFECTS));
     }
 
     /** Whether the task changes the host or its outcome is unknown until run time. */

@@ -124,7 +124,7 @@ public record TaskPlan(
 
     /** Whether an outcome is known later, in a run in which nothing fails. */
     public boolean hasLaterOutcome() {
-        return !onFailure && outcomes().anyMatch(PlannedOutcome.Later.class::isInstance);
+        return !onFailure && outcomes().anyMatch(PlannedOutcome::isKnownLater);
     }
 
     /** Returns the outcomes on all hosts, in order. */

@@ -63,7 +63,8 @@ public final class PlanText {
         List<PlayPlan> idle = new ArrayList<>();
         MoreWorkText moreWork = new MoreWorkText(style, !plan.isNoOp());
         for (PlayPlan play : plan.plays()) {
-            List<String> tasks = play.rolls() ? byHost(play) : byTask(play);
+            PlayPlan shown = outcomeText.verbose() ? play : play.withTasks(FoldedTasks.of(play.tasks(), this::hasLines));
+List<String> tasks = play.rolls() ? byHost(shown) : byTask(shown);
             List<String> removals = moreWork.removals(play);
             if (tasks.isEmpty() && removals.isEmpty()) {
                 if (!plan.resumed().isReverting()) {
@@ -145,7 +146,7 @@ public final class PlanText {
                 .toList();
         long irreversible = plan.outcomes()
                 .filter(outcome -> outcome instanceof PlannedOutcome.Acts acts
-                        && acts.cannotUndo().isPresent())
+                        && acts.cannotUndo().isPresent() && !mayChangeNothing(plan, outcome))
                 .mapToLong(outcome -> outcome.changingActs().size())
                 .sum();
         irreversible += later.stream()
@@ -153,8 +154,8 @@ public final class PlanText {
                 .flatMap(TaskPlan::outcomes)
                 .filter(PlannedOutcome.Later.class::isInstance)
                 .count();
-        return knownLater(later)
-                + (irreversible == 0 ? "" : " " + QuantityText.count(irreversible, "act") + " cannot be rolled back.");
+        long commands = plan.outcomes().filter(outcome -> mayChangeNothing(plan, outcome)).count();
+return (commands == 0 ? "" : " " + QuantityText.count(commands, "command") + " to run, which may change nothing and cannot be rolled back.") + knownLater(later) + (irreversible == 0 ? "" : " " + QuantityText.count(irreversible, "act") + " cannot be rolled back.");
     }
 
     /** Whether Ansible executes a task that could not be previewed in check mode. */
@@ -378,13 +379,14 @@ public final class PlanText {
 
     private List<String> shownTitles(PlayPlan play) {
         return play.tasks().stream()
-                .filter(t -> t.hostPlans().stream()
-                        .anyMatch(o -> !outcomeText.lines(t, o, 0).isEmpty()))
+                .filter(this::hasLines)
                 .map(TaskPlan::title)
                 .toList();
     }
 
-    private int width(List<String> texts, int max) {
+    private boolean hasLines(TaskPlan task) { return task.hostPlans().stream().anyMatch(host -> !outcomeText.lines(task, host, 0).isEmpty()); }
+
+private int width(List<String> texts, int max) {
         return Math.min(
                 max,
                 texts.stream()
@@ -408,12 +410,18 @@ public final class PlanText {
         plan.plays().stream()
                 .flatMap(p -> p.tasks().stream())
                 .flatMap(t -> t.hostPlans().stream())
-                .filter(o -> o.iterations().stream().anyMatch(PlannedOutcome::changes))
+                .filter(o -> o.iterations().stream().anyMatch(outcome -> outcome.changes() && !mayChangeNothing(plan, outcome)))
                 .forEach(o -> hosts.add(o.host()));
         return hosts.size();
     }
 
-    private static long restarts(Plan plan) {
+    /** Whether a command of an Ansible playbook runs in any case. Many such commands only read. */
+private static boolean mayChangeNothing(Plan plan, PlannedOutcome outcome) {
+  return plan.request().ansible() && outcome instanceof PlannedOutcome.Acts acts && acts.unknown().contains("rc")
+     && !acts.changingActs().isEmpty() && acts.changingActs().stream().allMatch(act -> act.kind() == Act.Kind.CHANGE && !act.disrupts());
+}
+
+private static long restarts(Plan plan) {
         return plan.outcomes()
                 .flatMap(o ->
                         o instanceof PlannedOutcome.Acts acts ? acts.acts().stream() : java.util.stream.Stream.of())

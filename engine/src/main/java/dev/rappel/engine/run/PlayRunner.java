@@ -4,6 +4,7 @@ import dev.rappel.engine.event.Event;
 import dev.rappel.engine.module.Parallel;
 import dev.rappel.engine.plan.order.HostOrder;
 import dev.rappel.engine.plan.order.StrategyHostSorter;
+import dev.rappel.engine.playbook.model.BuiltInNames;
 import dev.rappel.engine.playbook.model.Play;
 import dev.rappel.engine.playbook.model.Strategy;
 import dev.rappel.engine.run.access.RunHosts;
@@ -13,6 +14,7 @@ import dev.rappel.engine.run.rollback.HostFailure;
 import dev.rappel.engine.run.state.RunLog;
 import dev.rappel.engine.run.state.RunPlaybook;
 import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.value.Value;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -109,7 +111,9 @@ record PlayRunner(
             throws InterruptedException {
         int number = roll.batches().getAndIncrement();
         TimeSource.Stopwatch watch = control.stopwatch();
-        log.emit(new Event.BatchStarted(log.now(), roll.play(), partition, number, batch));
+        Value names = new Value.ListValue(batch.stream().<Value>map(Value.Text::new).toList());
+batch.forEach(host -> playbook.values().put(host, BuiltInNames.BATCH, names));
+log.emit(new Event.BatchStarted(log.now(), roll.play(), partition, number, batch));
         boolean succeeded = false;
         try {
             List<HostFailure> failures = batches.run(roll.play(), batch);

@@ -9,6 +9,7 @@ import dev.rappel.ansible.jinja.runtime.JinjaException;
 import dev.rappel.ansible.jinja.runtime.Py;
 import dev.rappel.ansible.jinja.runtime.Syntax;
 import dev.rappel.ansible.jinja.runtime.TemplateLoader;
+import dev.rappel.ansible.jinja.runtime.TemplateRules;
 import dev.rappel.engine.value.Value;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -62,8 +63,7 @@ public final class TemplateFiles {
     static List<Object> lookup(List<Object> terms, Arguments options) {
         Evaluation evaluation = options.evaluation();
         Map<Object, Object> extra = Py.dict(options.keyword("template_vars", Map.of()));
-        // Ansible 2.19 accepts these and ignores them.
-        options.keyword("convert_data");
+        boolean converts = Py.isTrue(options.keyword("convert_data", true));
         options.keyword("jinja2_native");
         Map<String, Object> overrides = new LinkedHashMap<>();
         LOOKUP_OPTIONS.forEach(
@@ -79,7 +79,9 @@ public final class TemplateFiles {
             List<Path> includePath = Stream.concat(
                             directoryOf(file), withTemplateDirectories(evaluation.searchPath().stream()))
                     .toList();
-            return evaluation.inFile(variables, includePath, () -> template.value(evaluation));
+            Object output = evaluation.inFile(variables, includePath, () -> template.value(evaluation));
+TemplateRules rules = evaluation.context().rules();
+return converts ? rules.ofString(output, false, evaluation) : rules.ofFilter("string", output);
         }));
     }
 

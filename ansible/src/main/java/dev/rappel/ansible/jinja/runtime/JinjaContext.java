@@ -14,11 +14,11 @@ public record JinjaContext(
         Function<String, Binding> variables,
         TemplateLoader files,
         Function<String, Optional<String>> environment,
-        ExternalPlugins plugins) {
+        ExternalPlugins plugins, TemplateRules rules) {
 
     /** Creates a context that has only the interpreter's own plugins. */
     public JinjaContext(
             Function<String, Binding> variables, TemplateLoader files, Function<String, Optional<String>> environment) {
-        this(variables, files, environment, ExternalPlugins.NONE);
+        this(variables, files, environment, ExternalPlugins.NONE, TemplateRules.CURRENT);
     }
 }

@@ -18,7 +18,10 @@ public final class Output {
         this.evaluation = evaluation;
     }
 
-    public static Object capture(Statement block, Scope scope) {
+    /** Returns the value of a macro or a {@code set} block. */
+public static Object capture(Statement block, Scope scope) { return scope.evaluation().context().rules().ofBlock(ofTemplate(block, scope), scope.evaluation()); }
+
+public static Object ofTemplate(Statement block, Scope scope) {
         Output output = new Output(scope.evaluation());
         block.execute(scope, output);
         return switch (output.items.size()) {

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * The settings from {@code ansible.cfg} and Ansible's environment variables. A plan stores them, so their paths are
@@ -23,11 +24,27 @@ import java.util.TreeMap;
 public record AnsibleConfig(Optional<String> file, Map<String, List<String>> values) {
     public static final AnsibleConfig NONE = new AnsibleConfig(Optional.empty(), Map.of());
 
-    public AnsibleConfig {
+    public static final String VERSIONS = "a version of ansible-core from 2.14 on, such as 2.18";
+
+public AnsibleConfig {
         values = Collections.unmodifiableMap(new TreeMap<>(values));
     }
 
-    public List<String> list(AnsibleSetting setting) {
+    public static boolean isVersion(String text) { return text.matches("2\\.(1[4-9]|[2-9][0-9])(\\.[0-9]{1,3})?"); }
+
+public AnsibleConfig with(AnsibleSetting setting, String value) {
+  Map<String, List<String>> changed = new TreeMap<>(values); changed.put(setting.key(), List.of(value)); return new AnsibleConfig(file, changed);
+}
+
+/** Returns the major, minor and patch number of the ansible-core whose rules apply. */
+public List<Integer> version() {
+  return Stream.of((text(AnsibleSetting.ANSIBLE_VERSION).orElse("2.19") + ".0").split("\\.")).limit(3).map(Integer::valueOf).toList();
+}
+
+/** Whether a mapping is merged with those that it overrides. */
+public boolean mergesMappings() { return text(AnsibleSetting.HASH_BEHAVIOUR).filter(mode -> mode.strip().equalsIgnoreCase("merge")).isPresent(); }
+
+public List<String> list(AnsibleSetting setting) {
         return values.getOrDefault(setting.key(), List.of());
     }
 

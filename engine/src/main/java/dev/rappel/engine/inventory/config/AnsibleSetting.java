@@ -10,7 +10,11 @@ public enum AnsibleSetting {
     INVENTORY(Type.PATH_LIST, "defaults.inventory ANSIBLE_INVENTORY"),
     INVENTORY_IGNORE_EXTENSIONS(
             Type.LIST, "defaults.inventory_ignore_extensions inventory.ignore_extensions ANSIBLE_INVENTORY_IGNORE"),
-    GATHERING(Type.TEXT, "defaults.gathering ANSIBLE_GATHERING"),
+    /** Rappel's own setting: the series of ansible-core that the project is written for. */
+ANSIBLE_VERSION(Type.VERSION, "rappel.ansible_version RAPPEL_ANSIBLE_VERSION"),
+JINJA2_NATIVE(Type.BOOLEAN, "defaults.jinja2_native ANSIBLE_JINJA2_NATIVE"),
+HASH_BEHAVIOUR(Type.TEXT, "defaults.hash_behaviour ANSIBLE_HASH_BEHAVIOUR"),
+GATHERING(Type.TEXT, "defaults.gathering ANSIBLE_GATHERING"),
     ANSIBLE_MANAGED(Type.TEXT, "defaults.ansible_managed"),
     FORKS(Type.NUMBER, "defaults.forks ANSIBLE_FORKS"),
     REMOTE_USER(Type.TEXT, "defaults.remote_user ANSIBLE_REMOTE_USER"),
@@ -33,8 +37,7 @@ public enum AnsibleSetting {
     enum Type {
         TEXT,
         BOOLEAN,
-        NUMBER,
-        LIST,
+        NUMBER, VERSION, LIST,
         PATH,
         PATH_LIST,
         SEARCH_PATH,

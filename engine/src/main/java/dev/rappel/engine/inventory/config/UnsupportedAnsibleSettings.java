@@ -28,8 +28,7 @@ final class UnsupportedAnsibleSettings {
     static final List<Rule> RULES = List.of(
             refuse(
                     "defaults.hash_behaviour ANSIBLE_HASH_BEHAVIOUR",
-                    "replace",
-                    "merge the mappings with the `combine` filter"),
+                    "replace|merge", "use `replace` or `merge`"),
             refuse(
                     "defaults.ansible_managed",
                     "[^{}%]*",

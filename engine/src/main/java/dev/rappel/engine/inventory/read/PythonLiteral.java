@@ -18,7 +18,7 @@ import java.util.SequencedMap;
  * become lists, and {@code ...} is a string. Integers beyond 64 bits become decimals that preserve
  * their spelling.
  */
-final class PythonLiteral {
+public final class PythonLiteral {
     private static final int MAX_DEPTH = 50;
 
     /**
@@ -33,18 +33,20 @@ final class PythonLiteral {
         }
     }
 
-    private final String text;
+    private final String text; private final boolean json;
     private int at;
     private int depth;
 
-    private PythonLiteral(String text) {
-        this.text = text;
+    private PythonLiteral(String text, boolean json) { this.text = text; this.json = json;
     }
 
     /** Returns the value, or empty if the input is not a literal. */
-    static Optional<Value> literal(String text) {
-        try {
-            return Optional.of(new PythonLiteral(text).whole());
+    static Optional<Value> literal(String text) { return parse(text, false); }
+
+/** Like {@link #literal}, and also accepts JSON's {@code true}, {@code false} and {@code null}. */
+public static Optional<Value> literalOrJson(String text) { return parse(text, true); }
+
+private static Optional<Value> parse(String text, boolean json) { try { return Optional.of(new PythonLiteral(text, json).whole());
         } catch (NotALiteralException e) {
             return Optional.empty();
         }
@@ -228,8 +230,8 @@ final class PythonLiteral {
             return strings();
         }
         at = end;
-        return switch (word) {
-            case "True" -> new Value.Bool(true, word);
+        if (json && word.matches("true|false|null")) { return word.equals("null") ? new Value.Nothing() : new Value.Bool(word.equals("true")); }
+return switch (word) { case "True" -> new Value.Bool(true, word);
             case "False" -> new Value.Bool(false, word);
             case "None" -> new Value.Nothing();
             case "set" -> emptySet();

@@ -29,6 +29,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -81,7 +82,20 @@ record PlannedCallResult(
                 : known(new PlannedOutcome.Same(Optional.of("ignored: " + failure.what())), result, Map.of());
     }
 
-    PlannedCallResult withUnknownResult() {
+    /** Returns this call, which is known later, with what it does if its provisional inputs hold. Only predictable acts are shown. */
+PlannedCallResult assuming(PlannedCallResult predicted) {
+  PlannedOutcome shown = outcome;
+  if (predicted.outcome instanceof PlannedOutcome.Acts acts && acts.changes() && !acts.isUnpredictable() && acts.acts().stream().noneMatch(act -> act.disrupts() || act.kind() == Act.Kind.REMOVE)) {
+    SortedSet<String> unknown = new TreeSet<>(acts.unknown()); unknown.add(PlannedOutcome.PROVISIONAL);
+    shown = new PlannedOutcome.Acts(acts.acts(), acts.cannotUndo(), unknown);
+  }
+  return new PlannedCallResult(shown, predicted.result, predicted.facts, Optional.empty(), false);
+}
+
+/** Drops the values of a call that is known later, which are only provisional. */
+PlannedCallResult certain() { return outcome.isKnownLater() ? new PlannedCallResult(outcome, Optional.empty(), Optional.empty(), changed, printsMessage) : this; }
+
+PlannedCallResult withUnknownResult() {
         return new PlannedCallResult(outcome, Optional.empty(), facts, changed, printsMessage);
     }
 
@@ -181,9 +195,7 @@ record PlannedCallResult(
         }
         return switch (change) {
             case Change.None<S>() ->
-                changed && module.seesAnything(ready.call())
-                        ? later(EARLIER)
-                        : same(module, state, ready, judge, before);
+                changed && module.seesAnything(ready.call()) ? afterChanges(same(module, state, ready, judge, before)) : same(module, state, ready, judge, before);
             case Change.Some<S> some -> acts(state, ready, some, judge, decision, host);
             case Change.Blocked<S>(String why, String help, Change.Lifted lifted) ->
                 before.lifts(lifted)
@@ -195,7 +207,13 @@ record PlannedCallResult(
         };
     }
 
-    private static PlannedCallResult replayed(ResumeDecision.Replay<?> replay, CallResolution.Ready<?, ?> ready) {
+    /** The result of a command that has succeeded before the planned changes is provisional. */
+private static PlannedCallResult afterChanges(PlannedCallResult now) {
+  boolean succeeded = now.result.map(result -> result.fields().get("rc")).orElse(null) instanceof Value.Int status && status.number() == 0;
+  return succeeded ? later(EARLIER).assuming(now) : later(EARLIER);
+}
+
+private static PlannedCallResult replayed(ResumeDecision.Replay<?> replay, CallResolution.Ready<?, ?> ready) {
         TaskOutcome outcome = replay.outcome();
         if (replay.reason() == ResumeDecision.Reason.FAILED) {
             return later("its recorded failure, which is not retried");

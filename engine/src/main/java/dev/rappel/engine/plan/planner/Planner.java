@@ -57,7 +57,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.SequencedSet;
+import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.stream.Stream;
 
 /**
@@ -99,7 +101,11 @@ public final class Planner {
     /** The steps of the current play, in the order of its tasks. */
     private final List<PlannedStep> steps = new ArrayList<>();
 
-    private final List<ObservedResult> observedResults = new ArrayList<>();
+    /** Those of the current play. */
+private final Set<String> warnings = new ConcurrentSkipListSet<>();
+
+private final ProvisionalValues provisional = new ProvisionalValues();
+private final List<ObservedResult> observedResults = new ArrayList<>();
     private final Queue<SkippedCall> skipped = new ConcurrentLinkedQueue<>();
 
     // What the tasks before the current one do.
@@ -169,7 +175,7 @@ public final class Planner {
 
     private PlayPlan plan(Play play, int number) throws Failure, InterruptedException {
         plays.add(play);
-        steps.clear();
+        steps.clear(); warnings.clear();
         HostPartitions partitions = HostPartitions.of(play, inventory, values);
         List<String> order = play.hosts();
         if (play.strategy().rolls()) {
@@ -210,7 +216,7 @@ public final class Planner {
                 play.allowOutage(),
                 List.of());
         TurnPlanner.Result commands = turns.plan(plan, finder, steps, access);
-        plan = plan.withTurns(commands.turns()).withAddedWarnings(commands.warnings());
+        plan = plan.withTurns(commands.turns()).withAddedWarnings(commands.warnings()).withAddedWarnings(List.copyOf(warnings));
         plan = disruptions.guard(
                 plan, finder, partitions, commands.steps(), access, partition -> tiers(play, partition));
         return PredictedLedger.mark(lockstep.review(plan, steps, finder, interrupted, partitions, access), steps);
@@ -419,7 +425,12 @@ public final class Planner {
                     resolved instanceof CallResolution.Ready<?, ?> ready && !deferred && !localWrites.affects(ready)
                             ? observed(ready, step, partitions, prefetched, own)
                             : unobserved(resolved, evaluation, deferred);
-            if (call.outcome() instanceof PlannedOutcome.Blocked failure && isRescued(evaluation, resolved)) {
+            if (call.outcome() instanceof PlannedOutcome.Later && !deferred) {
+  call = provisionally(call, iteration, step, partitions, prefetched, own);
+}
+provisional.record(task, name, call);
+call = call.certain();
+if (call.outcome() instanceof PlannedOutcome.Blocked failure && isRescued(evaluation, resolved)) {
                 call = deferred ? PlannedCallResult.later(deferredBy(task)) : PlannedCallResult.rescued(failure);
                 own.fails |= !deferred;
             }
@@ -433,12 +444,20 @@ public final class Planner {
         return own;
     }
 
-    /** Notes what an iteration may change, for the tasks after it and for the guards of its play. */
+    /** Plans a call that is known later with the {@link ProvisionalValues} that it needs, if there are such. */
+private PlannedCallResult provisionally(PlannedCallResult later, CallResolver.Iteration iteration, PlannedStep step, HostPartitions partitions, PrefetchedHost prefetched, HostIterations own) throws Failure, InterruptedException {
+  if (provisional.isEmpty() || !step.isAnsible() || !(step.resolution() instanceof CallResolution.Later)) { return later; }
+  NameBindings assumed = provisional.over(step.host(), step.evaluation().learned());
+  if (!(iteration.prepare(assumed) instanceof CallResolution.Ready<?, ?> ready) || localWrites.affects(ready) || step.task().results().delegateFacts()) { return later; }
+  TaskEvaluation evaluation = new TaskEvaluation(step.evaluation().play(), step.task(), step.evaluation().host(), assumed);
+  return later.assuming(observed(ready, new PlannedStep(step.place(), evaluation, ready, List.of(), step.onPath()), partitions, prefetched, own));
+}
+
+/** Notes what an iteration may change, for the tasks after it and for the guards of its play. */
     private void record(PlannedStep step, PlannedCallResult call, HostIterations own) {
         PlannedOutcome outcome = call.outcome();
         // Native tasks do not count: saved plans show the tasks after them as known, and must stay valid.
-        boolean hidesLaterTasks =
-                outcome instanceof PlannedOutcome.Later && step.isAnsible() && step.mayChangeHost(calls);
+        boolean hidesLaterTasks = outcome.isKnownLater() && step.isAnsible() && step.mayChangeHost(calls);
         if (step.onPath() && (hidesLaterTasks || (own.fails && outcome instanceof PlannedOutcome.Later))) {
             own.actsOn(step.host()).add(new PrecedingAct(step.place(), UNKNOWN_CHANGE));
         }
@@ -485,8 +504,7 @@ public final class Planner {
                                 && predicted.areUsedBy(evaluation.play(), task, evaluation.host())
                         ? later(evaluation, diagnostic.title())
                         : PlannedCallResult.ignored(new ResultJudge(evaluation), diagnostic)
-                                .orElseGet(() -> PlannedCallResult.of(blocked(task, diagnostic)));
-        };
+                                .orElseGet(() -> invalid(evaluation, diagnostic)); };
     }
 
     private static String deferredBy(Task task) {
@@ -521,16 +539,20 @@ public final class Planner {
                         .allMatch(error -> error.code().isRescuable());
     }
 
-    /** Defers a call to the run, unless it may need something unsupported. */
-    private static PlannedCallResult later(TaskEvaluation call, String because) {
-        return call.task()
-                .scope()
-                .findUnsupported(call.names())
-                .map(unsupported -> PlannedCallResult.of(blocked(call.task(), unsupported)))
-                .orElseGet(() -> PlannedCallResult.later(because));
-    }
+/** Defers a call to the run, unless it may need something unsupported. */
+private PlannedCallResult later(TaskEvaluation call, String because) {
+  return call.task().scope().findUnsupported(call.names()).map(error -> invalid(call, error)).orElseGet(() -> PlannedCallResult.later(because));
+}
 
-    private static PlannedOutcome blocked(Task task, Diagnostic diagnostic) {
+/** As in Ansible, an invalid task fails only when a host reaches it. What Rappel does not support always blocks. */
+private PlannedCallResult invalid(TaskEvaluation call, Diagnostic error) {
+  PlannedOutcome.Blocked blocked = blocked(call.task(), error);
+  if (!call.task().scope().failsOnlyIfReached(error) || !call.isUndecided()) { return PlannedCallResult.of(blocked); }
+  warnings.add(blocked.what() + " fails if a host reaches it: " + blocked.why());
+  return PlannedCallResult.later("known to fail if it is reached");
+}
+
+    private static PlannedOutcome.Blocked blocked(Task task, Diagnostic diagnostic) {
         // Includes and refused tasks are compiled to assignments, whose module the user has not written.
         String what = task.module().anyName().isPresent()
                 ? CallResolver.title(task, _ -> new NameBindings.Unknown())

@@ -110,7 +110,12 @@ public record TaskEvaluation(Play play, Task task, Host host, NameBindings learn
                 .findFirst();
     }
 
-    /** Whether a condition is false whatever the loop's items are. */
+    /** Whether a condition of the task, or of an include around it, is known only later. */
+public boolean isUndecided() {
+  return Stream.concat(IncludeConditionEvaluator.unmet(task, host, learned), ConditionEvaluator.firstUnmet(task.when(), names()).stream()).anyMatch(CallResolution.Later.class::isInstance);
+}
+
+/** Whether a condition is false whatever the loop's items are. */
     public boolean isSkippedEntirely() {
         return withUnknownItem().skipped().isPresent();
     }

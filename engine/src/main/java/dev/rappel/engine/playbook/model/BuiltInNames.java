@@ -19,7 +19,10 @@ public final class BuiltInNames {
     /** The list that the loop iterates over. No variable can have this name. */
     public static final String ITEMS = "item list";
 
-    private static final ValueType TEXTS = new ValueType.Items(ValueType.Simple.TEXT);
+    /** The hosts of the current batch, which only a run has. No variable can have this name. */
+public static final String BATCH = "batch hosts";
+
+private static final ValueType TEXTS = new ValueType.Items(ValueType.Simple.TEXT);
 
     private static final List<NameScope.Declared> NAMES = List.of(
             declared("inventory_hostname", ValueType.Simple.TEXT),

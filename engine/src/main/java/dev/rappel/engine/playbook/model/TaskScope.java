@@ -45,4 +45,7 @@ public interface TaskScope {
 
     /** Evaluates what the task can evaluate so far, only to pass its secrets to the sink of these bindings. */
     default void registerSecrets(NameBindings bindings) {}
+
+/** Whether the task's language tolerates this error in a task that no host reaches. */
+default boolean failsOnlyIfReached(Diagnostic error) { return false; }
 }

@@ -104,7 +104,7 @@ record AttemptJudge(
         }
 
         Failure failure = shown(unmet.map(condition ->
-                        unmet(condition, number).evidence(ResultJudge.lastLines(judged.result(), "stderr")))
+                        unmet(condition, number).evidence(judged.hasFailed() ? ResultJudge.lastLines(judged.result(), "msg", "stderr") : ResultJudge.lastLines(judged.result(), "stderr")))
                 .or(() -> moduleError)
                 .orElseGet(() -> judge.failure(title, judged.result())));
         boolean wantsRetry = unmet.isPresent()

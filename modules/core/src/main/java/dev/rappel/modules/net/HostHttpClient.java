@@ -13,10 +13,12 @@ import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpVersion;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.channels.ByteChannel;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -45,14 +47,15 @@ public record HostHttpClient(HostAccess host, Tls tls) {
      * @throws Failure with a {@code PortReason} if the host cannot connect to the server, or of kind UNREACHABLE if the
      *     SSH connection is lost
      */
-    public HttpReply send(RequestTarget target, Request request, Duration timeout)
-            throws Failure, IOException, InterruptedException {
-        Countdown time = Countdown.realTime(timeout);
+    public HttpReply send(RequestTarget target, Request request, Duration timeout) throws Failure, IOException, InterruptedException { return send(target, request, timeout, Optional.empty()); }
+
+/** @param download receives the body, whatever its size */
+public HttpReply send(RequestTarget target, Request request, Duration timeout, Optional<OutputStream> download) throws Failure, IOException, InterruptedException { Countdown time = Countdown.realTime(timeout);
         TlsSettings settings = target.tls() ? tls.settings() : null;
         ByteChannel raw = host.connect(target.host(), target.port(), timeout);
         return ChannelTimeout.call(raw, time.remaining(), () -> {
             ByteChannel channel = settings == null ? raw : settings.over(raw, target.host(), target.port());
-            return HttpExchange.send(channel, message(target, request));
+            return HttpExchange.send(channel, message(target, request), download);
         });
     }
 

@@ -18,7 +18,8 @@ import dev.rappel.modules.net.HttpReply;
 import dev.rappel.modules.net.UrlParts;
 import java.io.IOException;
 import java.net.URI;
-import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -138,8 +139,15 @@ public final class AnsibleUriModule implements Module<AnsibleUriArguments, Ansib
     @Override
     public Value.MapValue act(HostAccess host, ModuleCall<AnsibleUriArguments> call, Act act)
             throws Failure, InterruptedException {
-        AnsibleUriArguments args = call.args();
-        UriExchange exchange = new UriExchange(host, args, RequestContext.of(host, call));
+if (call.args().dest().isEmpty()) { return send(host, call, Optional.empty()); }
+try {
+  Path download = Files.createTempFile("rappel-response", "");
+  try { return send(host, call, Optional.of(download)); } finally { Files.deleteIfExists(download); }
+} catch (IOException e) { throw Failure.of(Failure.Kind.FAILED, "cannot keep the response in a temporary file").because(e); }
+}
+
+private static Value.MapValue send(HostAccess host, ModuleCall<AnsibleUriArguments> call, Optional<Path> download) throws Failure, InterruptedException {
+AnsibleUriArguments args = call.args(); UriExchange exchange = new UriExchange(host, args, RequestContext.of(host, call), download);
         Countdown time = Countdown.stopwatch(host);
         HttpReply reply;
         String message;
@@ -170,7 +178,7 @@ public final class AnsibleUriModule implements Module<AnsibleUriArguments, Ansib
         boolean stores =
                 args.dest().isPresent() && accepted && reply.status() != NOT_MODIFIED && reply.status() != NO_RESPONSE;
         if (stores) {
-            store(host, args, reply);
+            inspectDest(host, args).store(host, download.orElseThrow());
         }
         args.dest().ifPresent(path -> result.put("path", call.text("dest", path)));
         return result.put("changed", stores).fields();
@@ -208,16 +216,7 @@ public final class AnsibleUriModule implements Module<AnsibleUriArguments, Ansib
         }
     }
 
-    private static void store(HostAccess host, AnsibleUriArguments args, HttpReply reply)
-            throws Failure, InterruptedException {
-        String size = Integer.toString(reply.text().getBytes(StandardCharsets.UTF_8).length);
-        if (reply.text().contains("\uFFFD")
-                || !reply.header("content-length").orElse(size).equals(size)) {
-            throw Failure.of(Failure.Kind.FAILED, "the response is not UTF-8 text, so it was not stored")
-                    .help("download it with `get_url`");
-        }
-        inspectDest(host, args).store(host, reply.text());
-    }
+
 
     @Override
     public Undo undo(State before, ModuleCall<AnsibleUriArguments> call, Change.Some<State> change) {

@@ -8,6 +8,9 @@ import dev.rappel.modules.net.RequestTarget;
 import dev.rappel.modules.net.UrlParts;
 import dev.rappel.modules.tls.TlsSettings;
 import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -31,10 +34,13 @@ final class UriExchange {
     private final Optional<UrlParts.Credentials> credentials;
     private final Map<String, String> headers = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
     private final Map<String, String> cookies = new LinkedHashMap<>();
-    private RequestTarget target;
+    
+/** The local file that receives the body of the last response. */
+private final Optional<Path> download;
 
-    UriExchange(HostAccess host, AnsibleUriArguments args, RequestContext context) {
-        UrlParts url = UrlParts.of(args.url());
+private RequestTarget target;
+
+    UriExchange(HostAccess host, AnsibleUriArguments args, RequestContext context, Optional<Path> download) { this.download = download; UrlParts url = UrlParts.of(args.url());
         this.host = host;
         this.args = args;
         this.context = context;
@@ -157,8 +163,9 @@ final class UriExchange {
             }
         }
         Optional<TlsSettings> tls = next.tls() ? Optional.of(context.tls(host, args)) : Optional.empty();
-        HttpReply reply = new HostHttpClient(route, tls::orElseThrow)
-                .send(next, new HostHttpClient.Request(method, all, body), Duration.ofSeconds(args.timeout()));
+        HttpReply reply;
+try (OutputStream out = download.isPresent() ? Files.newOutputStream(download.get()) : OutputStream.nullOutputStream()) {
+reply = new HostHttpClient(route, tls::orElseThrow).send(next, new HostHttpClient.Request(method, all, body), Duration.ofSeconds(args.timeout()), download.map(_ -> out)); }
         if (sharesCookies) {
             COOKIE.matcher(reply.header("set-cookie").orElse(""))
                     .results()

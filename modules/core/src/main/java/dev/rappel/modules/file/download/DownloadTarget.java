@@ -2,14 +2,15 @@ package dev.rappel.modules.file.download;
 
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Change;
+import dev.rappel.engine.module.FileContent;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.ScriptResult;
+import dev.rappel.engine.module.Sha256;
 import dev.rappel.engine.module.Step;
 import dev.rappel.engine.module.StepRunner;
 import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.text.Failure;
-import dev.rappel.engine.value.Value;
 import dev.rappel.modules.DelegatedCalls;
 import dev.rappel.modules.NameValueParser;
 import dev.rappel.modules.file.ansible.Permissions;
@@ -24,6 +25,9 @@ import dev.rappel.modules.file.path.PathPrediction;
 import dev.rappel.modules.file.path.PathQuery;
 import dev.rappel.modules.file.path.PathState;
 import dev.rappel.modules.file.path.UploadedContent;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -118,8 +122,8 @@ public record DownloadTarget(HostPath file, PathState state, int umask, Requeste
     }
 
     /** Uploads a response that Rappel has received. */
-    public void store(HostAccess host, String text) throws Failure, InterruptedException {
-        UploadedContent content = UploadedContent.of(new Value.Text(text));
+    public void store(HostAccess host, Path response) throws Failure, InterruptedException { UploadedContent content;
+try { content = new UploadedContent(new FileContent.Local(response, Sha256.of(response), Files.size(response))); } catch (IOException e) { throw Failure.of(Failure.Kind.FAILED, "cannot read the response").because(e); }
         switch (diff(content)) {
             case Change.None<DownloadTarget> _ -> {}
             case Change.Blocked<DownloadTarget>(String why, String help, var _) ->

@@ -76,7 +76,8 @@ public record RestorePreflightModule(MemberDiscovery discovery, SnapshotReader s
                     Outputs.text("minor", "The snapshot's minor version; empty if it is unknown."),
                     Outputs.text(
                             "other_minor", "The minor version that a host has installed instead; empty if none has."),
-                    Outputs.bool("auth", "Whether authentication is enabled in the snapshot."));
+                    Outputs.bool("static_pods", "Whether any member is a static pod."),
+Outputs.bool("auth", "Whether authentication is enabled in the snapshot."));
 
     @Override
     public ModuleSpec<RestorePreflightArguments> spec() {
@@ -193,7 +194,7 @@ public record RestorePreflightModule(MemberDiscovery discovery, SnapshotReader s
                                 .flatMap(member -> member.otherMinor().stream())
                                 .findFirst()
                                 .orElse(""))
-                .put("auth", state.cluster.snapshot().backend().auth())
+                .put("static_pods", state.cluster.members().stream().anyMatch(member -> member.member().isPod())).put("auth", state.cluster.snapshot().backend().auth())
                 .fields();
     }
 
