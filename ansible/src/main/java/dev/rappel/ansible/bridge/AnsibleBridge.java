@@ -5,6 +5,8 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.rappel.engine.playbook.read.AnsibleCoreUse;
 import dev.rappel.engine.playbook.read.AnsibleSettings;
 import dev.rappel.engine.text.Failure;
+import java.io.IOException;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -44,7 +46,15 @@ public final class AnsibleBridge {
 
     /** Adds the plugins of a role. As in Ansible, they are then available to the whole playbook. */
     public void addRoleDirectory(Path directory) {
-        roleDirectories.add(directory.toAbsolutePath());
+        // Each new directory replaces the workers, which then import their plugins again.
+        try (DirectoryStream<Path> plugins =
+                Files.newDirectoryStream(directory, "{library,module_utils,*_plugins,doc_fragments}")) {
+            if (plugins.iterator().hasNext()) {
+                roleDirectories.add(directory.toAbsolutePath());
+            }
+        } catch (IOException unreadable) {
+            // The role's own files are reported.
+        }
     }
 
     /** Returns the number of directories added so far. A worker does not see those that are added after it is opened. */

@@ -168,7 +168,15 @@ final class CallParser {
             references.useExternal(plugin);
         }
         String name = Plugins.shortName(plugin.name());
-return new Expr(plugin.span(), scope -> scope.evaluation().context().rules().ofFilter(name, own.orElseGet(() -> Plugins.require(plugin, scope.evaluation())).apply(input.select(scope), arguments.apply(scope))));
+        return new Expr(
+                plugin.span(),
+                scope -> scope.evaluation()
+                        .context()
+                        .rules()
+                        .ofFilter(
+                                name,
+                                own.orElseGet(() -> Plugins.require(plugin, scope.evaluation()))
+                                        .apply(input.select(scope), arguments.apply(scope))));
     }
 
     private Expr test(Expr input) {

@@ -53,17 +53,20 @@ final class ExpressionParser {
     }
 
     Expr expression() {
-        return tokens.nested(() -> {
-            Expr value = logical(true);
-            if (!tokens.accept("if")) {
-                return value;
-            }
-            Expr condition = logical(true);
-            Expr otherwise = tokens.accept("else")
-                    ? expression()
-                    : new Expr(value.span(), scope -> scope.evaluation().isLenient() ? "" : Py.Constant.NO_ELSE);
-            return new Expr(value.span(), scope -> (condition.test(scope) ? value : otherwise).select(scope));
-        });
+        return tokens.nested(() -> conditional(logical(true)));
+    }
+
+    /** An {@code if} without {@code else} may be followed by another. */
+    private Expr conditional(Expr value) {
+        if (!tokens.accept("if")) {
+            return value;
+        }
+        Expr condition = logical(true);
+        Expr otherwise = tokens.accept("else")
+                ? expression()
+                : new Expr(value.span(), scope -> scope.evaluation().isLenient() ? "" : Py.Constant.NO_ELSE);
+        Expr chosen = new Expr(value.span(), scope -> (condition.test(scope) ? value : otherwise).select(scope));
+        return tokens.is("if") ? tokens.nested(() -> conditional(chosen)) : chosen;
     }
 
     private Expr logical(boolean or) {

@@ -41,19 +41,23 @@ public final class JinjaTemplate implements TemplateLoader.Template {
 
     private static final Pattern VARIABLE = Pattern.compile("\\{\\{\\s*\\w+\\s*}}\\n?");
 
-private final Kind kind;
+    private final Kind kind;
     private final SourceSpan span;
 
     private final References references = new References();
     private final Statement body;
     private final String newline;
-    private final int trailingNewlines; private final boolean isVariable; private final boolean isEnclosed;
+    private final int trailingNewlines;
+    private final boolean isVariable;
+    private final boolean isEnclosed;
 
     /** @param included whether another template includes or imports this one */
     JinjaTemplate(Kind kind, String text, EmbeddedPosition position, Syntax syntax, boolean included) {
         this.kind = kind;
         span = position.span(0, text.length());
-        newline = syntax.newline(); isVariable = VARIABLE.matcher(text).matches(); isEnclosed = kind == Kind.CONDITION && syntax.isEnclosed(text.strip());
+        newline = syntax.newline();
+        isVariable = VARIABLE.matcher(text).matches();
+        isEnclosed = kind == Kind.CONDITION && syntax.isEnclosed(text.strip());
         if (included && text.startsWith(Syntax.HEADER)) {
             throw JinjaException.unsupported("a `#jinja2:` header in an included template")
                     .at(span);
@@ -124,10 +128,16 @@ private final Kind kind;
 
     @Override
     public Object value(Evaluation evaluation) {
-        Object result = evaluation.reveal(Output.ofTemplate(this, Scope.of(evaluation, name -> Functions.find(name).or(() -> Lookups.function(name)))));
-        return switch (kind == Kind.STRING ? evaluation.context().rules().ofString(result, isVariable, evaluation) : result) { case String text -> restoreNewlines(text);
+        Object result = evaluation.reveal(Output.ofTemplate(
+                this, Scope.of(evaluation, name -> Functions.find(name).or(() -> Lookups.function(name)))));
+        return switch (kind == Kind.STRING
+                ? evaluation.context().rules().ofString(result, isVariable, evaluation)
+                : result) {
+            case String text -> restoreNewlines(text);
             case Value.Text text -> restoreNewlines(text.text());
-            case Object other -> other; }; }
+            case Object other -> other;
+        };
+    }
 
     @Override
     public String text(Evaluation evaluation) {
@@ -149,8 +159,10 @@ private final Kind kind;
     private Object condition(Evaluation evaluation) {
         Object result = evaluation.read(value(evaluation));
         // Text from a template in braces would have been evaluated again.
-if (evaluation.context().rules().acceptsAnyCondition() && !(isEnclosed && result instanceof String)) { return Py.isTrue(Py.defined(result)); }
-if (!(result instanceof Boolean)) {
+        if (evaluation.context().rules().acceptsAnyCondition() && !(isEnclosed && result instanceof String)) {
+            return Py.isTrue(Py.defined(result));
+        }
+        if (!(result instanceof Boolean)) {
             throw JinjaException.badValue("a condition must be a boolean, not " + Py.type(result));
         }
         return result;
@@ -158,7 +170,7 @@ if (!(result instanceof Boolean)) {
 
     private String restoreNewlines(String text) {
         int missing = trailingNewlines - trailingNewlines(text);
-return missing > 0 ? text + newline.repeat(missing) : text;
+        return missing > 0 ? text + newline.repeat(missing) : text;
     }
 
     private static int trailingNewlines(String text) {

@@ -68,7 +68,7 @@ final class AnsiblePlayReader {
         Path directory = YamlFiles.directoryOf(file);
         playbook.variables().bridge().addPlaybookDirectory(directory);
         Optional<Inventory> inventory = context.inventory()
-                .map(all -> all.withPlaybookVars(directory, playbook.problems()))
+                .map(all -> playbook.withPlaybookVars(all, directory))
                 .map(this::withLocalConnection);
         RuntimeGroups groups = playbook.variables().groups();
         inventory.ifPresent(all -> groups.addPlaybookDirectory(directory, all));

@@ -99,30 +99,47 @@ final class GroupTasks {
     }
 
     /** Returns the host's name, if the variables that {@code add_host} gives it have the values that it already has. */
-private Binding withUnchangedVariables(Value name, HostScope scope) {
-  Optional<HostScope> added = name instanceof Value.Text(String host) ? scope.on(host) : Optional.empty();
-  for (YamlNode.Entry argument : task.action().arguments().values()) {
-    String variable = argument.key().text();
-    if (!isAddHost || added.isEmpty() || HOST_ARGUMENTS.contains(variable) || GROUP_ARGUMENTS.contains(variable)) { continue; }
-    Binding given = Templates.of(argument.value()).evaluate(scope).force();
-    if (given instanceof Binding.Known(Value value)) {
-      Binding present = added.get().lookup(variable).force();
-      if (present instanceof Binding.Unknown) { return present; }
-      if (!(present instanceof Binding.Known(Value own) && (own instanceof Value.Scalar one && value instanceof Value.Scalar other ? one.written().equals(other.written()) : own.equals(value)))) {
-        return new Binding.Failed(AnsibleErrorCode.unsupported("changing `" + variable + "` with `add_host`", argument.key().span()).help("set it in the inventory, or with `set_fact`"));
-      }
-    } else if (!(given instanceof Binding.Omitted)) { return given; }
-  }
-  return new Binding.Known(name);
-}
+    private Binding withUnchangedVariables(Value name, HostScope scope) {
+        Optional<HostScope> added = name instanceof Value.Text(String host) ? scope.on(host) : Optional.empty();
+        for (YamlNode.Entry argument : task.action().arguments().values()) {
+            String variable = argument.key().text();
+            if (!isAddHost
+                    || added.isEmpty()
+                    || HOST_ARGUMENTS.contains(variable)
+                    || GROUP_ARGUMENTS.contains(variable)) {
+                continue;
+            }
+            Binding given = Templates.of(argument.value()).evaluate(scope).force();
+            if (given instanceof Binding.Known(Value value)) {
+                Binding present = added.get().lookup(variable).force();
+                if (present instanceof Binding.Unknown) {
+                    return present;
+                }
+                if (!(present instanceof Binding.Known(Value own)
+                        && (own instanceof Value.Scalar one && value instanceof Value.Scalar other
+                                ? one.written().equals(other.written())
+                                : own.equals(value)))) {
+                    return new Binding.Failed(AnsibleErrorCode.unsupported(
+                                    "changing `" + variable + "` with `add_host`",
+                                    argument.key().span())
+                            .help("set it in the inventory, or with `set_fact`"));
+                }
+            } else if (!(given instanceof Binding.Omitted)) {
+                return given;
+            }
+        }
+        return new Binding.Known(name);
+    }
 
-private void rejectUnsupported() throws Refusal {
+    private void rejectUnsupported() throws Refusal {
         String module = "`" + task.action().name() + "`";
         if (!expander.playbook().isAnsible()) {
             throw Refusal.unsupported(module + " in a native play", span)
                     .help("call the role from an Ansible playbook");
         }
-        if (!isAddHost) { task.action().allowOnly(Set.of("key")); }
+        if (!isAddHost) {
+            task.action().allowOnly(Set.of("key"));
+        }
         if (task.action().freeForm().isPresent()) {
             throw Refusal.unsupported("free-form text after " + module, span).help("write `name=value`, or a mapping");
         }
@@ -253,13 +270,23 @@ private void rejectUnsupported() throws Refusal {
         }
         Optional<String> withVariables = runtimeGroups.groupWithVariables(one);
         if (withVariables.isPresent()) {
-  DiagnosticCollector files = new DiagnosticCollector();
-  // The connections and the guards are set up before the run.
-  Optional<String> fixed = runtimeGroups.variablesOf(one, files).stream().filter(name -> ConnectionVariables.NAMES.contains(name) || name.startsWith("rappel_")).findFirst();
-  if (files.hasErrors()) { return files.sorted().stream().filter(found -> found.severity() == Diagnostic.Severity.ERROR).findFirst(); }
-  else if (fixed.isPresent()) { return Optional.of(refusal.help("`" + fixed.get() + "` cannot change during a run: list the host in `" + withVariables.get() + "`")); }
-  else if (!change.named().contains(one)) { return Optional.of(refusal.help("`" + withVariables.get() + "` has variables, so its name must be known before the run: name it literally, with `when`")); }
-}
+            DiagnosticCollector files = new DiagnosticCollector();
+            // The connections and the guards are set up before the run.
+            Optional<String> fixed = runtimeGroups.variablesOf(one, files).stream()
+                    .filter(name -> ConnectionVariables.NAMES.contains(name) || name.startsWith("rappel_"))
+                    .findFirst();
+            if (files.hasErrors()) {
+                return files.sorted().stream()
+                        .filter(found -> found.severity() == Diagnostic.Severity.ERROR)
+                        .findFirst();
+            } else if (fixed.isPresent()) {
+                return Optional.of(refusal.help("`" + fixed.get() + "` cannot change during a run: list the host in `"
+                        + withVariables.get() + "`"));
+            } else if (!change.named().contains(one)) {
+                return Optional.of(refusal.help("`" + withVariables.get()
+                        + "` has variables, so its name must be known before the run: name it literally, with `when`"));
+            }
+        }
         return change.isPossible(one)
                 ? Optional.empty()
                 : Optional.of(refusal.help(

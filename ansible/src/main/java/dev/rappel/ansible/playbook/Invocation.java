@@ -8,6 +8,7 @@ import dev.rappel.ansible.task.Nodes;
 import dev.rappel.ansible.task.Refusal;
 import dev.rappel.ansible.vars.JinjaExpression;
 import dev.rappel.ansible.vars.Layer;
+import dev.rappel.ansible.vars.VariableStack;
 import dev.rappel.engine.value.YamlNode;
 import java.util.List;
 import java.util.Optional;
@@ -75,7 +76,8 @@ record Invocation(
     /** Returns the place of the tasks for one choice of a dynamic include. */
     ExpansionPoint included(Selection selection, Selection.Choice choice) throws Refusal {
         ExpansionPoint inner = included();
-        return inner.with(inner.variables().withIncludeParams(selection.variables(choice.item())))
+        VariableStack variables = inner.variables().withIncludeParams(selection.variables(choice.item()));
+        return inner.with(selection.isCopy(choice) ? variables.asCopy() : variables)
                 .within(selection.isChosen(choice).toInclude(choice.toString()));
     }
 }

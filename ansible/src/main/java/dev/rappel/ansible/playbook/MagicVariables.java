@@ -25,14 +25,13 @@ import java.util.stream.Stream;
 /** The variables that Ansible defines for a run, a play and a role. */
 final class MagicVariables {
     private static final Value FALSE = new Value.Bool(false);
-    
 
     private MagicVariables() {}
 
     static Layer ofRun(PlaybookContext context, Path playbookDirectory) {
         SequencedMap<String, Value> version = new LinkedHashMap<>();
         List<Integer> numbers = context.ansible().config().version();
-version.put("string", new Value.Text("%d.%d.%d".formatted(numbers.toArray())));
+        version.put("string", new Value.Text("%d.%d.%d".formatted(numbers.toArray())));
         version.put("full", version.get("string"));
         version.put("major", new Value.Int(numbers.get(0)));
         version.put("minor", new Value.Int(numbers.get(1)));
@@ -67,10 +66,12 @@ version.put("string", new Value.Text("%d.%d.%d".formatted(numbers.toArray())));
                         () -> Evaluable.of(texts(hosts.stream().map(Host::name).toList())));
         Evaluable remaining = meta.remaining(all);
         // The run orders the hosts, so only it knows a batch of several.
-Evaluable batch = strategy.next(0, hosts.size(), hosts.size()) == hosts.size() ? remaining
+        Evaluable batch = strategy.next(0, hosts.size(), hosts.size()) == hosts.size()
+                ? remaining
                 : strategy.isSerial(hosts.size())
                         ? Templates.sequence(List.of(scope -> scope.lookup("inventory_hostname")))
-                        : meta.remaining(scope -> scope.learned(BuiltInNames.BATCH).orElseGet(() -> new Binding.Unknown("ansible_play_batch")));
+                        : meta.remaining(scope -> scope.learned(BuiltInNames.BATCH)
+                                .orElseGet(() -> new Binding.Unknown("ansible_play_batch")));
         List<String> own = roles.stream().map(use -> use.role().qualifiedName()).toList();
         List<String> dependencies = roles.stream()
                 .flatMap(MagicVariables::dependencyNames)
@@ -125,8 +126,6 @@ Evaluable batch = strategy.next(0, hosts.size(), hosts.size()) == hosts.size() ?
         }
         return Layer.ofValues(values);
     }
-
-
 
     static Value texts(Collection<?> items) {
         return new Value.ListValue(items.stream()

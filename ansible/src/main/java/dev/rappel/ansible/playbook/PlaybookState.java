@@ -5,6 +5,7 @@ import dev.rappel.ansible.jinja.LocalFiles;
 import dev.rappel.ansible.vars.PlaybookVariables;
 import dev.rappel.ansible.vars.RuntimeGroups;
 import dev.rappel.engine.inventory.ConnectionVariables;
+import dev.rappel.engine.inventory.Inventory;
 import dev.rappel.engine.inventory.InventoryVariable;
 import dev.rappel.engine.playbook.model.EnabledGuards;
 import dev.rappel.engine.playbook.model.PlaybookErrorCode;
@@ -15,6 +16,7 @@ import dev.rappel.engine.text.DiagnosticCollector;
 import dev.rappel.engine.text.SourceSpan;
 import dev.rappel.engine.value.Vault;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -31,6 +33,7 @@ final class PlaybookState {
     private final Consumer<String> knownTags;
     private final PlaybookVariables variables;
     private final YamlFiles files;
+    private final Map<Path, Inventory> inventories = new HashMap<>();
     private final Map<String, Integer> keys;
     private int tasks;
 
@@ -48,7 +51,9 @@ final class PlaybookState {
         this.variables = new PlaybookVariables(
                 context.extra(),
                 new LocalFiles(Vault.current(), context.ansible().config()),
-                new AnsibleBridge(context.ansible()), groups, context.ansible().config());
+                new AnsibleBridge(context.ansible()),
+                groups,
+                context.ansible().config());
         this.files = new YamlFiles(variables::addSource);
     }
 
@@ -71,6 +76,11 @@ final class PlaybookState {
 
     YamlFiles files() {
         return files;
+    }
+
+    /** Adds the variables in a playbook's directory, which is read once for all its plays. */
+    Inventory withPlaybookVars(Inventory inventory, Path directory) {
+        return inventories.computeIfAbsent(directory, _ -> inventory.withPlaybookVars(directory, problems));
     }
 
     /** Warns about misspelled connection variables. */

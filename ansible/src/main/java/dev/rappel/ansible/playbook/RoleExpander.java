@@ -106,7 +106,7 @@ final class RoleExpander {
         expander.store(selection, selection.expandedEntries(), task);
         selection.expand(choices, expander.playbook(), choice -> {
             ExpansionPoint place = withParentParams(task.included(selection, choice));
-            
+
             expander.attempt(place, name.span(), () -> {
                 RoleUse use = load(choice.target(), task, name);
                 if (flag(task, "public", false)) {
@@ -115,7 +115,10 @@ final class RoleExpander {
                             layers.stream().map(layer -> layer.onlyIf(included)).toList();
                     place.variables().play().export(once.apply(use.exportedDefaults()), once.apply(use.exportedVars()));
                 }
-                expand(use, place, task); }); }); }
+                expand(use, place, task);
+            });
+        });
+    }
 
     /** As in Ansible, the parameters of the including role override the {@code vars} of {@code include_role}. */
     private static ExpansionPoint withParentParams(ExpansionPoint place) {

@@ -42,13 +42,13 @@ import java.util.stream.Stream;
  */
 final class Selection {
 
-/** How many more items than its variables are known to have a loop has room for, if its list is known later. */
-private static final int SPARE_ITEMS = 16;
+    /** How many more items than its variables are known to have a loop has room for, if its list is known later. */
+    private static final int SPARE_ITEMS = 16;
 
-/** In a playbook of fewer tasks than {@link #SMALL_PLAYBOOK}, it has room for as many as fit into this many tasks. */
-private static final int SPARE_TASKS = 256;
+    /** In a playbook of fewer tasks than {@link #SMALL_PLAYBOOK}, it has room for as many as fit into this many tasks. */
+    private static final int SPARE_TASKS = 256;
 
-private static final int SMALL_PLAYBOOK = 2000;
+    private static final int SMALL_PLAYBOOK = 2000;
 
     private static final String TARGET = "target";
     private static final String VARIABLES = "variables";
@@ -60,11 +60,11 @@ private static final int SMALL_PLAYBOOK = 2000;
     private final Evaluable target;
     private final Set<Choice> expanded = new HashSet<>();
 
-/** The variables that the loop names. */
-private final Set<String> loopNames;
+    /** The variables that the loop names. */
+    private final Set<String> loopNames;
 
-/** If positive, the list is known later. Its items that are not skipped then take the first positions, of which there are at least this many. */
-private int room;
+    /** If positive, the list is known later. Its items that are not skipped then take the first positions, of which there are at least this many. */
+    private int room;
 
     /**
      * A target of one loop item.
@@ -81,7 +81,14 @@ private int room;
     record Choices(SequencedSet<Choice> all, Set<Choice> guessed) {}
 
     /** @param target evaluates to a string that identifies what is included */
-    Selection(String key, SourceSpan span, Optional<Loop> loop, Set<String> loopNames, List<JinjaExpression> when, Evaluable target) { this.loopNames = loopNames;
+    Selection(
+            String key,
+            SourceSpan span,
+            Optional<Loop> loop,
+            Set<String> loopNames,
+            List<JinjaExpression> when,
+            Evaluable target) {
+        this.loopNames = loopNames;
         this.key = key;
         this.span = span;
         this.loop = loop;
@@ -108,9 +115,12 @@ private int room;
             StaticValues statics, VariableStack variables, Supplier<List<String>> guesses, boolean predictsEntries) {
         Set<Choice> known = new LinkedHashSet<>();
         Set<Integer> open = new TreeSet<>();
-List<HostScope> scopes = statics.scopes(variables);
-room = scopes.stream().anyMatch(this::hasUnknownList) ? SPARE_ITEMS + scopes.stream().mapToInt(this::knownItems).max().orElse(0) : 0;
-for (HostScope scope : scopes) { List<Binding> entries = predict(scope);
+        List<HostScope> scopes = statics.scopes(variables);
+        room = scopes.stream().anyMatch(this::hasUnknownList)
+                ? SPARE_ITEMS + scopes.stream().mapToInt(this::knownItems).max().orElse(0)
+                : 0;
+        for (HostScope scope : scopes) {
+            List<Binding> entries = predict(scope);
             for (int item = 0; item < entries.size(); item++) {
                 if (entries.get(item) instanceof Binding.Known(Value entry)) {
                     known.add(new Choice(item, targetOf(entry).orElseThrow()));
@@ -118,7 +128,8 @@ for (HostScope scope : scopes) { List<Binding> entries = predict(scope);
                     open.add(item);
                 }
             }
-            boolean itemsKnown = loop.isEmpty() || (room == 0 && loop.get().items().evaluate(scope) instanceof Binding.Known);
+            boolean itemsKnown =
+                    loop.isEmpty() || (room == 0 && loop.get().items().evaluate(scope) instanceof Binding.Known);
             if (predictsEntries && itemsKnown && list(entries).force() instanceof Binding.Known(Value all)) {
                 statics.predict(scope, key, all);
             }
@@ -135,44 +146,53 @@ for (HostScope scope : scopes) { List<Binding> entries = predict(scope);
                 guessed);
     }
 
-    private boolean hasUnknownList(HostScope scope) { return loop.filter(items -> !items.isSingle() && items.items().evaluate(scope) instanceof Binding.Unknown).isPresent(); }
+    private boolean hasUnknownList(HostScope scope) {
+        return loop.filter(items -> !items.isSingle() && items.items().evaluate(scope) instanceof Binding.Unknown)
+                .isPresent();
+    }
 
-private int knownItems(HostScope scope) {
- return loopNames.stream().mapToInt(name -> switch (scope.lookup(name)) {
-   case Binding.Known(Value.ListValue(var items)) -> items.size();
-   case Binding.Known(Value.MapValue(var fields)) -> fields.size();
-   case Binding.Sequence(var items) -> items.size();
-   case Binding.Mapping mapping when !name.equals("vars") -> mapping.keys().get().size();
-   default -> 0; }).sum();
-}
+    private int knownItems(HostScope scope) {
+        return loopNames.stream()
+                .mapToInt(name -> switch (scope.lookup(name)) {
+                    case Binding.Known(Value.ListValue(var items)) -> items.size();
+                    case Binding.Known(Value.MapValue(var fields)) -> fields.size();
+                    case Binding.Sequence(var items) -> items.size();
+                    case Binding.Mapping mapping
+                    when !name.equals("vars") -> mapping.keys().get().size();
+                    default -> 0;
+                })
+                .sum();
+    }
 
-private List<Binding> predict(HostScope scope) {
+    private List<Binding> predict(HostScope scope) {
         if (loop.isEmpty()) {
             return List.of(entry(scope, new LinkedHashMap<>()));
         }
         Binding list = loop.get().items().evaluate(scope);
-        if (room == 0 && list instanceof Binding.Known(Value.ListValue(var items))) { return IntStream.range(0, items.size())
+        if (room == 0 && list instanceof Binding.Known(Value.ListValue(var items))) {
+            return IntStream.range(0, items.size())
                     .mapToObj(index -> entry(scope, loop.get().variables(items, index)))
                     .toList();
         }
         Binding any = target.then((name, _) -> entry(name, new LinkedHashMap<>()))
                 .evaluate(scope.withUnknown(loop.get().names()));
-        return Collections.nCopies(
-                room == 0 ? 1 : Math.max(room, SPARE_TASKS), any);
+        return Collections.nCopies(room == 0 ? 1 : Math.max(room, SPARE_TASKS), any);
     }
 
-/** Expands the tasks for each choice that the loop has room for. They follow the include. */
-void expand(Choices choices, PlaybookState playbook, Expansion expansion) throws Refusal {
-  int start = playbook.taskCount();
-  int position = -1;
-  for (Choice choice : choices.all()) {
-    boolean full = playbook.taskCount() >= Math.min(start + SPARE_TASKS, SMALL_PLAYBOOK);
-    if (room > 0 && choice.item() >= room && choice.item() != position && full) { return; }
-    position = choice.item();
-    expanded.add(choice);
-    expansion.expand(choice);
-  }
-}
+    /** Expands the tasks for each choice that the loop has room for. They follow the include. */
+    void expand(Choices choices, PlaybookState playbook, Expansion expansion) throws Refusal {
+        int start = playbook.taskCount();
+        int position = -1;
+        for (Choice choice : choices.all()) {
+            boolean full = playbook.taskCount() >= Math.min(start + SPARE_TASKS, SMALL_PLAYBOOK);
+            if (room > 0 && choice.item() >= room && choice.item() != position && full) {
+                return;
+            }
+            position = choice.item();
+            expanded.add(choice);
+            expansion.expand(choice);
+        }
+    }
 
     /** Returns the value that the include's task stores. */
     Evaluable entries() {
@@ -183,17 +203,26 @@ void expand(Choices choices, PlaybookState playbook, Expansion expansion) throws
     /** Like {@link #entries}, but fails for a choice that is not expanded. */
     Evaluable expandedEntries() {
         return entries().then((entries, _) -> {
-            List<Value> all = entriesOf(entries).stream().filter(entry -> room == 0 || targetOf(entry).isPresent()).toList();
+            List<Value> all = entriesOf(entries).stream()
+                    .filter(entry -> room == 0 || targetOf(entry).isPresent())
+                    .toList();
             for (int item = 0; item < all.size(); item++) {
                 Optional<String> chosen = targetOf(all.get(item));
                 if (chosen.isPresent() && !expanded.contains(new Choice(item, chosen.get()))) {
                     return new Binding.Failed(notExpanded(item, chosen.get()));
                 }
             }
-            return new Binding.Known(room == 0 ? entries : new Value.ListValue(all)); }); }
+            return new Binding.Known(room == 0 ? entries : new Value.ListValue(all));
+        });
+    }
 
     private Diagnostic notExpanded(int item, String chosen) {
-        return room > 0 && item >= room ? AnsibleErrorCode.unsupported("including this more than " + item + " times, for a list that depends on facts or results,", span).help("loop inside the included file, or split the list")
+        return room > 0 && item >= room
+                ? AnsibleErrorCode.unsupported(
+                                "including this more than " + item
+                                        + " times, for a list that depends on facts or results,",
+                                span)
+                        .help("loop inside the included file, or split the list")
                 : AnsibleErrorCode.unsupported(
                                 "including `" + chosen.lines().findFirst().orElse("") + "` here", span)
                         .help(
@@ -264,6 +293,11 @@ void expand(Choices choices, PlaybookState playbook, Expansion expansion) throws
         return value instanceof Value.Secret secret ? secret.reveal() : value;
     }
 
+    /** Whether nothing that is known before the run tells the tasks for this choice from those of the first item. */
+    boolean isCopy(Choice choice) {
+        return room > 0 && choice.item() > 0;
+    }
+
     /** Returns the condition that a host has made this choice. */
     Marker isChosen(Choice choice) {
         return new Marker(
@@ -295,6 +329,9 @@ void expand(Choices choices, PlaybookState playbook, Expansion expansion) throws
         return Layer.ofEvaluables(variables);
     }
 
-/** Adds the tasks for a choice. */
-@FunctionalInterface interface Expansion { void expand(Choice choice) throws Refusal; }
+    /** Adds the tasks for a choice. */
+    @FunctionalInterface
+    interface Expansion {
+        void expand(Choice choice) throws Refusal;
+    }
 }

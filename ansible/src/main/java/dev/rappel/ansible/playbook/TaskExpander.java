@@ -204,6 +204,8 @@ final class TaskExpander {
             case "include_vars" -> variableIncludes.includeVars(task);
             case "add_host", "group_by" -> new GroupTasks(this, task).expand();
             case "meta" -> meta.expand(task);
+            case "set_stats" -> {} // It only adds to the recap of Ansible's callbacks.
+
             case "include" ->
                 throw Refusal.unsupported(
                                 "`include`, which ansible-core has removed,",
@@ -277,9 +279,12 @@ final class TaskExpander {
             conditions.addFirst(chooseFirstHost(task.place(), span));
         }
         Optional<NoLog> noLog = NoLog.of(task.place().context().keywords());
-        Set<String> loopNames = task.node().entries().stream().filter(entry -> entry.key().text().matches("loop|with_.*"))
-  .flatMap(entry -> JinjaExpression.condition(target, entry.value()).names().stream()).collect(Collectors.toSet());
-Optional<Loop> loop = task.loop().map(items -> noLog.map(hidden -> hidden.masking(items)).orElse(items));
+        Set<String> loopNames = task.node().entries().stream()
+                .filter(entry -> entry.key().text().matches("loop|with_.*"))
+                .flatMap(entry -> JinjaExpression.condition(target, entry.value()).names().stream())
+                .collect(Collectors.toSet());
+        Optional<Loop> loop = task.loop()
+                .map(items -> noLog.map(hidden -> hidden.masking(items)).orElse(items));
         return new Selection(playbook.newKey(span), span, loop, loopNames, conditions, target);
     }
 

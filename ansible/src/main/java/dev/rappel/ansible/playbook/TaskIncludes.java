@@ -55,8 +55,10 @@ record TaskIncludes(TaskExpander expander) {
         selection.expand(choices, expander.playbook(), choice -> {
             ExpansionPoint place =
                     task.included(selection, choice).guessed(choices.guessed().contains(choice));
-            
-            expander.attempt(place, name.span(), () -> expander.expand(Path.of(choice.target()), place, name.span())); }); }
+
+            expander.attempt(place, name.span(), () -> expander.expand(Path.of(choice.target()), place, name.span()));
+        });
+    }
 
     private static Path find(String name, Invocation task, boolean isImport) throws Refusal {
         return YamlFiles.find(task.place().taskDirectories(isImport), name)

@@ -26,8 +26,10 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -112,7 +114,8 @@ record VariableIncludes(TaskExpander expander) {
         Selection selection = new Selection(
                 expander.playbook().newKey(name.span()),
                 name.span(),
-                Optional.empty(), Set.of(),
+                Optional.empty(),
+                Set.of(),
                 List.of(),
                 target(name, place.searchPath(), Optional.empty(), Optional.empty()));
         List<String> possible = possibleTargets(selection, name, true, place, true);
@@ -239,10 +242,24 @@ record VariableIncludes(TaskExpander expander) {
      *
      * @param possible the targets that it may choose, whose variables are unknown until it has
      * @param relyOn receives the names whose values, or whose absence, the reading of the playbook has used
+     * @param possibleNames caches whether any of the possible targets defines a name
      */
     private record Included(
-            String key, Optional<String> namespace, List<String> possible, YamlFiles files, Consumer<String> relyOn)
+            String key,
+            Optional<String> namespace,
+            List<String> possible,
+            YamlFiles files,
+            Consumer<String> relyOn,
+            Map<String, Boolean> possibleNames)
             implements Layer {
+        Included(
+                String key,
+                Optional<String> namespace,
+                List<String> possible,
+                YamlFiles files,
+                Consumer<String> relyOn) {
+            this(key, namespace, possible, files, relyOn, new ConcurrentHashMap<>());
+        }
 
         @Override
         public Optional<Binding> find(String name, HostScope scope) {
@@ -260,8 +277,11 @@ record VariableIncludes(TaskExpander expander) {
             return scope.learned(key).flatMap(chosen -> {
                 if (!(chosen instanceof Binding.Known(Value stored))) {
                     boolean mayDefine = namespace.isPresent()
-                            || layers(possible)
-                                    .anyMatch(layer -> layer.names(scope).contains(name));
+                            || possibleNames.computeIfAbsent(
+                                    name,
+                                    _ -> layers(possible)
+                                            .anyMatch(
+                                                    layer -> layer.names(scope).contains(name)));
                     return Optional.<Binding>of(new Binding.Unknown(name)).filter(_ -> mayDefine);
                 }
                 List<String> targets = loaded(stored);

@@ -46,19 +46,29 @@ final class YamlFiles {
     private final Map<Path, Loaded<Optional<YamlNode>>> documents = new ConcurrentHashMap<>();
     private final Map<Path, Loaded<Variables>> variables = new ConcurrentHashMap<>();
 
+    /** The first contents of variable files, which every lookup of a variable may ask for. */
+    private final Map<String, Layer> layers = new ConcurrentHashMap<>();
+
     /** The later contents of variable files, by version. */
     private final Map<String, Loaded<Variables>> rewritten = new ConcurrentHashMap<>();
 
     /** @param digest that of the file when it was loaded */
     private record Variables(List<InventoryVariable> definitions, Layer layer, String digest) {}
 
-    private record Loaded<T>(T content, DiagnosticCollector problems) {
+    private record Loaded<T>(T content, Optional<Diagnostic> error) {
+        Loaded(T content, DiagnosticCollector problems) {
+            // As in Ansible, the last of two equal keys wins.
+            this(
+                    content,
+                    problems.sorted().stream()
+                            .filter(problem -> problem.severity() == Diagnostic.Severity.ERROR
+                                    && problem.code() != YamlErrorCode.DUPLICATE_KEY)
+                            .findFirst());
+        }
+
         T get() throws Refusal {
-            for (Diagnostic problem : problems.sorted()) {
-                // As in Ansible, the last of two equal keys wins.
-                if (problem.severity() == Diagnostic.Severity.ERROR && problem.code() != YamlErrorCode.DUPLICATE_KEY) {
-                    throw new Refusal(problem);
-                }
+            if (error.isPresent()) {
+                throw new Refusal(error.get());
             }
             return content;
         }
@@ -128,7 +138,14 @@ final class YamlFiles {
     }
 
     Layer variablesOf(String version) throws Refusal {
-        return version(version).layer();
+        Layer layer = layers.get(version);
+        if (layer == null) {
+            layer = version(version).layer();
+            if (!version.contains(REWRITTEN)) {
+                layers.put(version, layer);
+            }
+        }
+        return layer;
     }
 
     List<InventoryVariable> definitionsOf(String version) throws Refusal {

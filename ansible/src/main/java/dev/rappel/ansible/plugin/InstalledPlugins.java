@@ -28,7 +28,7 @@ public final class InstalledPlugins {
     private final WorkerPool workers;
     private final Consumer<Path> onLoad;
     private final Map<Name, JsonNode> descriptions = new ConcurrentHashMap<>();
-    private final Map<HostCall, Binding> results = new ConcurrentHashMap<>();
+    private final Map<HostCall, PluginCall.Memo> results = new ConcurrentHashMap<>();
 
     /** @param directories the number of plugin directories, since a role that is read later may add the plugin */
     private record Name(ExternalPlugins.Type type, String name, int directories) {}
@@ -52,9 +52,17 @@ public final class InstalledPlugins {
             if (!description.has("known")) {
                 return Optional.empty();
             }
-            List<String> broken = description.path("broken").valueStream().map(JsonNode::asText).toList();
-if (!broken.isEmpty()) { return Optional.of(plugin.unsupported().note(String.join("; ", broken)).help("install what the plugin needs into the Python of ansible-core")); }
-List<String> known = description
+            List<String> broken = description
+                    .path("broken")
+                    .valueStream()
+                    .map(JsonNode::asText)
+                    .toList();
+            if (!broken.isEmpty()) {
+                return Optional.of(plugin.unsupported()
+                        .note(String.join("; ", broken))
+                        .help("install what the plugin needs into the Python of ansible-core"));
+            }
+            List<String> known = description
                     .path("known")
                     .valueStream()
                     .map(JsonNode::asText)
@@ -103,24 +111,25 @@ List<String> known = description
     }
 
     /**
-     * Calls a filter or a test. A filter's result is kept unless it has read a variable, so that a plan and its run agree
-     * even on a random salt. A test may examine files that the run changes.
+     * Calls a filter or a test. A filter's result is kept while the variables that it has read are the same, so that a
+     * plan and its run agree even on a random salt. A test may examine files that the run changes.
      */
     public Binding call(Call call, String host, Function<String, Binding> variables) {
         if (bridge.isRehearsal()) {
             return new Binding.Unknown(TaskScope.NEEDS_ANSIBLE);
         }
         HostCall key = new HostCall(host, call);
-        Binding kept = results.get(key);
-        if (kept != null) {
-            return kept;
+        PluginCall.Memo kept = results.get(key);
+        if (kept != null && new PluginCall(workers, call, variables).repeats(kept)) {
+            return kept.result();
         }
         PluginCall evaluation = new PluginCall(workers, call, variables);
         Binding result = evaluation.run();
-        return result instanceof Binding.Known
-                        && call.plugin().type() == ExternalPlugins.Type.FILTER
-                        && !evaluation.hasReadVariables()
-                ? results.computeIfAbsent(key, _ -> result)
-                : result;
+        if (result instanceof Binding.Failed || call.plugin().type() != ExternalPlugins.Type.FILTER) {
+            return result;
+        }
+        PluginCall.Memo memo = evaluation.memo(result);
+        return results.merge(key, memo, (first, _) -> first.answers().isEmpty() ? first : memo)
+                .result();
     }
 }

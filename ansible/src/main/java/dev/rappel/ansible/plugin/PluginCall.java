@@ -15,7 +15,9 @@ import dev.rappel.engine.value.JsonValues;
 import dev.rappel.engine.value.SecretTexts;
 import dev.rappel.engine.value.Value;
 import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.function.Function;
 
 /** One call of a plugin in ansible-core. The result is secret or unknown if a variable that the plugin reads is. */
@@ -27,7 +29,7 @@ final class PluginCall {
     private final Call call;
     private final Reference plugin;
     private final Function<String, Binding> variables;
-    private boolean readVariables;
+    private final SequencedMap<JsonNode, JsonNode> answers = new LinkedHashMap<>();
     private boolean readSecret;
     private Optional<Binding> unknown = Optional.empty();
 
@@ -38,8 +40,26 @@ final class PluginCall {
         this.variables = variables;
     }
 
-    boolean hasReadVariables() {
-        return readVariables;
+    /** A result, with the variables that the plugin has read for it. */
+    record Memo(
+            SequencedMap<JsonNode, JsonNode> answers, boolean readSecret, Optional<Binding> unknown, Binding result) {}
+
+    Memo memo(Binding result) {
+        return new Memo(answers, readSecret, unknown, result);
+    }
+
+    /** Whether the plugin would read the same as in an earlier call with these arguments. */
+    boolean repeats(Memo earlier) {
+        return earlier.answers.entrySet().stream()
+                        .allMatch(read -> answer(read.getKey()).equals(read.getValue()))
+                && readSecret == earlier.readSecret
+                && unknown.equals(earlier.unknown);
+    }
+
+    private JsonNode answer(JsonNode question) {
+        JsonNode answer = VariableAnswers.answer(question, variables, this::noteRead);
+        answers.put(question, answer);
+        return answer;
     }
 
     Binding run() {
@@ -49,8 +69,7 @@ final class PluginCall {
                     .help("write it with a unit, such as `30s` or `10m`"));
         }
         try {
-            JsonNode reply = workers.call(
-                    request(), timeout.get(), question -> VariableAnswers.answer(question, variables, this::noteRead));
+            JsonNode reply = workers.call(request(), timeout.get(), this::answer);
             return unknown.orElseGet(() -> result(reply));
         } catch (Failure failure) {
             return unknown.orElseGet(() -> new Binding.Failed(diagnose(failure)));
@@ -78,7 +97,7 @@ final class PluginCall {
     }
 
     private void noteRead(Binding variable) {
-        readVariables = true;
+
         readSecret |= variable instanceof Binding.Known(Value value) && SecretTexts.isIn(value);
         if (variable instanceof Binding.Unknown) {
             unknown = Optional.of(variable);

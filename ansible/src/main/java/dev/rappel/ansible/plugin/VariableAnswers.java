@@ -14,7 +14,7 @@ import java.util.function.Function;
 public final class VariableAnswers {
     private VariableAnswers() {}
 
-    /** Returns {@code value}, {@code error}, the {@code keys} of a mapping that is too large to send, or nothing. */
+    /** Returns {@code value}, {@code error}, {@code large} for a mapping that is not sent, with its {@code keys} on request, or nothing. */
     public static JsonNode answer(JsonNode question, Function<String, Binding> variables) {
         return answer(question, variables, _ -> {});
     }
@@ -34,8 +34,11 @@ public final class VariableAnswers {
         ObjectNode answer = JsonNodeFactory.instance.objectNode();
         boolean isLarge = path.equals(List.of("vars")) || (path.getFirst().equals("hostvars") && path.size() <= 2);
         if (isLarge && found instanceof Binding.Mapping mapping) {
-            mapping.keys().get().forEach(answer.putArray("keys")::add);
-            return answer;
+            // Listing a host's variables evaluates them all.
+            if (question.path("list").asBoolean()) {
+                mapping.keys().get().forEach(answer.putArray("keys")::add);
+            }
+            return answer.put("large", true);
         }
         Binding forced = found.force();
         onRead.accept(forced);

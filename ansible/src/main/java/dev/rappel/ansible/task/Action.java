@@ -71,6 +71,9 @@ public record Action(
                             new YamlNode.Entry(Nodes.string(argument, written.span()), part(written, value))));
             freeForm = parsed.freeForm().map(rest -> part(written, rest));
         }
+        if (name.equals("raw")) {
+            arguments.keySet().removeAll(Set.of("creates", "removes", "chdir")); // Ansible accepts and ignores them.
+        }
         return new Action(name, entry.key().span(), arguments, freeForm, key.equals("local_action"));
     }
 

@@ -75,7 +75,9 @@ final class FactNames {
     ModuleArguments.Compiled complete(ModuleArguments.Compiled compiled) {
         SequencedMap<String, TemplatedValue> arguments = new LinkedHashMap<>(compiled.arguments());
         List<Evaluable> parts = new ArrayList<>(compiled.parts());
-if (compiled.spec().anyName().isPresent() && TemplateRules.of(playbook.config()) != TemplateRules.CURRENT) { arguments.replaceAll((_, argument) -> asFact(argument)); }
+        if (compiled.spec().anyName().isPresent() && TemplateRules.of(playbook.config()) != TemplateRules.CURRENT) {
+            arguments.replaceAll((_, argument) -> asFact(argument));
+        }
         late.forEach((placeholder, name) -> {
             TemplatedValue.Computed argument =
                     (TemplatedValue.Computed) Objects.requireNonNull(arguments.remove(placeholder));
@@ -92,10 +94,20 @@ if (compiled.spec().anyName().isPresent() && TemplateRules.of(playbook.config())
     }
 
     private static TemplatedValue asFact(TemplatedValue argument) {
-return argument instanceof TemplatedValue.Computed(JinjaExpression given, ValueType type, SourceSpan span)
-  ? new JinjaExpression(given.evaluable().then((value, scope) -> new Binding.Known(scope.rules().ofFact(value))), given.text(), span, given.names(), given.testsForChange()).toValue(type) : argument; }
+        return argument instanceof TemplatedValue.Computed(JinjaExpression given, ValueType type, SourceSpan span)
+                ? new JinjaExpression(
+                                given.evaluable()
+                                        .then((value, scope) ->
+                                                new Binding.Known(scope.rules().ofFact(value))),
+                                given.text(),
+                                span,
+                                given.names(),
+                                given.testsForChange())
+                        .toValue(type)
+                : argument;
+    }
 
-private Binding variable(Value.Text text, YamlNode.Scalar node, Evaluable value, HostScope scope) {
+    private Binding variable(Value.Text text, YamlNode.Scalar node, Evaluable value, HostScope scope) {
         String name = text.text();
         if (!PendingVariables.isIdentifier(name)) {
             return new Binding.Failed(Diagnostic.error(

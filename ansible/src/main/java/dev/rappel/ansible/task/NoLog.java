@@ -14,7 +14,7 @@ public record NoLog(Evaluable condition) {
     /** Shorter values are not masked in other output, which they would garble. */
     private static final int MIN_MASKED_LENGTH = 8;
 
-private static final Pattern WORD = Pattern.compile("[a-z]{1,12}|(/[a-z._-]+)+");
+    private static final Pattern WORD = Pattern.compile("[a-z]{1,12}|(/[a-z._-]+)+");
 
     public static Optional<NoLog> of(Keywords keywords) {
         return Conditions.flag(keywords, "no_log", false).map(flag -> new NoLog(flag.evaluable()));
@@ -42,7 +42,8 @@ private static final Pattern WORD = Pattern.compile("[a-z]{1,12}|(/[a-z._-]+)+")
     }
 
     /** Like {@link #masking(String, Evaluable)}, and also makes the value's strings secrets. */
-    Evaluable concealing(String name, Evaluable argument) { return masking(name, argument)
+    Evaluable concealing(String name, Evaluable argument) {
+        return masking(name, argument)
                 .then((value, scope) -> new Binding.Known(
                         applies(scope)
                                 ? UntypedDecoder.map(
@@ -50,10 +51,17 @@ private static final Pattern WORD = Pattern.compile("[a-z]{1,12}|(/[a-z._-]+)+")
                                 : value));
     }
 
-/** An ordinary word, such as a user's name, stays visible elsewhere unless it is given under the name of a secret. */
-private static void mask(String name, Value value, HostScope scope) { switch (value) {
- case Value.Text(String text) when text.length() >= MIN_MASKED_LENGTH && !text.contains("\n") && (SecretNames.matches(name) || !WORD.matcher(text).matches()) -> scope.hide(text);
- case Value.ListValue(var items) -> items.forEach(item -> mask(name, item, scope));
- case Value.MapValue(var fields) -> fields.forEach((key, field) -> mask(SecretNames.ofEntry(name, key), field, scope));
- default -> {} } }
+    /** An ordinary word, such as a user's name, stays visible elsewhere unless it is given under the name of a secret. */
+    private static void mask(String name, Value value, HostScope scope) {
+        switch (value) {
+            case Value.Text(String text)
+            when text.length() >= MIN_MASKED_LENGTH
+                    && !text.contains("\n")
+                    && (SecretNames.matches(name) || !WORD.matcher(text).matches()) -> scope.hide(text);
+            case Value.ListValue(var items) -> items.forEach(item -> mask(name, item, scope));
+            case Value.MapValue(var fields) ->
+                fields.forEach((key, field) -> mask(SecretNames.ofEntry(name, key), field, scope));
+            default -> {}
+        }
+    }
 }

@@ -57,9 +57,22 @@ public record AnsibleTaskScope(VariableStack stack, List<Evaluable> parts, Sourc
 
     @Override
     public void registerSecrets(NameBindings bindings) {
-        parts.forEach(part -> JinjaExpression.evaluate(part, (HostScope) bindings, span));
+        HostScope scope = (HostScope) bindings;
+        if (!stack.play().playbook().extra().names(scope).isEmpty()) {
+            parts.forEach(part -> JinjaExpression.evaluate(part, scope, span));
+        }
     }
 
-@Override public boolean failsOnlyIfReached(Diagnostic error) {
- return error.code() != AnsibleErrorCode.UNSUPPORTED && error.code() != JinjaErrorCode.UNSUPPORTED && error.code() != JinjaErrorCode.LIMIT && error.code() != InventoryErrorCode.ENCRYPTED; }
+    @Override
+    public boolean failsOnlyIfReached(Diagnostic error) {
+        return error.code() != AnsibleErrorCode.UNSUPPORTED
+                && error.code() != JinjaErrorCode.UNSUPPORTED
+                && error.code() != JinjaErrorCode.LIMIT
+                && error.code() != InventoryErrorCode.ENCRYPTED;
+    }
+
+    @Override
+    public boolean isCopy() {
+        return stack.isCopy();
+    }
 }

@@ -28,7 +28,11 @@ final class HostLayers {
 
         @Override
         public Collection<String> names(HostScope scope) {
-            return joined(scope).map(JoinedVariables::widest).orElseGet(scope::inventoryVariables).all().keySet();
+            return joined(scope)
+                    .map(JoinedVariables::widest)
+                    .orElseGet(scope::inventoryVariables)
+                    .all()
+                    .keySet();
         }
     };
 
@@ -65,25 +69,34 @@ final class HostLayers {
 
     private HostLayers() {}
 
-    private static Optional<JoinedVariables> joined(HostScope scope) { return scope.host().flatMap(scope.play()::joined); }
-
-private static Optional<Binding> inventoryVariable(String name, HostScope scope) {
-  Optional<VariableLayers> layers = joined(scope).filter(joined -> joined.mayDefine(name)).map(joined -> joined.current(scope.learnedValues())).orElseGet(() -> Optional.of(scope.inventoryVariables()));
-  return layers.isEmpty() ? Optional.of(new Binding.Unknown(name)) : definition(name, layers.get().layers(), scope);
-}
-
-private static Optional<Binding> definition(String name, List<VariableLayers.Layer> layers, HostScope scope) {
-  for (int index = layers.size() - 1; index >= 0; index--) {
-    InventoryVariable variable = layers.get(index).variables().get(name);
-    if (variable != null) {
-      List<VariableLayers.Layer> weaker = layers.subList(0, index);
-      return Optional.of(scope.merged(scope.evaluate(variable), () -> definition(name, weaker, scope).orElseGet(() -> new Binding.Undefined(name))));
+    private static Optional<JoinedVariables> joined(HostScope scope) {
+        return scope.host().flatMap(scope.play()::joined);
     }
-  }
-  return Optional.empty();
-}
 
-private static Binding groups(HostScope scope) {
+    private static Optional<Binding> inventoryVariable(String name, HostScope scope) {
+        Optional<VariableLayers> layers = joined(scope)
+                .filter(joined -> joined.mayDefine(name))
+                .map(joined -> joined.current(scope.learnedValues()))
+                .orElseGet(() -> Optional.of(scope.inventoryVariables()));
+        return layers.isEmpty()
+                ? Optional.of(new Binding.Unknown(name))
+                : definition(name, layers.get().layers(), scope);
+    }
+
+    private static Optional<Binding> definition(String name, List<VariableLayers.Layer> layers, HostScope scope) {
+        for (int index = layers.size() - 1; index >= 0; index--) {
+            InventoryVariable variable = layers.get(index).variables().get(name);
+            if (variable != null) {
+                List<VariableLayers.Layer> weaker = layers.subList(0, index);
+                return Optional.of(scope.merged(
+                        scope.evaluate(variable),
+                        () -> definition(name, weaker, scope).orElseGet(() -> new Binding.Undefined(name))));
+            }
+        }
+        return Optional.empty();
+    }
+
+    private static Binding groups(HostScope scope) {
         return scope.play()
                 .inventory()
                 .map(inventory -> scope.play().playbook().groups().groups(inventory, scope.learnedValues()))

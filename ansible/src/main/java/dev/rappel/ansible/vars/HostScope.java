@@ -73,9 +73,10 @@ public final class HostScope implements NameBindings {
         /** Whether the evaluation is that of a guard's setting. */
         boolean forSettings;
 
-@Nullable TemplateRules rules;
+        @Nullable
+        TemplateRules rules;
 
-Shared(NameBindings learned, SecretSink mask, Optional<DeferredLookups> lookups) {
+        Shared(NameBindings learned, SecretSink mask, Optional<DeferredLookups> lookups) {
             this.lookups = lookups;
             this.learned = learned;
             this.mask = mask;
@@ -188,31 +189,36 @@ Shared(NameBindings learned, SecretSink mask, Optional<DeferredLookups> lookups)
         return known;
     }
 
-private Binding resolve(String name) { return resolve(name, layers.size()); }
-
-/** Looks a variable up in the weakest layers. */
-private Binding resolve(String name, int count) {
-  for (int index = count - 1; index >= 0; index--) {
-    Layer layer = layers.get(index);
-    Optional<Binding> found = layer.find(name, this);
-    if (found.isPresent()) {
-      shared.noLog.ifPresent(task -> task.hideExtraValues(name, layer, found.get()));
-      int weaker = index;
-      return merged(found.get(), () -> resolve(name, weaker));
+    private Binding resolve(String name) {
+        return resolve(name, layers.size());
     }
-  }
-  return new Binding.Undefined(name);
-}
 
-/** Applies {@code hash_behaviour} to a definition and to the one that it overrides. */
-Binding merged(Binding stronger, Supplier<Binding> weaker) {
-  return play().playbook().config().mergesMappings() ? MappingMerge.of(stronger, weaker) : stronger;
-}
+    /** Looks a variable up in the weakest layers. */
+    private Binding resolve(String name, int count) {
+        for (int index = count - 1; index >= 0; index--) {
+            Layer layer = layers.get(index);
+            Optional<Binding> found = layer.find(name, this);
+            if (found.isPresent()) {
+                shared.noLog.ifPresent(task -> task.hideExtraValues(name, layer, found.get()));
+                int weaker = index;
+                return merged(found.get(), () -> resolve(name, weaker));
+            }
+        }
+        return new Binding.Undefined(name);
+    }
+
+    /** Applies {@code hash_behaviour} to a definition and to the one that it overrides. */
+    Binding merged(Binding stronger, Supplier<Binding> weaker) {
+        return play().playbook().config().mergesMappings() ? MappingMerge.of(stronger, weaker) : stronger;
+    }
 
     /** Returns a value that a task has set, or empty if none has. */
     public Optional<Binding> learned(String name) {
         return switch (learned.find(name)) {
-            case Known(Value value) -> { rules().noteStored(value); yield Optional.of(new Binding.Known(value)); }
+            case Known(Value value) -> {
+                rules().noteStored(value);
+                yield Optional.of(new Binding.Known(value));
+            }
             case Unknown _ -> Optional.of(new Binding.Unknown(name));
             case Absent _ -> Optional.empty();
         };
@@ -243,11 +249,15 @@ Binding merged(Binding stronger, Supplier<Binding> weaker) {
     }
 
     public JinjaContext context() {
-        return new JinjaContext(this::lookup, files(), this::environment, new ScopePlugins(this), rules()); }
+        return new JinjaContext(this::lookup, files(), this::environment, new ScopePlugins(this), rules());
+    }
 
-public TemplateRules rules() {
- if (shared.rules == null) { shared.rules = TemplateRules.of(play().playbook().config()); }
- return shared.rules; }
+    public TemplateRules rules() {
+        if (shared.rules == null) {
+            shared.rules = TemplateRules.of(play().playbook().config());
+        }
+        return shared.rules;
+    }
 
     public LocalFiles files() {
         return play().playbook().files();

@@ -27,33 +27,48 @@ final class JoinedVariables {
         this.host = host;
         this.inventory = inventory;
         this.changes = changes;
-        this.widest = after(changes.stream().flatMap(change -> change.named().stream()).toList());
+        this.widest = after(
+                changes.stream().flatMap(change -> change.named().stream()).toList());
         names.addAll(gained(inventory.vars(host), widest));
     }
 
     /** Returns empty if none of these tasks gives the host a variable. */
     static Optional<JoinedVariables> of(Host host, Inventory inventory, List<GroupChange> changes) {
         List<GroupChange> relevant = changes.stream()
-                .filter(change -> change.named().stream().anyMatch(one -> one.host().equals(host.name()) && one.changedGroups(inventory).anyMatch(inventory::hasGroupVariables)))
+                .filter(change -> change.named().stream()
+                        .anyMatch(one -> one.host().equals(host.name())
+                                && one.changedGroups(inventory).anyMatch(inventory::hasGroupVariables)))
                 .toList();
         return relevant.isEmpty() ? Optional.empty() : Optional.of(new JoinedVariables(host, inventory, relevant));
     }
 
     /** Returns the names in the layers that a host has gained. */
     static List<String> gained(VariableLayers before, VariableLayers after) {
-        Set<VariableOrigin> had = before.layers().stream().map(VariableLayers.Layer::origin).collect(Collectors.toSet());
-        return after.layers().stream().filter(layer -> !had.contains(layer.origin())).flatMap(layer -> layer.variables().keySet().stream()).toList();
+        Set<VariableOrigin> had =
+                before.layers().stream().map(VariableLayers.Layer::origin).collect(Collectors.toSet());
+        return after.layers().stream()
+                .filter(layer -> !had.contains(layer.origin()))
+                .flatMap(layer -> layer.variables().keySet().stream())
+                .toList();
     }
 
     /** Returns the variables of a host that has joined every group that it may. */
-    VariableLayers widest() { return widest; }
+    VariableLayers widest() {
+        return widest;
+    }
 
-    boolean mayDefine(String name) { return names.contains(name); }
+    boolean mayDefine(String name) {
+        return names.contains(name);
+    }
 
     /** Returns empty while it is unknown which groups the host has joined. */
-    Optional<VariableLayers> current(NameBindings learned) { return GroupChange.stored(changes, learned).map(this::after); }
+    Optional<VariableLayers> current(NameBindings learned) {
+        return GroupChange.stored(changes, learned).map(this::after);
+    }
 
     private VariableLayers after(List<Membership> all) {
-        return byMemberships.computeIfAbsent(all.stream().filter(one -> one.host().equals(host.name())).toList(), own -> Membership.variables(own, host, inventory, new DiagnosticCollector()));
+        return byMemberships.computeIfAbsent(
+                all.stream().filter(one -> one.host().equals(host.name())).toList(),
+                own -> Membership.variables(own, host, inventory, new DiagnosticCollector()));
     }
 }

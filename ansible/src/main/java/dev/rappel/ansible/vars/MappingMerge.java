@@ -14,20 +14,32 @@ final class MappingMerge {
     /** @param weaker evaluated only if the stronger value is a mapping */
     static Binding of(Binding stronger, Supplier<Binding> weaker) {
         Optional<Binding.Mapping> top = asMapping(stronger);
-        if (top.isEmpty()) { return stronger; }
+        if (top.isEmpty()) {
+            return stronger;
+        }
         Binding other = weaker.get();
         return asMapping(other)
                 .<Binding>map(base -> new Binding.Mapping(
-                        key -> top.get().keys().get().contains(key) ? of(top.get().entries().apply(key), () -> base.entries().apply(key)) : base.entries().apply(key),
-                        () -> Stream.concat(base.keys().get().stream(), top.get().keys().get().stream()).distinct().toList()))
+                        key -> top.get().keys().get().contains(key)
+                                ? of(
+                                        top.get().entries().apply(key),
+                                        () -> base.entries().apply(key))
+                                : base.entries().apply(key),
+                        () -> Stream.concat(base.keys().get().stream(), top.get().keys().get().stream())
+                                .distinct()
+                                .toList()))
                 .orElse(other instanceof Binding.Unknown ? other : stronger);
     }
 
     private static Optional<Binding.Mapping> asMapping(Binding value) {
         return switch (value) {
             case Binding.Mapping mapping -> Optional.of(mapping);
-            case Binding.Known(Value.MapValue(var fields)) -> Optional.of(new Binding.Mapping(
-                    key -> Optional.ofNullable(fields.get(key)).<Binding>map(Binding.Known::new).orElseGet(() -> new Binding.Undefined(key)), () -> List.copyOf(fields.keySet())));
+            case Binding.Known(Value.MapValue(var fields)) ->
+                Optional.of(new Binding.Mapping(
+                        key -> Optional.ofNullable(fields.get(key))
+                                .<Binding>map(Binding.Known::new)
+                                .orElseGet(() -> new Binding.Undefined(key)),
+                        () -> List.copyOf(fields.keySet())));
             default -> Optional.empty();
         };
     }

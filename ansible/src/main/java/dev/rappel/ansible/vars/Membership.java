@@ -70,13 +70,21 @@ public record Membership(String host, String group) {
     }
 
     /** Returns the variables of a host that has joined these groups. */
-static VariableLayers variables(List<Membership> memberships, Host host, Inventory inventory, DiagnosticCollector problems) { Inventory joined = apply(memberships, inventory).withVarsOfNewGroups(problems);
-  Comparator<HostGroup> precedence = Comparator.comparingInt(HostGroup::depth).thenComparingLong(HostGroup::priority).thenComparing(HostGroup::name);
-  List<String> groups = joined.host(host.name()).orElse(host).groups().stream().flatMap(name -> joined.group(name).stream()).sorted(precedence).map(HostGroup::name).toList();
-  return joined.vars(new Host(host.name(), host.declared(), groups));
-}
+    static VariableLayers variables(
+            List<Membership> memberships, Host host, Inventory inventory, DiagnosticCollector problems) {
+        Inventory joined = apply(memberships, inventory).withVarsOfNewGroups(problems);
+        Comparator<HostGroup> precedence = Comparator.comparingInt(HostGroup::depth)
+                .thenComparingLong(HostGroup::priority)
+                .thenComparing(HostGroup::name);
+        List<String> groups = joined.host(host.name()).orElse(host).groups().stream()
+                .flatMap(name -> joined.group(name).stream())
+                .sorted(precedence)
+                .map(HostGroup::name)
+                .toList();
+        return joined.vars(new Host(host.name(), host.declared(), groups));
+    }
 
-private static Stream<String> withAncestors(String group, Inventory inventory) {
+    private static Stream<String> withAncestors(String group, Inventory inventory) {
         return Stream.concat(
                 Stream.of(group),
                 inventory.groups().stream()

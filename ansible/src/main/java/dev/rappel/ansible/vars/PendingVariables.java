@@ -34,7 +34,7 @@ public record PendingVariables(Predicate<String> mayDefine, Predicate<HostScope>
 
     @Override
     public Optional<Binding> find(String name, HostScope scope) {
-        if (!mayDefine.test(name) || !isIdentifier(name) || !isPending.test(scope)) {
+        if (!mayDefine.test(name) || !isPending.test(scope) || !isIdentifier(name)) {
             return Optional.empty();
         } else if (scope.isForSettings()) {
             scope.play().playbook().usedBySettings().add(name);

@@ -16,7 +16,7 @@ public final class PlayVariables {
     private final Layer settings;
     private final Map<String, VariableLayers> ofHosts = new ConcurrentHashMap<>();
     private final Map<List<Object>, Optional<JoinedVariables>> joined = new ConcurrentHashMap<>();
-private final List<Layer> own = new ArrayList<>();
+    private final List<Layer> own = new ArrayList<>();
     private final List<Layer> publicDefaults = new ArrayList<>();
     private final List<Layer> publicVars = new ArrayList<>();
     private Layer magic = Layer.ofValues(Map.of());
@@ -58,12 +58,17 @@ private final List<Layer> own = new ArrayList<>();
     }
 
     /** Returns empty if no task that has been read so far may give the host further variables. */
-Optional<JoinedVariables> joined(Host host) {
-  int count = playbook.groups().count();
-  return count == 0 ? Optional.empty() : joined.computeIfAbsent(List.of(host.name(), count), _ -> inventory.flatMap(all -> JoinedVariables.of(host, all, playbook.groups().changes())));
-}
+    Optional<JoinedVariables> joined(Host host) {
+        int count = playbook.groups().count();
+        return count == 0
+                ? Optional.empty()
+                : joined.computeIfAbsent(
+                        List.of(host.name(), count),
+                        _ -> inventory.flatMap(all ->
+                                JoinedVariables.of(host, all, playbook.groups().changes())));
+    }
 
-Layer settings() {
+    Layer settings() {
         return settings;
     }
 

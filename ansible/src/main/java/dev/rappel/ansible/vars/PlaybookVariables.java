@@ -22,7 +22,8 @@ import java.util.concurrent.ConcurrentSkipListSet;
  * afterwards.
  */
 public final class PlaybookVariables {
-    private final AnsibleConfig config; private final Layer extra;
+    private final AnsibleConfig config;
+    private final Layer extra;
     private final LocalFiles files;
     private final AnsibleBridge bridge;
     private final InstalledPlugins plugins;
@@ -37,7 +38,12 @@ public final class PlaybookVariables {
 
     /** @param extra the {@code -e} variables */
     public PlaybookVariables(
-            List<InventoryVariable> extra, LocalFiles files, AnsibleBridge bridge, RuntimeGroups groups, AnsibleConfig config) { this.config = config;
+            List<InventoryVariable> extra,
+            LocalFiles files,
+            AnsibleBridge bridge,
+            RuntimeGroups groups,
+            AnsibleConfig config) {
+        this.config = config;
         this.groups = groups;
         assigned.addAll(groups.keys());
         this.bridge = bridge;
@@ -46,9 +52,11 @@ public final class PlaybookVariables {
         this.files = files;
     }
 
-    public AnsibleConfig config() { return config; }
+    public AnsibleConfig config() {
+        return config;
+    }
 
-public RuntimeGroups groups() {
+    public RuntimeGroups groups() {
         return groups;
     }
 

@@ -48,18 +48,27 @@ public final class RuntimeGroups {
         return changes.stream().map(GroupChange::key).collect(Collectors.toSet());
     }
 
-/** Returns a group whose variables the host would gain or lose in any play. */
-public Optional<String> groupWithVariables(Membership membership) {
-  return inventories.values().stream().flatMap(inventory -> membership.changedGroups(inventory).filter(inventory::hasGroupVariables)).findFirst();
-}
+    /** Returns a group whose variables the host would gain or lose in any play. */
+    public Optional<String> groupWithVariables(Membership membership) {
+        return inventories.values().stream()
+                .flatMap(inventory -> membership.changedGroups(inventory).filter(inventory::hasGroupVariables))
+                .findFirst();
+    }
 
-/** Returns the variables that a membership adds in the plays read so far, and reports the errors in their files. */
-public List<String> variablesOf(Membership membership, DiagnosticCollector problems) {
-  return inventories.values().stream().flatMap(inventory -> inventory.host(membership.host()).stream()
-     .flatMap(host -> JoinedVariables.gained(inventory.vars(host), Membership.variables(List.of(membership), host, inventory, problems)).stream())).toList();
-}
+    /** Returns the variables that a membership adds in the plays read so far, and reports the errors in their files. */
+    public List<String> variablesOf(Membership membership, DiagnosticCollector problems) {
+        return inventories.values().stream()
+                .flatMap(inventory -> inventory.host(membership.host()).stream()
+                        .flatMap(host -> JoinedVariables.gained(
+                                inventory.vars(host),
+                                Membership.variables(List.of(membership), host, inventory, problems))
+                                .stream()))
+                .toList();
+    }
 
-int count() { return changes.size(); }
+    int count() {
+        return changes.size();
+    }
 
     /** Returns the variable {@code groups}. A group that no task may change is known in any case. */
     Binding groups(Inventory inventory, NameBindings learned) {

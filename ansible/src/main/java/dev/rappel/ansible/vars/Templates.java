@@ -16,8 +16,11 @@ import dev.rappel.engine.value.YamlNode;
 import dev.rappel.engine.value.YamlNodes;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Objects;
 import java.util.SequencedMap;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** Compiles YAML whose strings may be Jinja templates. A syntax error fails only the evaluation that reaches it. */
 public final class Templates {
@@ -95,7 +98,15 @@ public final class Templates {
                 value, leaf -> leaf instanceof Value.Text(String text) && JinjaTemplate.isTemplate(text));
     }
 
+    /** Parses the text on first use, since a large project evaluates few of its templates. */
     public static Evaluable compile(JinjaTemplate.Kind kind, String text, EmbeddedPosition position) {
+        AtomicReference<@Nullable Evaluable> parsed = new AtomicReference<>();
+        return scope -> Objects.requireNonNull(
+                        parsed.updateAndGet(known -> known == null ? parse(kind, text, position) : known))
+                .evaluate(scope);
+    }
+
+    private static Evaluable parse(JinjaTemplate.Kind kind, String text, EmbeddedPosition position) {
         DiagnosticCollector problems = new DiagnosticCollector();
         return JinjaTemplate.compile(kind, text, position, problems)
                 .<Evaluable>map(template -> scope -> scope.evaluate(template))

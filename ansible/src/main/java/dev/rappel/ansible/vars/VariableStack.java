@@ -13,9 +13,15 @@ import java.util.stream.Stream;
  * @param taskVars the {@code vars} of the task and of the enclosing blocks and imports
  * @param includeParams the {@code vars} and loop variables of the enclosing dynamic includes
  * @param magic the magic variables that describe the place, and the variables of the task's own loop
+ * @param isCopy whether the place repeats an earlier one, for a further item of a list that is known later
  */
 public record VariableStack(
-        PlayVariables play, RoleLayers role, List<Layer> taskVars, List<Layer> includeParams, List<Layer> magic) {
+        PlayVariables play,
+        RoleLayers role,
+        List<Layer> taskVars,
+        List<Layer> includeParams,
+        List<Layer> magic,
+        boolean isCopy) {
 
     /** The variables of the current role, including those of its dependencies and of the roles that use it. */
     public record RoleLayers(List<Layer> defaults, List<Layer> vars, List<Layer> params) {
@@ -23,23 +29,27 @@ public record VariableStack(
     }
 
     public static VariableStack of(PlayVariables play) {
-        return new VariableStack(play, RoleLayers.NONE, List.of(), List.of(), List.of());
+        return new VariableStack(play, RoleLayers.NONE, List.of(), List.of(), List.of(), false);
+    }
+
+    public VariableStack asCopy() {
+        return new VariableStack(play, role, taskVars, includeParams, magic, true);
     }
 
     public VariableStack inRole(RoleLayers layers) {
-        return new VariableStack(play, layers, taskVars, includeParams, magic);
+        return new VariableStack(play, layers, taskVars, includeParams, magic, isCopy);
     }
 
     public VariableStack withTaskVars(Layer layer) {
-        return new VariableStack(play, role, append(taskVars, layer), includeParams, magic);
+        return new VariableStack(play, role, append(taskVars, layer), includeParams, magic, isCopy);
     }
 
     public VariableStack withIncludeParams(Layer layer) {
-        return new VariableStack(play, role, taskVars, append(includeParams, layer), magic);
+        return new VariableStack(play, role, taskVars, append(includeParams, layer), magic, isCopy);
     }
 
     public VariableStack withMagic(Layer layer) {
-        return new VariableStack(play, role, taskVars, includeParams, append(magic, layer));
+        return new VariableStack(play, role, taskVars, includeParams, append(magic, layer), isCopy);
     }
 
     private static List<Layer> append(List<Layer> layers, Layer last) {

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
+from functools import cached_property
 from typing import Any
 
 from ansible.errors import AnsibleError
@@ -27,8 +28,8 @@ def _fetch(path: list[str]) -> Any:
     answer = ask("variable", path=path)
     if "error" in answer:
         raise AnsibleError("%s: %s" % (".".join(path), answer["error"]))
-    if "keys" in answer:
-        return _RemoteMapping(path, answer["keys"])
+    if "large" in answer:
+        return _RemoteMapping(path)
     if "value" not in answer:
         raise KeyError(path[-1])
     return untemplated(answer["value"])
@@ -37,9 +38,18 @@ def _fetch(path: list[str]) -> Any:
 class _RemoteMapping(Mapping):
     """hostvars, or the variables of one host in it."""
 
-    def __init__(self, path: list[str], keys: list[str]) -> None:
+    # Before 2.19, Ansible would otherwise read every entry, to template it.
+    __UNSAFE__ = True
+
+    def __init__(self, path: list[str]) -> None:
         self._path = path
-        self._keys = keys
+
+    @cached_property
+    def _keys(self) -> list[str]:
+        return ask("variable", path=self._path, list=True)["keys"]
+
+    def __bool__(self) -> bool:
+        return True
 
     def __getitem__(self, key: str) -> Any:
         return _fetch([*self._path, key])

@@ -29,17 +29,25 @@ public final class AnsibleOptions {
             description = "Read this file instead of searching for ansible.cfg. Implies --ansible.")
     private @Nullable Path configFile;
 
-    @Option(names = "--ansible-version", paramLabel = "VERSION", converter = VersionConverter.class, description = "Follow the templating rules of this ansible-core, such as 2.18, and not those of 2.19. Implies --ansible.")
-private @Nullable String version;
+    @Option(
+            names = "--ansible-version",
+            paramLabel = "VERSION",
+            converter = VersionConverter.class,
+            description =
+                    "Follow the templating rules of this ansible-core, such as 2.18, and not those of 2.19. Implies --ansible.")
+    private @Nullable String version;
 
-static final class VersionConverter implements CommandLine.ITypeConverter<String> {
-  @Override public String convert(String text) {
-    if (!AnsibleConfig.isVersion(text)) { throw new CommandLine.TypeConversionException("expected " + AnsibleConfig.VERSIONS); }
-    return text;
-  }
-}
+    static final class VersionConverter implements CommandLine.ITypeConverter<String> {
+        @Override
+        public String convert(String text) {
+            if (!AnsibleConfig.isVersion(text)) {
+                throw new CommandLine.TypeConversionException("expected " + AnsibleConfig.VERSIONS);
+            }
+            return text;
+        }
+    }
 
-private Optional<AnsibleConfig> config = Optional.empty();
+    private Optional<AnsibleConfig> config = Optional.empty();
 
     /** Returns the options that a plan was created with. Its settings are used instead of reading any again. */
     static AnsibleOptions of(PlanRequest request) {
@@ -62,7 +70,9 @@ private Optional<AnsibleConfig> config = Optional.empty();
 
     boolean agreesWith(PlanRequest request) {
         return (!isEnabled() || request.ansible())
-                && (version == null || request.config().text(AnsibleSetting.ANSIBLE_VERSION).equals(Optional.of(version))) && (configFile == null
+                && (version == null
+                        || request.config().text(AnsibleSetting.ANSIBLE_VERSION).equals(Optional.of(version)))
+                && (configFile == null
                         || request.config()
                                 .file()
                                 .equals(Optional.of(

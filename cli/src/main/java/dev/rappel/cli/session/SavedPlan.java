@@ -62,7 +62,9 @@ public record SavedPlan(Path file, Plan plan) {
                     .help("rappel run " + file + ", or plan again");
         }
         if (!given.ansible().agreesWith(plan.request())) {
-            throw Failure.of(Failure.Kind.USAGE, "--ansible, --ansible-config and --ansible-version apply when the plan is created")
+            throw Failure.of(
+                            Failure.Kind.USAGE,
+                            "--ansible, --ansible-config and --ansible-version apply when the plan is created")
                     .help("rappel run " + file + ", or plan again");
         }
         requireGuards();

@@ -470,10 +470,10 @@ final class UndoCommandTest {
         assertThat(read("one.conf")).isEqualTo("old\nappended\n");
     }
 
-@ParameterizedTest
-@ValueSource(booleans = {true, false})
-void interleaved_edits_of_one_file_by_several_hosts_are_reverted_together(boolean fails) throws Exception {
-  write("p.yml", """
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void interleaved_edits_of_one_file_by_several_hosts_are_reverted_together(boolean fails) throws Exception {
+        write("p.yml", """
       - hosts: all
         tasks:
           - {lineinfile: {path: '@/two.conf', line: 'http {{inventory_hostname}}'}, delegate_to: two}
@@ -481,9 +481,12 @@ void interleaved_edits_of_one_file_by_several_hosts_are_reverted_together(boolea
           - {lineinfile: {path: '@/one.conf', line: '{{inventory_hostname}}'}, delegate_to: one}
       """ + (fails ? "    - {" + FAIL + "}\n" : ""));
 
-  rappel("run", "-y", directory + "/p.yml", "-i", directory + "/hosts.ini").expect(fails ? 8 : 0);
-  if (!fails) { rappel("undo", "-y").expect(0); }
+        rappel("run", "-y", directory + "/p.yml", "-i", directory + "/hosts.ini")
+                .expect(fails ? 8 : 0);
+        if (!fails) {
+            rappel("undo", "-y").expect(0);
+        }
 
-  assertThat(read("one.conf") + read("two.conf")).isEqualTo("old\nold\n");
-}
+        assertThat(read("one.conf") + read("two.conf")).isEqualTo("old\nold\n");
+    }
 }

@@ -121,7 +121,7 @@ final class RoundTripIT {
         for (int i = random.nextInt(4); i > 0; i--) {
             String change = LATER_CHANGES.get(random.nextInt(LATER_CHANGES.size()));
             story.append("\nlater: ").append(change);
-            crashed |= change.startsWith("pkill");
+            crashed |= change.startsWith("pkill") && "active".equals(describe().get("rt-a.service"));
             if (change.equals("another run")) {
                 story.append(run("file: {path: @/current, src: releases/2, state: link, force: true, follow: false}")
                         .out());

@@ -38,9 +38,18 @@ public record Command(Path directory) {
 
     /** Runs {@code rappel} with these arguments to completion, and prints its output. */
     public LocalCommand.Result run(List<String> arguments) throws Failure, InterruptedException {
-        LocalCommand.Result result = of(arguments).run(); System.out.println("--- rappel " + arguments.getFirst() + ": " + result.status()); System.out.println(result.out() + result.err()); return result; }
+        LocalCommand.Result result = of(arguments).run();
+        System.out.println("--- rappel " + arguments.getFirst() + ": " + result.status());
+        System.out.println(result.out() + result.err());
+        return result;
+    }
 
-LocalCommand of(List<String> arguments) { return LocalCommand.of(Launcher.commandLine(arguments.toArray(String[]::new))).in(directory).with("RAPPEL_STATE", directory.resolve("state").toString()).within(TIMEOUT); }
+    LocalCommand of(List<String> arguments) {
+        return LocalCommand.of(Launcher.commandLine(arguments.toArray(String[]::new)))
+                .in(directory)
+                .with("RAPPEL_STATE", directory.resolve("state").toString())
+                .within(TIMEOUT);
+    }
 
     /** Runs {@code rappel} with {@code --json} and kills it at the first event that matches. */
     public void killAt(String event, List<String> arguments) throws Failure, InterruptedException {

@@ -33,10 +33,15 @@ final class RemoteBackupIT {
     @BeforeEach
     void up(TestSite site) throws Exception {
         if (!LocalCommand.of("sh", "-c", "command -v rclone").run().ok()) {
-            LocalCommand.of("sh", "-c", "apt-get update -qq && apt-get install -y -qq rclone").within(Duration.ofMinutes(5)).expect();
+            LocalCommand.of("sh", "-c", "apt-get update -qq && apt-get install -y -qq rclone")
+                    .within(Duration.ofMinutes(5))
+                    .expect();
         }
         roll = site.cluster(ClusterSpec.of(3, TestSite.NEW));
-        Files.writeString(storage.resolve("rclone.conf"), "[vault]\ntype = crypt\nremote = %s/bucket\npassword = %s".formatted(storage, rclone("obscure", "test")));
+        Files.writeString(
+                storage.resolve("rclone.conf"),
+                "[vault]\ntype = crypt\nremote = %s/bucket\npassword = %s"
+                        .formatted(storage, rclone("obscure", "test")));
     }
 
     @Test
@@ -59,9 +64,14 @@ final class RemoteBackupIT {
         assertThat(snapshots()).hasSize(2).contains(good);
         assertThat(metrics()).containsPattern("before_data_loss\\{.*} 1").containsPattern("uploaded\\{.*} 1");
 
-        assertThat(rappel(4, "etcd-restore", "-e", "etcd_snapshot=vault:prod/none.db")).contains("rclone lsl vault:prod/");
+        assertThat(rappel(4, "etcd-restore", "-e", "etcd_snapshot=vault:prod/none.db"))
+                .contains("rclone lsl vault:prod/");
         rappel(0, "etcd-restore", "-e", "etcd_snapshot=vault:prod/" + good, "-e", "etcd_restore_while_serving=true");
-        assertThat(roll.cluster().etcdctl("get", "", "--prefix", "--keys-only").out().strip()).isEqualTo("order");
+        assertThat(roll.cluster()
+                        .etcdctl("get", "", "--prefix", "--keys-only")
+                        .out()
+                        .strip())
+                .isEqualTo("order");
         backUp(0);
         assertThat(snapshots()).hasSize(3).contains(good);
     }
@@ -70,13 +80,14 @@ final class RemoteBackupIT {
     @Tag("slow")
     void an_upload_that_is_refused_or_corrupted_is_no_backup_and_prunes_nothing() throws Exception {
         backUp(0);
-        String rclone = LocalCommand.of("sh", "-c", "command -v rclone").expect().out().strip();
+        String rclone =
+                LocalCommand.of("sh", "-c", "command -v rclone").expect().out().strip();
         List<String> faults = List.of(
-                "exit 7",
-                "kill -KILL $$",
-                "for last do :; done; echo garbage | " + rclone + " rcat \"$last\"; exit");
+                "exit 7", "kill -KILL $$", "for last do :; done; echo garbage | " + rclone + " rcat \"$last\"; exit");
         for (String fault : faults) {
-            Path wrapper = Files.writeString(storage.resolve("rclone"), "#!/bin/sh\ncase $* in *copyto*) %s ;; esac\nexec %s \"$@\"\n".formatted(fault, rclone));
+            Path wrapper = Files.writeString(
+                    storage.resolve("rclone"),
+                    "#!/bin/sh\ncase $* in *copyto*) %s ;; esac\nexec %s \"$@\"\n".formatted(fault, rclone));
             assertThat(wrapper.toFile().setExecutable(true)).isTrue();
             assertThat(backUp(7)).contains("nothing was pruned").doesNotContain("rolled back");
             assertThat(metrics()).containsPattern("uploaded\\{.*} 0").containsPattern("rappel_run_success\\S* 0");
@@ -95,18 +106,25 @@ final class RemoteBackupIT {
             roll.host(host).exec(RecoveryIT.DESTROY);
         }
 
-        assertThat(rappel(0, "etcd-restore", "-e", "etcd_snapshot=" + RecoveryIT.snapshot(roll.directory()))).contains("enabled in the snapshot");
+        assertThat(rappel(0, "etcd-restore", "-e", "etcd_snapshot=" + RecoveryIT.snapshot(roll.directory())))
+                .contains("enabled in the snapshot");
     }
 
     private void put(String key, int times) throws Exception {
         for (int i = 0; i < times; i++) {
-            assertThat(roll.cluster().etcdctl("put", key, "v", "--command-timeout=30s", "--dial-timeout=30s").ok()).isTrue();
+            assertThat(roll.cluster()
+                            .etcdctl("put", key, "v", "--command-timeout=30s", "--dial-timeout=30s")
+                            .ok())
+                    .isTrue();
         }
     }
 
     /** Returns the snapshots on the remote that have their metadata. */
     private List<String> snapshots() throws Exception {
-        return rclone("lsf", "vault:prod", "--include", "*.json").lines().map(name -> name.replace(".json", "")).toList();
+        return rclone("lsf", "vault:prod", "--include", "*.json")
+                .lines()
+                .map(name -> name.replace(".json", ""))
+                .toList();
     }
 
     private String metrics() throws IOException {
@@ -114,16 +132,22 @@ final class RemoteBackupIT {
     }
 
     private String backUp(int status) throws Exception {
-        return rappel(status, "etcd-backup", "-e", REMOTE, "-e", "etcd_backup_keep=1", "--metrics", storage + "/backup.prom");
+        return rappel(
+                status, "etcd-backup", "-e", REMOTE, "-e", "etcd_backup_keep=1", "--metrics", storage + "/backup.prom");
     }
 
     private String rclone(String... arguments) throws Exception {
-        return LocalCommand.of(Stream.concat(Stream.of("rclone"), Stream.of(arguments)).toList()).with("RCLONE_CONFIG", storage + "/rclone.conf").expect().out();
+        return LocalCommand.of(
+                        Stream.concat(Stream.of("rclone"), Stream.of(arguments)).toList())
+                .with("RCLONE_CONFIG", storage + "/rclone.conf")
+                .expect()
+                .out();
     }
 
     private String rappel(int status, String... arguments) throws Exception {
         LocalCommand.Result result = new Command(roll.directory())
-                .of(Stream.concat(Stream.of("run", "-y", "-i", roll.inventory().toString()), Stream.of(arguments)).toList())
+                .of(Stream.concat(Stream.of("run", "-y", "-i", roll.inventory().toString()), Stream.of(arguments))
+                        .toList())
                 .with("RCLONE_CONFIG", storage + "/rclone.conf")
                 .with("PATH", storage + ":" + System.getenv("PATH"))
                 .run();

@@ -24,7 +24,8 @@ final class RestoreStylesIT {
     @EnumSource(names = {"ENV", "DOCKER", "PODMAN"})
     void the_kept_version_is_put_back_on_request(ConfigStyle style) throws Exception {
         ClusterSpec cluster = ClusterSpec.of(3, TestSite.OLD).style(style);
-        TestRoll roll = TestSite.up(LabSpec.of("it-restore-" + style.word(), HostOptions.standard(), cluster).next(TestSite.NEW));
+        TestRoll roll = TestSite.up(LabSpec.of("it-restore-" + style.word(), HostOptions.standard(), cluster)
+                .next(TestSite.NEW));
         try {
             assertThat(roll.cluster().etcdctl("put", "k", "before").ok()).isTrue();
             expect(0, roll.rappel("run", Command.PLAYBOOKS.resolve(TestRoll.DOWN), "-y"));
@@ -32,7 +33,8 @@ final class RestoreStylesIT {
             assertThat(roll.cluster().etcdctl("put", "k", "after").ok()).isTrue();
             onEachHost(roll, "systemctl stop etcd");
 
-            assertThat(expect(4, roll.rappel("plan", RESTORE, "-e", snapshot))).contains("-e etcd_restore_binaries=true");
+            assertThat(expect(4, roll.rappel("plan", RESTORE, "-e", snapshot)))
+                    .contains("-e etcd_restore_binaries=true");
             expect(0, roll.rappel("run", RESTORE, "-y", "-e", snapshot, "-e", "etcd_restore_binaries=true"));
             roll.assertAllOn(TestSite.OLD.toString());
             assertThat(roll.cluster().etcdctl("get", "k").out()).contains("before");

@@ -196,11 +196,15 @@ public final class RunState {
     }
 
     /** Whether a change that cannot be rolled back has taken a whole service down. */
-synchronized boolean hasIrreversibleOutage() {
-  return ledger.all().stream().filter(Entry::isIrreversible).flatMap(entry -> entry.acts().stream()).flatMap(act -> act.effects(Disruption.class)).anyMatch(disruption -> disruption.extent() == Disruption.Extent.OUTAGE);
-}
+    synchronized boolean hasIrreversibleOutage() {
+        return ledger.all().stream()
+                .filter(Entry::isIrreversible)
+                .flatMap(entry -> entry.acts().stream())
+                .flatMap(act -> act.effects(Disruption.class))
+                .anyMatch(disruption -> disruption.extent() == Disruption.Extent.OUTAGE);
+    }
 
-/** Whether a failure has deliberately left changes in place that {@code undo} can revert. */
+    /** Whether a failure has deliberately left changes in place that {@code undo} can revert. */
     synchronized boolean isLeftForUndo() {
         return leftForUndo;
     }

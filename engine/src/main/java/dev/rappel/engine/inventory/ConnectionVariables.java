@@ -9,6 +9,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /** The names of the variables that configure a host's connection. */
 public final class ConnectionVariables {
@@ -53,6 +54,9 @@ public final class ConnectionVariables {
     /** Two edits would reach Ansible's other variables, such as {@code ansible_su_user} or {@code ansible_user_id}. */
     private static final int MAX_EDITS = 1;
 
+    /** What one edit leaves of {@code ansible}. It spares a large project most comparisons. */
+    private static final Pattern PREFIX = Pattern.compile("(?i)[_ -]*(ans|.{2,5}ble|a.{1,3}ibl)");
+
     private ConnectionVariables() {}
 
     /** Warns if a variable is probably a misspelled connection variable, which would silently have no effect. */
@@ -65,6 +69,7 @@ public final class ConnectionVariables {
         String name = variable.name();
         // No connection setting is a collection, so a list such as `ansible_users` is the playbook's own.
         if (NAMES.contains(name)
+                || !PREFIX.matcher(name).lookingAt()
                 || variable.value() instanceof Value.ListValue
                 || variable.value() instanceof Value.MapValue) {
             return Optional.empty();

@@ -30,15 +30,16 @@ record GroupAndHostVarsReader(Path baseDirectory) {
             add(layers, groups.get(name));
         }
 
-        
-Found withGroups(Set<String> names, DiagnosticCollector problems) {
-  Set<String> unread = new LinkedHashSet<>(names); unread.removeAll(groups.keySet());
-  Map<String, VariableLayers.Layer> all = new LinkedHashMap<>(groups);
-  all.putAll(new GroupAndHostVarsReader(directory).read("group_vars", VariableOrigin.Kind.GROUP_FILE, unread, problems));
-  return new Found(directory, all, hosts);
-}
+        Found withGroups(Set<String> names, DiagnosticCollector problems) {
+            Set<String> unread = new LinkedHashSet<>(names);
+            unread.removeAll(groups.keySet());
+            Map<String, VariableLayers.Layer> all = new LinkedHashMap<>(groups);
+            all.putAll(new GroupAndHostVarsReader(directory)
+                    .read("group_vars", VariableOrigin.Kind.GROUP_FILE, unread, problems));
+            return new Found(directory, all, hosts);
+        }
 
-boolean hasGroupEntry(String name) {
+        boolean hasGroupEntry(String name) {
             Path varsPath = directory.resolve("group_vars");
             List<String> entries =
                     Files.isDirectory(varsPath) ? DirectoryListing.of(varsPath, new DiagnosticCollector()) : List.of();

@@ -116,12 +116,15 @@ public final class Inventory {
     }
 
     /** Returns this inventory with the {@code group_vars/} of the groups that it has gained since they were read. */
-public Inventory withVarsOfNewGroups(DiagnosticCollector problems) {
-  UnaryOperator<List<GroupAndHostVarsReader.Found>> extended = all -> all.stream().map(files -> files.withGroups(members.groups().keySet(), problems)).toList();
-  return new Inventory(members, defaults, groupVars, hostVars, extended.apply(inventoryVars), extended.apply(playbookVars));
-}
+    public Inventory withVarsOfNewGroups(DiagnosticCollector problems) {
+        UnaryOperator<List<GroupAndHostVarsReader.Found>> extended = all -> all.stream()
+                .map(files -> files.withGroups(members.groups().keySet(), problems))
+                .toList();
+        return new Inventory(
+                members, defaults, groupVars, hostVars, extended.apply(inventoryVars), extended.apply(playbookVars));
+    }
 
-/** Returns this inventory with variables for all hosts that override only earlier defaults. */
+    /** Returns this inventory with variables for all hosts that override only earlier defaults. */
     public Inventory withDefaults(List<InventoryVariable> variables) {
         VariableOrigin origin = new VariableOrigin(VariableOrigin.Kind.COMMAND_LINE, "");
         return variables.isEmpty()

@@ -197,13 +197,13 @@ public record Ledger(
     }
 
     /** Returns the changes that this {@code undo} reverts in the turn of each of its hosts. */
-public SequencedMap<String, List<Entry>> toUndo() {
-  SequencedMap<String, List<Entry>> changes = undoable();
-  changes.keySet().retainAll(Set.copyOf(undoing));
-  return SharedPaths.regroup(changes);
-}
+    public SequencedMap<String, List<Entry>> toUndo() {
+        SequencedMap<String, List<Entry>> changes = undoable();
+        changes.keySet().retainAll(Set.copyOf(undoing));
+        return SharedPaths.regroup(changes);
+    }
 
-public Ledger with(Outline other) {
+    public Ledger with(Outline other) {
         return new Ledger(
                 origin,
                 other,

@@ -180,7 +180,10 @@ public final class AllowancePlanner {
     }
 
     private static List<Permit> forOutcome(PlannedOutcome outcome, SideEffects.Source source) {
-        return switch (outcome) { case PlannedOutcome _ when outcome.isKnownLater() -> List.of(new Permit(new PermitScope.Anything(), Cause.RUN)); case PlannedOutcome.Acts planned -> forActs(planned, source);
+        return switch (outcome) {
+            case PlannedOutcome _
+            when outcome.isKnownLater() -> List.of(new Permit(new PermitScope.Anything(), Cause.RUN));
+            case PlannedOutcome.Acts planned -> forActs(planned, source);
             // Nothing was observed, so there is no content that the operator could have relied on.
             case PlannedOutcome.Skipped _
             when source == SideEffects.Source.SAME_NAME -> List.of(overwritesExcept(Set.of(), Cause.SIDE_EFFECT));

@@ -90,7 +90,8 @@ public record PlanRequest(
         if (ansible) {
             arguments.add("--ansible");
             config.file().ifPresent(file -> arguments.addAll(List.of("--ansible-config", file)));
-config.text(AnsibleSetting.ANSIBLE_VERSION).ifPresent(version -> arguments.addAll(List.of("--ansible-version", version)));
+            config.text(AnsibleSetting.ANSIBLE_VERSION)
+                    .ifPresent(version -> arguments.addAll(List.of("--ansible-version", version)));
         }
         inventories.forEach(i -> arguments.addAll(List.of("-i", i)));
         cluster.ifPresent(

@@ -16,9 +16,9 @@ public sealed interface PlannedOutcome {
     String SIDE_EFFECTS = "what later tasks find there";
 
     /** The entry in {@link Acts#unknown} for acts that rest on a result which earlier changes may alter. */
-String PROVISIONAL = "whether the results that it uses still hold";
+    String PROVISIONAL = "whether the results that it uses still hold";
 
-/** Why a task that the installed ansible-core executes cannot be rolled back. */
+    /** Why a task that the installed ansible-core executes cannot be rolled back. */
     String EXECUTED_BY_ANSIBLE = "Ansible keeps no record of the previous state";
 
     /**
@@ -71,9 +71,12 @@ String PROVISIONAL = "whether the results that it uses still hold";
     }
 
     /** Whether the run decides what the task does. */
-default boolean isKnownLater() { return this instanceof Later || (this instanceof Acts(var _, var _, var unknown) && unknown.contains(PROVISIONAL)); }
+    default boolean isKnownLater() {
+        return this instanceof Later
+                || (this instanceof Acts(var _, var _, var unknown) && unknown.contains(PROVISIONAL));
+    }
 
-/** Whether the task may make changes that the plan cannot predict. */
+    /** Whether the task may make changes that the plan cannot predict. */
     default boolean isUnpredictable() {
         return isKnownLater() || (this instanceof Acts(var _, var _, var unknown) && unknown.contains(SIDE_EFFECTS));
     }

@@ -63,8 +63,9 @@ public final class PlanText {
         List<PlayPlan> idle = new ArrayList<>();
         MoreWorkText moreWork = new MoreWorkText(style, !plan.isNoOp());
         for (PlayPlan play : plan.plays()) {
-            PlayPlan shown = outcomeText.verbose() ? play : play.withTasks(FoldedTasks.of(play.tasks(), this::hasLines));
-List<String> tasks = play.rolls() ? byHost(shown) : byTask(shown);
+            PlayPlan shown =
+                    outcomeText.verbose() ? play : play.withTasks(FoldedTasks.of(play.tasks(), this::hasLines));
+            List<String> tasks = play.rolls() ? byHost(shown) : byTask(shown);
             List<String> removals = moreWork.removals(play);
             if (tasks.isEmpty() && removals.isEmpty()) {
                 if (!plan.resumed().isReverting()) {
@@ -146,7 +147,8 @@ List<String> tasks = play.rolls() ? byHost(shown) : byTask(shown);
                 .toList();
         long irreversible = plan.outcomes()
                 .filter(outcome -> outcome instanceof PlannedOutcome.Acts acts
-                        && acts.cannotUndo().isPresent() && !mayChangeNothing(plan, outcome))
+                        && acts.cannotUndo().isPresent()
+                        && !mayChangeNothing(plan, outcome))
                 .mapToLong(outcome -> outcome.changingActs().size())
                 .sum();
         irreversible += later.stream()
@@ -154,8 +156,15 @@ List<String> tasks = play.rolls() ? byHost(shown) : byTask(shown);
                 .flatMap(TaskPlan::outcomes)
                 .filter(PlannedOutcome.Later.class::isInstance)
                 .count();
-        long commands = plan.outcomes().filter(outcome -> mayChangeNothing(plan, outcome)).count();
-return (commands == 0 ? "" : " " + QuantityText.count(commands, "command") + " to run, which may change nothing and cannot be rolled back.") + knownLater(later) + (irreversible == 0 ? "" : " " + QuantityText.count(irreversible, "act") + " cannot be rolled back.");
+        long commands = plan.outcomes()
+                .filter(outcome -> mayChangeNothing(plan, outcome))
+                .count();
+        return (commands == 0
+                        ? ""
+                        : " " + QuantityText.count(commands, "command")
+                                + " to run, which may change nothing and cannot be rolled back.")
+                + knownLater(later)
+                + (irreversible == 0 ? "" : " " + QuantityText.count(irreversible, "act") + " cannot be rolled back.");
     }
 
     /** Whether Ansible executes a task that could not be previewed in check mode. */
@@ -378,15 +387,15 @@ return (commands == 0 ? "" : " " + QuantityText.count(commands, "command") + " t
     }
 
     private List<String> shownTitles(PlayPlan play) {
-        return play.tasks().stream()
-                .filter(this::hasLines)
-                .map(TaskPlan::title)
-                .toList();
+        return play.tasks().stream().filter(this::hasLines).map(TaskPlan::title).toList();
     }
 
-    private boolean hasLines(TaskPlan task) { return task.hostPlans().stream().anyMatch(host -> !outcomeText.lines(task, host, 0).isEmpty()); }
+    private boolean hasLines(TaskPlan task) {
+        return task.hostPlans().stream()
+                .anyMatch(host -> !outcomeText.lines(task, host, 0).isEmpty());
+    }
 
-private int width(List<String> texts, int max) {
+    private int width(List<String> texts, int max) {
         return Math.min(
                 max,
                 texts.stream()
@@ -410,18 +419,22 @@ private int width(List<String> texts, int max) {
         plan.plays().stream()
                 .flatMap(p -> p.tasks().stream())
                 .flatMap(t -> t.hostPlans().stream())
-                .filter(o -> o.iterations().stream().anyMatch(outcome -> outcome.changes() && !mayChangeNothing(plan, outcome)))
+                .filter(o -> o.iterations().stream()
+                        .anyMatch(outcome -> outcome.changes() && !mayChangeNothing(plan, outcome)))
                 .forEach(o -> hosts.add(o.host()));
         return hosts.size();
     }
 
     /** Whether a command of an Ansible playbook runs in any case. Many such commands only read. */
-private static boolean mayChangeNothing(Plan plan, PlannedOutcome outcome) {
-  return plan.request().ansible() && outcome instanceof PlannedOutcome.Acts acts && acts.unknown().contains("rc")
-     && !acts.changingActs().isEmpty() && acts.changingActs().stream().allMatch(act -> act.kind() == Act.Kind.CHANGE && !act.disrupts());
-}
+    private static boolean mayChangeNothing(Plan plan, PlannedOutcome outcome) {
+        return plan.request().ansible()
+                && outcome instanceof PlannedOutcome.Acts acts
+                && acts.unknown().contains("rc")
+                && !acts.changingActs().isEmpty()
+                && acts.changingActs().stream().allMatch(act -> act.kind() == Act.Kind.CHANGE && !act.disrupts());
+    }
 
-private static long restarts(Plan plan) {
+    private static long restarts(Plan plan) {
         return plan.outcomes()
                 .flatMap(o ->
                         o instanceof PlannedOutcome.Acts acts ? acts.acts().stream() : java.util.stream.Stream.of())

@@ -78,8 +78,11 @@ record PlannedOutcomeText(OutputSanitizer style, boolean verbose) {
                                     ? List.of("    " + style.paint(TextStyle.FAINT, "(not shown: `diff: false`)"))
                                     : difference(d)));
         }
-        if (acts.isKnownLater()) { lines.add("  " + style.paint(TextStyle.UNKNOWN, "provisional: it uses a result from before the planned changes")); }
-if (verbose && !acts.unknown().isEmpty()) {
+        if (acts.isKnownLater()) {
+            lines.add("  "
+                    + style.paint(TextStyle.UNKNOWN, "provisional: it uses a result from before the planned changes"));
+        }
+        if (verbose && !acts.unknown().isEmpty()) {
             lines.addAll(style.wrap(
                     margin,
                     style.paint(TextStyle.UNKNOWN, "?") + " ",

@@ -111,9 +111,10 @@ record PlayRunner(
             throws InterruptedException {
         int number = roll.batches().getAndIncrement();
         TimeSource.Stopwatch watch = control.stopwatch();
-        Value names = new Value.ListValue(batch.stream().<Value>map(Value.Text::new).toList());
-batch.forEach(host -> playbook.values().put(host, BuiltInNames.BATCH, names));
-log.emit(new Event.BatchStarted(log.now(), roll.play(), partition, number, batch));
+        Value names =
+                new Value.ListValue(batch.stream().<Value>map(Value.Text::new).toList());
+        batch.forEach(host -> playbook.values().put(host, BuiltInNames.BATCH, names));
+        log.emit(new Event.BatchStarted(log.now(), roll.play(), partition, number, batch));
         boolean succeeded = false;
         try {
             List<HostFailure> failures = batches.run(roll.play(), batch);

@@ -8,7 +8,7 @@ import java.util.regex.Pattern;
 /** Decides from the name of a variable or key whether its value is a secret. */
 public final class SecretNames {
     /** Rejects most names without splitting them. */
-    private static final Pattern HINT = Pattern.compile("pass|pwd|secret|token|key|auth", Pattern.CASE_INSENSITIVE);
+    private static final List<String> HINTS = List.of("pass", "pwd", "secret", "token", "key", "auth");
 
     private static final Pattern WORD_BREAK = Pattern.compile("[^A-Za-z]+|(?<=[a-z])(?=[A-Z])");
 
@@ -43,7 +43,7 @@ public final class SecretNames {
 
     /** Whether this is the name of a password, secret or token. */
     public static boolean matches(String name) {
-        if (!HINT.matcher(name).find()) {
+        if (HINTS.stream().noneMatch(name.toLowerCase(Locale.ROOT)::contains)) {
             return false;
         }
         String words = String.join("_", WORD_BREAK.split(name)).toLowerCase(Locale.ROOT);
@@ -75,6 +75,6 @@ public final class SecretNames {
 
     /** Whether a text may contain the name of a secret. */
     static boolean mayOccurIn(String text) {
-        return HINT.matcher(text).find();
+        return HINTS.stream().anyMatch(text.toLowerCase(Locale.ROOT)::contains);
     }
 }

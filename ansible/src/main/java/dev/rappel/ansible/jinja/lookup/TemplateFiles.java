@@ -80,8 +80,8 @@ public final class TemplateFiles {
                             directoryOf(file), withTemplateDirectories(evaluation.searchPath().stream()))
                     .toList();
             Object output = evaluation.inFile(variables, includePath, () -> template.value(evaluation));
-TemplateRules rules = evaluation.context().rules();
-return converts ? rules.ofString(output, false, evaluation) : rules.ofFilter("string", output);
+            TemplateRules rules = evaluation.context().rules();
+            return converts ? rules.ofString(output, false, evaluation) : rules.ofFilter("string", output);
         }));
     }
 

@@ -14,7 +14,8 @@ public record JinjaContext(
         Function<String, Binding> variables,
         TemplateLoader files,
         Function<String, Optional<String>> environment,
-        ExternalPlugins plugins, TemplateRules rules) {
+        ExternalPlugins plugins,
+        TemplateRules rules) {
 
     /** Creates a context that has only the interpreter's own plugins. */
     public JinjaContext(

@@ -19,9 +19,11 @@ public final class Output {
     }
 
     /** Returns the value of a macro or a {@code set} block. */
-public static Object capture(Statement block, Scope scope) { return scope.evaluation().context().rules().ofBlock(ofTemplate(block, scope), scope.evaluation()); }
+    public static Object capture(Statement block, Scope scope) {
+        return scope.evaluation().context().rules().ofBlock(ofTemplate(block, scope), scope.evaluation());
+    }
 
-public static Object ofTemplate(Statement block, Scope scope) {
+    public static Object ofTemplate(Statement block, Scope scope) {
         Output output = new Output(scope.evaluation());
         block.execute(scope, output);
         return switch (output.items.size()) {

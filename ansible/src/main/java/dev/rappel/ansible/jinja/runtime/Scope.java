@@ -64,7 +64,10 @@ public final class Scope {
 
     public Object find(String name) {
         Object local = locals.get(name);
-        if (local != null && evaluation.context().rules().passesByReference()) { local = evaluation.share(local); locals.put(name, local); }
-return local == null ? outer.apply(name) : local;
+        if (local != null && evaluation.context().rules().passesByReference()) {
+            local = evaluation.share(local);
+            locals.put(name, local);
+        }
+        return local == null ? outer.apply(name) : local;
     }
 }

@@ -16,8 +16,11 @@ import java.util.Set;
 public final class TemplateRules {
     public static final TemplateRules CURRENT = new TemplateRules(false, true);
 
-    private static final int FIRST_CURRENT_MINOR = 19;
-    private static final Set<String> TEXT_FILTERS = Set.of("string", "to_json", "to_nice_json", "to_yaml", "to_nice_yaml");
+    /** Every supported minor version has two digits, so versions sort as text. */
+    private static final String FIRST_CURRENT = "2.19";
+
+    private static final Set<String> TEXT_FILTERS =
+            Set.of("string", "to_json", "to_nice_json", "to_yaml", "to_nice_yaml");
 
     private final boolean earlier;
     private final boolean keepsTypes;
@@ -25,19 +28,30 @@ public final class TemplateRules {
     /** The very strings that are not parsed, where Ansible has a subclass of {@code str} for them. */
     private final Set<String> texts = Collections.newSetFromMap(new IdentityHashMap<>());
 
-    private TemplateRules(boolean earlier, boolean keepsTypes) { this.earlier = earlier; this.keepsTypes = keepsTypes; }
+    private TemplateRules(boolean earlier, boolean keepsTypes) {
+        this.earlier = earlier;
+        this.keepsTypes = keepsTypes;
+    }
 
     /** Returns the rules for one evaluation, with the variables that it reads. */
     public static TemplateRules of(AnsibleConfig config) {
-        return config.text(AnsibleSetting.ANSIBLE_VERSION).isEmpty() || config.version().get(1) >= FIRST_CURRENT_MINOR ? CURRENT : new TemplateRules(true, config.isTrue(AnsibleSetting.JINJA2_NATIVE));
+        return config.text(AnsibleSetting.ANSIBLE_VERSION)
+                        .filter(version -> version.compareTo(FIRST_CURRENT) < 0)
+                        .isEmpty()
+                ? CURRENT
+                : new TemplateRules(true, config.isTrue(AnsibleSetting.JINJA2_NATIVE));
     }
 
     /** Whether a macro that changes its argument changes the caller's list or dictionary. */
-    boolean passesByReference() { return earlier; }
+    boolean passesByReference() {
+        return earlier;
+    }
 
     /** Returns the value of a macro or a {@code set} block with this output. */
     Object ofBlock(Object output, Evaluation evaluation) {
-        if (keepsTypes || output == Py.Constant.OMIT) { return output; }
+        if (keepsTypes || output == Py.Constant.OMIT) {
+            return output;
+        }
         return output == Py.Constant.NONE || output == Py.Constant.NO_ELSE ? "" : Output.print(output, evaluation);
     }
 
@@ -53,7 +67,9 @@ public final class TemplateRules {
 
     /** Notes a value that a task has stored. If it is text, its template has already left it as that. */
     public void noteStored(Value value) {
-        if (earlier && value instanceof Value.Text(String text)) { texts.add(text); }
+        if (earlier && value instanceof Value.Text(String text)) {
+            texts.add(text);
+        }
     }
 
     /**
@@ -62,22 +78,32 @@ public final class TemplateRules {
      * @param isVariable whether the string is nothing but the name of a variable in braces
      */
     public Object ofString(Object output, boolean isVariable, Evaluation evaluation) {
-        if (!earlier) { return output; }
+        if (!earlier) {
+            return output;
+        }
         return switch (evaluation.read(output)) {
-            case String text when text.matches("(?s)[\\[{].*|True|False") && !texts.contains(text) ->
-                PythonLiteral.literalOrJson(text).map(value -> evaluation.select(new Binding.Known(value))).orElse(output);
+            case String text
+            when text.matches("(?s)[\\[{].*|True|False") && !texts.contains(text) ->
+                PythonLiteral.literalOrJson(text)
+                        .map(value -> evaluation.select(new Binding.Known(value)))
+                        .orElse(output);
             case Py.Range range -> new ArrayList<>(range);
             case Number _ when !isVariable -> ofBlock(output, evaluation);
-            case Py.Constant constant when !isVariable || constant == Py.Constant.NO_ELSE -> ofBlock(constant, evaluation);
+            case Py.Constant constant
+            when !isVariable || constant == Py.Constant.NO_ELSE -> ofBlock(constant, evaluation);
             default -> output;
         };
     }
 
     /** Returns the value that {@code set_fact} stores. */
     public Value ofFact(Value value) {
-        return !keepsTypes && value instanceof Value.Text(String text) && text.matches("(?i)true|false|yes|no") ? new Value.Bool(text.matches("(?i)true|yes")) : value;
+        return !keepsTypes && value instanceof Value.Text(String text) && text.matches("(?i)true|false|yes|no")
+                ? new Value.Bool(text.matches("(?i)true|yes"))
+                : value;
     }
 
     /** Whether a condition may have any value, and not only a boolean. */
-    public boolean acceptsAnyCondition() { return earlier; }
+    public boolean acceptsAnyCondition() {
+        return earlier;
+    }
 }

@@ -26,25 +26,36 @@ public record AnsibleConfig(Optional<String> file, Map<String, List<String>> val
 
     public static final String VERSIONS = "a version of ansible-core from 2.14 on, such as 2.18";
 
-public AnsibleConfig {
+    public AnsibleConfig {
         values = Collections.unmodifiableMap(new TreeMap<>(values));
     }
 
-    public static boolean isVersion(String text) { return text.matches("2\\.(1[4-9]|[2-9][0-9])(\\.[0-9]{1,3})?"); }
+    public static boolean isVersion(String text) {
+        return text.matches("2\\.(1[4-9]|[2-9][0-9])(\\.[0-9]{1,3})?");
+    }
 
-public AnsibleConfig with(AnsibleSetting setting, String value) {
-  Map<String, List<String>> changed = new TreeMap<>(values); changed.put(setting.key(), List.of(value)); return new AnsibleConfig(file, changed);
-}
+    public AnsibleConfig with(AnsibleSetting setting, String value) {
+        Map<String, List<String>> changed = new TreeMap<>(values);
+        changed.put(setting.key(), List.of(value));
+        return new AnsibleConfig(file, changed);
+    }
 
-/** Returns the major, minor and patch number of the ansible-core whose rules apply. */
-public List<Integer> version() {
-  return Stream.of((text(AnsibleSetting.ANSIBLE_VERSION).orElse("2.19") + ".0").split("\\.")).limit(3).map(Integer::valueOf).toList();
-}
+    /** Returns the major, minor and patch number of the ansible-core whose rules apply. */
+    public List<Integer> version() {
+        return Stream.of((text(AnsibleSetting.ANSIBLE_VERSION).orElse("2.19") + ".0").split("\\."))
+                .limit(3)
+                .map(Integer::valueOf)
+                .toList();
+    }
 
-/** Whether a mapping is merged with those that it overrides. */
-public boolean mergesMappings() { return text(AnsibleSetting.HASH_BEHAVIOUR).filter(mode -> mode.strip().equalsIgnoreCase("merge")).isPresent(); }
+    /** Whether a mapping is merged with those that it overrides. */
+    public boolean mergesMappings() {
+        return text(AnsibleSetting.HASH_BEHAVIOUR)
+                .filter(mode -> mode.strip().equalsIgnoreCase("merge"))
+                .isPresent();
+    }
 
-public List<String> list(AnsibleSetting setting) {
+    public List<String> list(AnsibleSetting setting) {
         return values.getOrDefault(setting.key(), List.of());
     }
 

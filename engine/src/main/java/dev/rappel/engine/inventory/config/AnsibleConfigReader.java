@@ -47,7 +47,11 @@ public final class AnsibleConfigReader {
 
     /** Reads only where roles and collections are installed, and only from the environment. */
     public AnsibleConfig readSearchPaths() {
-        return read(List.of(AnsibleSetting.HOME, AnsibleSetting.ROLES_PATH, AnsibleSetting.COLLECTIONS_PATH, AnsibleSetting.ANSIBLE_VERSION));
+        return read(List.of(
+                AnsibleSetting.HOME,
+                AnsibleSetting.ROLES_PATH,
+                AnsibleSetting.COLLECTIONS_PATH,
+                AnsibleSetting.ANSIBLE_VERSION));
     }
 
     /** Reads all settings, from the given file or else from the first one that Ansible would find. */
@@ -137,7 +141,7 @@ public final class AnsibleConfigReader {
             case BOOLEAN -> List.of(Boolean.toString(bool(found)));
             case NUMBER -> number(found);
             case VERSION -> version(found);
-case LIST -> split(found, ",").toList();
+            case LIST -> split(found, ",").toList();
             case PATH -> paths(Stream.of(found.value()), found);
             case PATH_LIST -> paths(split(found, ","), found);
             case SEARCH_PATH -> paths(split(found, ":"), found);
@@ -151,10 +155,14 @@ case LIST -> split(found, ",").toList();
     }
 
     private List<String> version(Found found) {
-if (AnsibleConfig.isVersion(found.value().strip())) { return List.of(found.value().strip()); }
-problems.add(error(found, "must be " + AnsibleConfig.VERSIONS).help("correct or remove the setting")); return List.of(); }
+        if (AnsibleConfig.isVersion(found.value().strip())) {
+            return List.of(found.value().strip());
+        }
+        problems.add(error(found, "must be " + AnsibleConfig.VERSIONS).help("correct or remove the setting"));
+        return List.of();
+    }
 
-private List<String> number(Found found) {
+    private List<String> number(Found found) {
         if (found.value().strip().matches("[1-9][0-9]{0,5}")) {
             return List.of(found.value().strip());
         }

@@ -26,9 +26,7 @@ final class UnsupportedAnsibleSettings {
     }
 
     static final List<Rule> RULES = List.of(
-            refuse(
-                    "defaults.hash_behaviour ANSIBLE_HASH_BEHAVIOUR",
-                    "replace|merge", "use `replace` or `merge`"),
+            refuse("defaults.hash_behaviour ANSIBLE_HASH_BEHAVIOUR", "replace|merge", "use `replace` or `merge`"),
             refuse(
                     "defaults.ansible_managed",
                     "[^{}%]*",

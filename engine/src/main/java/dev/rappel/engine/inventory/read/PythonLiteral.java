@@ -33,20 +33,29 @@ public final class PythonLiteral {
         }
     }
 
-    private final String text; private final boolean json;
+    private final String text;
+    private final boolean json;
     private int at;
     private int depth;
 
-    private PythonLiteral(String text, boolean json) { this.text = text; this.json = json;
+    private PythonLiteral(String text, boolean json) {
+        this.text = text;
+        this.json = json;
     }
 
     /** Returns the value, or empty if the input is not a literal. */
-    static Optional<Value> literal(String text) { return parse(text, false); }
+    static Optional<Value> literal(String text) {
+        return parse(text, false);
+    }
 
-/** Like {@link #literal}, and also accepts JSON's {@code true}, {@code false} and {@code null}. */
-public static Optional<Value> literalOrJson(String text) { return parse(text, true); }
+    /** Like {@link #literal}, and also accepts JSON's {@code true}, {@code false} and {@code null}. */
+    public static Optional<Value> literalOrJson(String text) {
+        return parse(text, true);
+    }
 
-private static Optional<Value> parse(String text, boolean json) { try { return Optional.of(new PythonLiteral(text, json).whole());
+    private static Optional<Value> parse(String text, boolean json) {
+        try {
+            return Optional.of(new PythonLiteral(text, json).whole());
         } catch (NotALiteralException e) {
             return Optional.empty();
         }
@@ -230,8 +239,11 @@ private static Optional<Value> parse(String text, boolean json) { try { return O
             return strings();
         }
         at = end;
-        if (json && word.matches("true|false|null")) { return word.equals("null") ? new Value.Nothing() : new Value.Bool(word.equals("true")); }
-return switch (word) { case "True" -> new Value.Bool(true, word);
+        if (json && word.matches("true|false|null")) {
+            return word.equals("null") ? new Value.Nothing() : new Value.Bool(word.equals("true"));
+        }
+        return switch (word) {
+            case "True" -> new Value.Bool(true, word);
             case "False" -> new Value.Bool(false, word);
             case "None" -> new Value.Nothing();
             case "set" -> emptySet();

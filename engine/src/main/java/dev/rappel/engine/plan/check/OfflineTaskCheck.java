@@ -64,8 +64,11 @@ public final class OfflineTaskCheck {
         for (Playbook playbook : playbooks) {
             for (Play play : playbook.plays()) {
                 check.assigned.addPlay(play);
-                play.tasks().forEach(task -> check.registerSecrets(play, task));
-                for (Task task : play.tasks()) {
+                List<Task> tasks = play.tasks().stream()
+                        .filter(task -> !task.scope().isCopy())
+                        .toList();
+                tasks.forEach(task -> check.registerSecrets(play, task));
+                for (Task task : tasks) {
                     if (!takesFile(task)) {
                         check.errors(play, task).ifPresent(invalid::add);
                     }

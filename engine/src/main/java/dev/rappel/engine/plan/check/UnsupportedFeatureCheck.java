@@ -46,7 +46,9 @@ public final class UnsupportedFeatureCheck {
                         .flatMap(name -> play.names().host(name).stream())
                         .findFirst()
                         .orElseGet(() -> new Host("HOST", play.span(), List.of()));
-                play.tasks().forEach(task -> check.find(play, task, host).ifPresent(found::add));
+                play.tasks().stream()
+                        .filter(task -> !task.scope().isCopy())
+                        .forEach(task -> check.find(play, task, host).ifPresent(found::add));
             }
         }
         return found;
@@ -73,7 +75,11 @@ public final class UnsupportedFeatureCheck {
                 .findFirst()
                 .map(error -> isCertain(play, task, host, error)
                         ? error
-                        : error.asWarning().note("a plan is blocked if a host may reach this task"));
+                        : error.asWarning()
+                                .note(
+                                        task.scope().failsOnlyIfReached(error)
+                                                ? "the task fails if a host reaches it"
+                                                : "a plan is blocked if a host may reach this task"));
         task.register().ifPresent(pending::add);
         if (!reached.isEmpty()) {
             pending.addAll(task.assignedNames());

@@ -83,19 +83,27 @@ record PlannedCallResult(
     }
 
     /** Returns this call, which is known later, with what it does if its provisional inputs hold. Only predictable acts are shown. */
-PlannedCallResult assuming(PlannedCallResult predicted) {
-  PlannedOutcome shown = outcome;
-  if (predicted.outcome instanceof PlannedOutcome.Acts acts && acts.changes() && !acts.isUnpredictable() && acts.acts().stream().noneMatch(act -> act.disrupts() || act.kind() == Act.Kind.REMOVE)) {
-    SortedSet<String> unknown = new TreeSet<>(acts.unknown()); unknown.add(PlannedOutcome.PROVISIONAL);
-    shown = new PlannedOutcome.Acts(acts.acts(), acts.cannotUndo(), unknown);
-  }
-  return new PlannedCallResult(shown, predicted.result, predicted.facts, Optional.empty(), false);
-}
+    PlannedCallResult assuming(PlannedCallResult predicted) {
+        PlannedOutcome shown = outcome;
+        if (predicted.outcome instanceof PlannedOutcome.Acts acts
+                && acts.changes()
+                && !acts.isUnpredictable()
+                && acts.acts().stream().noneMatch(act -> act.disrupts() || act.kind() == Act.Kind.REMOVE)) {
+            SortedSet<String> unknown = new TreeSet<>(acts.unknown());
+            unknown.add(PlannedOutcome.PROVISIONAL);
+            shown = new PlannedOutcome.Acts(acts.acts(), acts.cannotUndo(), unknown);
+        }
+        return new PlannedCallResult(shown, predicted.result, predicted.facts, Optional.empty(), false);
+    }
 
-/** Drops the values of a call that is known later, which are only provisional. */
-PlannedCallResult certain() { return outcome.isKnownLater() ? new PlannedCallResult(outcome, Optional.empty(), Optional.empty(), changed, printsMessage) : this; }
+    /** Drops the values of a call that is known later, which are only provisional. */
+    PlannedCallResult certain() {
+        return outcome.isKnownLater()
+                ? new PlannedCallResult(outcome, Optional.empty(), Optional.empty(), changed, printsMessage)
+                : this;
+    }
 
-PlannedCallResult withUnknownResult() {
+    PlannedCallResult withUnknownResult() {
         return new PlannedCallResult(outcome, Optional.empty(), facts, changed, printsMessage);
     }
 
@@ -195,7 +203,9 @@ PlannedCallResult withUnknownResult() {
         }
         return switch (change) {
             case Change.None<S>() ->
-                changed && module.seesAnything(ready.call()) ? afterChanges(same(module, state, ready, judge, before)) : same(module, state, ready, judge, before);
+                changed && module.seesAnything(ready.call())
+                        ? afterChanges(same(module, state, ready, judge, before))
+                        : same(module, state, ready, judge, before);
             case Change.Some<S> some -> acts(state, ready, some, judge, decision, host);
             case Change.Blocked<S>(String why, String help, Change.Lifted lifted) ->
                 before.lifts(lifted)
@@ -208,12 +218,13 @@ PlannedCallResult withUnknownResult() {
     }
 
     /** The result of a command that has succeeded before the planned changes is provisional. */
-private static PlannedCallResult afterChanges(PlannedCallResult now) {
-  boolean succeeded = now.result.map(result -> result.fields().get("rc")).orElse(null) instanceof Value.Int status && status.number() == 0;
-  return succeeded ? later(EARLIER).assuming(now) : later(EARLIER);
-}
+    private static PlannedCallResult afterChanges(PlannedCallResult now) {
+        boolean succeeded = now.result.map(result -> result.fields().get("rc")).orElse(null) instanceof Value.Int status
+                && status.number() == 0;
+        return succeeded ? later(EARLIER).assuming(now) : later(EARLIER);
+    }
 
-private static PlannedCallResult replayed(ResumeDecision.Replay<?> replay, CallResolution.Ready<?, ?> ready) {
+    private static PlannedCallResult replayed(ResumeDecision.Replay<?> replay, CallResolution.Ready<?, ?> ready) {
         TaskOutcome outcome = replay.outcome();
         if (replay.reason() == ResumeDecision.Reason.FAILED) {
             return later("its recorded failure, which is not retried");

@@ -102,10 +102,10 @@ public final class Planner {
     private final List<PlannedStep> steps = new ArrayList<>();
 
     /** Those of the current play. */
-private final Set<String> warnings = new ConcurrentSkipListSet<>();
+    private final Set<String> warnings = new ConcurrentSkipListSet<>();
 
-private final ProvisionalValues provisional = new ProvisionalValues();
-private final List<ObservedResult> observedResults = new ArrayList<>();
+    private final ProvisionalValues provisional = new ProvisionalValues();
+    private final List<ObservedResult> observedResults = new ArrayList<>();
     private final Queue<SkippedCall> skipped = new ConcurrentLinkedQueue<>();
 
     // What the tasks before the current one do.
@@ -175,7 +175,8 @@ private final List<ObservedResult> observedResults = new ArrayList<>();
 
     private PlayPlan plan(Play play, int number) throws Failure, InterruptedException {
         plays.add(play);
-        steps.clear(); warnings.clear();
+        steps.clear();
+        warnings.clear();
         HostPartitions partitions = HostPartitions.of(play, inventory, values);
         List<String> order = play.hosts();
         if (play.strategy().rolls()) {
@@ -216,7 +217,9 @@ private final List<ObservedResult> observedResults = new ArrayList<>();
                 play.allowOutage(),
                 List.of());
         TurnPlanner.Result commands = turns.plan(plan, finder, steps, access);
-        plan = plan.withTurns(commands.turns()).withAddedWarnings(commands.warnings()).withAddedWarnings(List.copyOf(warnings));
+        plan = plan.withTurns(commands.turns())
+                .withAddedWarnings(commands.warnings())
+                .withAddedWarnings(List.copyOf(warnings));
         plan = disruptions.guard(
                 plan, finder, partitions, commands.steps(), access, partition -> tiers(play, partition));
         return PredictedLedger.mark(lockstep.review(plan, steps, finder, interrupted, partitions, access), steps);
@@ -426,11 +429,11 @@ private final List<ObservedResult> observedResults = new ArrayList<>();
                             ? observed(ready, step, partitions, prefetched, own)
                             : unobserved(resolved, evaluation, deferred);
             if (call.outcome() instanceof PlannedOutcome.Later && !deferred) {
-  call = provisionally(call, iteration, step, partitions, prefetched, own);
-}
-provisional.record(task, name, call);
-call = call.certain();
-if (call.outcome() instanceof PlannedOutcome.Blocked failure && isRescued(evaluation, resolved)) {
+                call = provisionally(call, iteration, step, partitions, prefetched, own);
+            }
+            provisional.record(task, name, call);
+            call = call.certain();
+            if (call.outcome() instanceof PlannedOutcome.Blocked failure && isRescued(evaluation, resolved)) {
                 call = deferred ? PlannedCallResult.later(deferredBy(task)) : PlannedCallResult.rescued(failure);
                 own.fails |= !deferred;
             }
@@ -445,15 +448,34 @@ if (call.outcome() instanceof PlannedOutcome.Blocked failure && isRescued(evalua
     }
 
     /** Plans a call that is known later with the {@link ProvisionalValues} that it needs, if there are such. */
-private PlannedCallResult provisionally(PlannedCallResult later, CallResolver.Iteration iteration, PlannedStep step, HostPartitions partitions, PrefetchedHost prefetched, HostIterations own) throws Failure, InterruptedException {
-  if (provisional.isEmpty() || !step.isAnsible() || !(step.resolution() instanceof CallResolution.Later)) { return later; }
-  NameBindings assumed = provisional.over(step.host(), step.evaluation().learned());
-  if (!(iteration.prepare(assumed) instanceof CallResolution.Ready<?, ?> ready) || localWrites.affects(ready) || step.task().results().delegateFacts()) { return later; }
-  TaskEvaluation evaluation = new TaskEvaluation(step.evaluation().play(), step.task(), step.evaluation().host(), assumed);
-  return later.assuming(observed(ready, new PlannedStep(step.place(), evaluation, ready, List.of(), step.onPath()), partitions, prefetched, own));
-}
+    private PlannedCallResult provisionally(
+            PlannedCallResult later,
+            CallResolver.Iteration iteration,
+            PlannedStep step,
+            HostPartitions partitions,
+            PrefetchedHost prefetched,
+            HostIterations own)
+            throws Failure, InterruptedException {
+        if (provisional.isEmpty() || !step.isAnsible() || !(step.resolution() instanceof CallResolution.Later)) {
+            return later;
+        }
+        NameBindings assumed = provisional.over(step.host(), step.evaluation().learned());
+        if (!(iteration.prepare(assumed) instanceof CallResolution.Ready<?, ?> ready)
+                || localWrites.affects(ready)
+                || step.task().results().delegateFacts()) {
+            return later;
+        }
+        TaskEvaluation evaluation = new TaskEvaluation(
+                step.evaluation().play(), step.task(), step.evaluation().host(), assumed);
+        return later.assuming(observed(
+                ready,
+                new PlannedStep(step.place(), evaluation, ready, List.of(), step.onPath()),
+                partitions,
+                prefetched,
+                own));
+    }
 
-/** Notes what an iteration may change, for the tasks after it and for the guards of its play. */
+    /** Notes what an iteration may change, for the tasks after it and for the guards of its play. */
     private void record(PlannedStep step, PlannedCallResult call, HostIterations own) {
         PlannedOutcome outcome = call.outcome();
         // Native tasks do not count: saved plans show the tasks after them as known, and must stay valid.
@@ -504,7 +526,8 @@ private PlannedCallResult provisionally(PlannedCallResult later, CallResolver.It
                                 && predicted.areUsedBy(evaluation.play(), task, evaluation.host())
                         ? later(evaluation, diagnostic.title())
                         : PlannedCallResult.ignored(new ResultJudge(evaluation), diagnostic)
-                                .orElseGet(() -> invalid(evaluation, diagnostic)); };
+                                .orElseGet(() -> invalid(evaluation, diagnostic));
+        };
     }
 
     private static String deferredBy(Task task) {
@@ -539,18 +562,24 @@ private PlannedCallResult provisionally(PlannedCallResult later, CallResolver.It
                         .allMatch(error -> error.code().isRescuable());
     }
 
-/** Defers a call to the run, unless it may need something unsupported. */
-private PlannedCallResult later(TaskEvaluation call, String because) {
-  return call.task().scope().findUnsupported(call.names()).map(error -> invalid(call, error)).orElseGet(() -> PlannedCallResult.later(because));
-}
+    /** Defers a call to the run, unless it may need something unsupported. */
+    private PlannedCallResult later(TaskEvaluation call, String because) {
+        return call.task()
+                .scope()
+                .findUnsupported(call.names())
+                .map(error -> invalid(call, error))
+                .orElseGet(() -> PlannedCallResult.later(because));
+    }
 
-/** As in Ansible, an invalid task fails only when a host reaches it. What Rappel does not support always blocks. */
-private PlannedCallResult invalid(TaskEvaluation call, Diagnostic error) {
-  PlannedOutcome.Blocked blocked = blocked(call.task(), error);
-  if (!call.task().scope().failsOnlyIfReached(error) || !call.isUndecided()) { return PlannedCallResult.of(blocked); }
-  warnings.add(blocked.what() + " fails if a host reaches it: " + blocked.why());
-  return PlannedCallResult.later("known to fail if it is reached");
-}
+    /** As in Ansible, an invalid task fails only when a host reaches it. What Rappel does not support always blocks. */
+    private PlannedCallResult invalid(TaskEvaluation call, Diagnostic error) {
+        PlannedOutcome.Blocked blocked = blocked(call.task(), error);
+        if (!call.task().scope().failsOnlyIfReached(error) || !call.isUndecided()) {
+            return PlannedCallResult.of(blocked);
+        }
+        warnings.add(blocked.what() + " fails if a host reaches it: " + blocked.why());
+        return PlannedCallResult.later("known to fail if it is reached");
+    }
 
     private static PlannedOutcome.Blocked blocked(Task task, Diagnostic diagnostic) {
         // Includes and refused tasks are compiled to assignments, whose module the user has not written.

@@ -14,16 +14,25 @@ final class ProvisionalValues {
     private final LearnedValues values = new LearnedValues();
     private volatile boolean empty = true;
 
-    boolean isEmpty() { return empty; }
+    boolean isEmpty() {
+        return empty;
+    }
 
     /** Keeps the provisional values of an iteration, and forgets those that it replaces. */
     void record(Task task, String host, PlannedCallResult call) {
         if (!empty) {
-            Stream.concat(task.assignedNames().stream(), task.register().stream()).forEach(name -> values.markUnknown(host, name));
+            Stream.concat(task.assignedNames().stream(), task.register().stream())
+                    .forEach(name -> values.markUnknown(host, name));
         }
-        if (call.outcome().isKnownLater() && call.result().isPresent() && task.loop().isEmpty()) {
+        if (call.outcome().isKnownLater()
+                && call.result().isPresent()
+                && task.loop().isEmpty()) {
             empty = false;
-            task.register().ifPresent(name -> values.put(host, name, task.results().format().ofIteration(call.result().get())));
+            task.register()
+                    .ifPresent(name -> values.put(
+                            host,
+                            name,
+                            task.results().format().ofIteration(call.result().get())));
             call.facts().ifPresent(facts -> facts.forEach((name, value) -> values.put(host, name, value)));
         }
     }
@@ -33,7 +42,9 @@ final class ProvisionalValues {
         NameBindings assumed = values.bindings(host);
         return name -> {
             NameBindings.Bound certain = learned.find(name);
-            return certain instanceof NameBindings.Unknown && assumed.find(name) instanceof NameBindings.Known known ? known : certain;
+            return certain instanceof NameBindings.Unknown && assumed.find(name) instanceof NameBindings.Known known
+                    ? known
+                    : certain;
         };
     }
 }

@@ -213,7 +213,12 @@ public record ResultJudge(TaskEvaluation iteration) {
 
         String status = result.fields().get("rc") instanceof Value.Int rc ? " with status " + rc.number() : "";
         return Failure.of(Failure.Kind.FAILED, title + " failed" + status)
-                .why(why).help(testsVersion(result) ? "if the project needs another version of Ansible, select its rules, such as with --ansible-version 2.18" : "").evidence(lastLines(result, "assertion", "stdout", "stderr"));
+                .why(why)
+                .help(
+                        testsVersion(result)
+                                ? "if the project needs another version of Ansible, select its rules, such as with --ansible-version 2.18"
+                                : "")
+                .evidence(lastLines(result, "assertion", "stdout", "stderr"));
     }
 
     /** Returns the last lines of these fields of a result. */
@@ -256,6 +261,10 @@ public record ResultJudge(TaskEvaluation iteration) {
         return iteration.task().results();
     }
 
-private boolean testsVersion(Value.MapValue result) {
-return Stream.concat(Stream.of(text(result, "assertion")), iteration.task().when().stream().map(Expression::text)).anyMatch(condition -> condition.contains("ansible_version")); }
+    private boolean testsVersion(Value.MapValue result) {
+        return Stream.concat(
+                        Stream.of(text(result, "assertion")),
+                        iteration.task().when().stream().map(Expression::text))
+                .anyMatch(condition -> condition.contains("ansible_version"));
+    }
 }

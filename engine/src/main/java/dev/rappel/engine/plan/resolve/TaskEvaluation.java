@@ -111,11 +111,14 @@ public record TaskEvaluation(Play play, Task task, Host host, NameBindings learn
     }
 
     /** Whether a condition of the task, or of an include around it, is known only later. */
-public boolean isUndecided() {
-  return Stream.concat(IncludeConditionEvaluator.unmet(task, host, learned), ConditionEvaluator.firstUnmet(task.when(), names()).stream()).anyMatch(CallResolution.Later.class::isInstance);
-}
+    public boolean isUndecided() {
+        return Stream.concat(
+                        IncludeConditionEvaluator.unmet(task, host, learned),
+                        ConditionEvaluator.firstUnmet(task.when(), names()).stream())
+                .anyMatch(CallResolution.Later.class::isInstance);
+    }
 
-/** Whether a condition is false whatever the loop's items are. */
+    /** Whether a condition is false whatever the loop's items are. */
     public boolean isSkippedEntirely() {
         return withUnknownItem().skipped().isPresent();
     }

@@ -132,7 +132,11 @@ final class ReversalBuilder {
                 case OBSTACLE -> block(change, subject + " " + decision.why(), skip);
                 case KEEP, GIVE_UP, SKIP -> keep(change, subject, decision.why());
                 case OVERWRITE -> note(change, subject + " " + decision.why() + "; it is saved before it is reverted");
-                case REVERT -> Optional.of(isNewHome(change, subject, states) ? "stays if it holds more than the run has put there" : decision.why())
+                case REVERT ->
+                    Optional.of(
+                                    isNewHome(change, subject, states)
+                                            ? "stays if it holds more than the run has put there"
+                                            : decision.why())
                             .filter(why -> !why.isEmpty())
                             .ifPresent(why -> note(change, subject + ": " + why));
                 case NOTHING -> {}
@@ -265,11 +269,12 @@ final class ReversalBuilder {
     }
 
     /** The undo step of a new user compares the home directory with its skeleton, once the later changes are reverted. */
-private static boolean isNewHome(Entry change, String subject, MachineStates states) {
-  return states.now(subject).get("type").equals("directory") && Subjects.of(change).stream().anyMatch(other -> other.startsWith("user "));
-}
+    private static boolean isNewHome(Entry change, String subject, MachineStates states) {
+        return states.now(subject).get("type").equals("directory")
+                && Subjects.of(change).stream().anyMatch(other -> other.startsWith("user "));
+    }
 
-private boolean hasEditBefore(Entry load) {
+    private boolean hasEditBefore(Entry load) {
         return changes.headMap(load.id()).values().stream()
                 .anyMatch(change ->
                         change.on().equals(load.on()) && !change.undoSteps().isEmpty());

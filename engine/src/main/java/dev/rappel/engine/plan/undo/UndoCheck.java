@@ -57,8 +57,7 @@ record UndoCheck(List<Play> plays, Inventory inventory, CallResolver calls, Host
         List<HostFindings> findings = parallel
                 .map(
                         List.copyOf(changes.sequencedKeySet().reversed()),
-                        host -> examine(
-                                host, changes.getOrDefault(host, List.of()), records))
+                        host -> examine(host, changes.getOrDefault(host, List.of()), records))
                 .stream()
                 .sorted(Comparator.comparingInt(HostFindings::rank))
                 .toList();
@@ -110,7 +109,11 @@ record UndoCheck(List<Play> plays, Inventory inventory, CallResolver calls, Host
 
     private HostFindings examine(String host, List<Entry> entries, Map<String, List<HostRecord>> records)
             throws Failure, InterruptedException {
-        Reversal reversal = planner().undo(entries, SharedPaths.records(host, entries, other -> records.getOrDefault(other, List.of())), calls.ledger().undoOptions());
+        Reversal reversal = planner()
+                .undo(
+                        entries,
+                        SharedPaths.records(host, entries, other -> records.getOrDefault(other, List.of())),
+                        calls.ledger().undoOptions());
         List<Reversal.Line> lines = new ArrayList<>(reversal.lines());
         RollbackScope scope = reversal.scope();
         List<Entry> pending =

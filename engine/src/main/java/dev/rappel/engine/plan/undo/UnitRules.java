@@ -69,19 +69,28 @@ final class UnitRules {
                             .add(change));
         }
         Set<String> created = createdUnitFiles();
-new TreeMap<>(states.now(SubjectQuery.UNITS).attributes()).forEach((unit, state) -> {
- if (state.equals("failed") && ranBefore().contains(unit)) { chains.putIfAbsent(unit, List.of()); }
- else if (!chains.containsKey(unit) && created.contains(unit.replaceFirst("@.*\\.", "@.")) && goal(unit) == Goal.NOT_RUNNING) {
-   // A socket or a timer has started it. Units are stopped in reverse order, so it follows them.
-   chains.putFirst(unit, List.of());
- } }); }
+        new TreeMap<>(states.now(SubjectQuery.UNITS).attributes()).forEach((unit, state) -> {
+            if (state.equals("failed") && ranBefore().contains(unit)) {
+                chains.putIfAbsent(unit, List.of());
+            } else if (!chains.containsKey(unit)
+                    && created.contains(unit.replaceFirst("@.*\\.", "@."))
+                    && goal(unit) == Goal.NOT_RUNNING) {
+                // A socket or a timer has started it. Units are stopped in reverse order, so it follows them.
+                chains.putFirst(unit, List.of());
+            }
+        });
+    }
 
-private Set<String> createdUnitFiles() {
-  return states.changes().stream().filter(change -> change.undo() instanceof Undo.Steps).flatMap(change -> change.acts().stream())
-    .filter(act -> act.kind() == Act.Kind.CREATE).map(Act::place)
-    .filter(path -> path.matches(".*/systemd/system/[^/]+") && !options.skips(path))
-    .map(path -> path.substring(path.lastIndexOf('/') + 1)).collect(Collectors.toSet());
-}
+    private Set<String> createdUnitFiles() {
+        return states.changes().stream()
+                .filter(change -> change.undo() instanceof Undo.Steps)
+                .flatMap(change -> change.acts().stream())
+                .filter(act -> act.kind() == Act.Kind.CREATE)
+                .map(Act::place)
+                .filter(path -> path.matches(".*/systemd/system/[^/]+") && !options.skips(path))
+                .map(path -> path.substring(path.lastIndexOf('/') + 1))
+                .collect(Collectors.toSet());
+    }
 
     /** Returns the services that were active before the run, whether it has touched them or not. */
     Set<String> ranBefore() {

@@ -20,9 +20,9 @@ public final class BuiltInNames {
     public static final String ITEMS = "item list";
 
     /** The hosts of the current batch, which only a run has. No variable can have this name. */
-public static final String BATCH = "batch hosts";
+    public static final String BATCH = "batch hosts";
 
-private static final ValueType TEXTS = new ValueType.Items(ValueType.Simple.TEXT);
+    private static final ValueType TEXTS = new ValueType.Items(ValueType.Simple.TEXT);
 
     private static final List<NameScope.Declared> NAMES = List.of(
             declared("inventory_hostname", ValueType.Simple.TEXT),

@@ -46,6 +46,13 @@ public interface TaskScope {
     /** Evaluates what the task can evaluate so far, only to pass its secrets to the sink of these bindings. */
     default void registerSecrets(NameBindings bindings) {}
 
-/** Whether the task's language tolerates this error in a task that no host reaches. */
-default boolean failsOnlyIfReached(Diagnostic error) { return false; }
+    /** Whether the task's language tolerates this error in a task that no host reaches. */
+    default boolean failsOnlyIfReached(Diagnostic error) {
+        return false;
+    }
+
+    /** Whether a check without hosts would find in the task what it has found in an earlier one. */
+    default boolean isCopy() {
+        return false;
+    }
 }

@@ -77,7 +77,9 @@ public final class HostRollback {
         if (unreachable && !(delegated && open.isEmpty())) {
             log.emit(new Event.HostLost(log.now(), host, failure));
         }
-        if (leftHostAlone(open)) { return failed; }
+        if (leftHostAlone(open)) {
+            return failed;
+        }
         if (open.stream().allMatch(Entry::isIrreversible)
                 && (unreachable || open.stream().noneMatch(Entry::isIrrevocablyDone))) {
             return unreachable ? failed.withPendingChanges(open) : failed;
@@ -100,11 +102,15 @@ public final class HostRollback {
     }
 
     /** Whether there is nothing to roll back, because these changes have written only to the control machine, if at all. */
-private boolean leftHostAlone(List<Entry> changes) {
-  return changes.stream().allMatch(change -> change.undo() instanceof Undo.Nothing && guards.callOf(change).filter(call -> call.module().writesOnlyLocally()).isPresent());
-}
+    private boolean leftHostAlone(List<Entry> changes) {
+        return changes.stream()
+                .allMatch(change -> change.undo() instanceof Undo.Nothing
+                        && guards.callOf(change)
+                                .filter(call -> call.module().writesOnlyLocally())
+                                .isPresent());
+    }
 
-private static boolean hasFailed(Entry change) {
+    private static boolean hasFailed(Entry change) {
         return change.state() != Entry.State.STARTED && !change.hasSucceeded() && !change.has(Entry.Mark.LOST);
     }
 
@@ -131,21 +137,28 @@ private static boolean hasFailed(Entry change) {
     }
 
     /**
- * Reverts the {@link SharedPaths} of hosts that are about to be rolled back. What fails here is tried again, and
- * reported, by each host's own rollback.
- */
-public void revertSharedPaths(List<BatchFailure.HostState> stopped) {
-  List<Entry> shared = SharedPaths.changes(stopped.stream()
-     .filter(host -> host.failure().filter(why -> why.kind() == Failure.Kind.UNREACHABLE).isEmpty())
-     .flatMap(host -> RollbackScope.of(log.ledger().open(host.host()), host.failure().isPresent()).reverted().stream())
-     .filter(entry -> entry.isInEffect() && !entry.controlsService()).toList());
-  if (control.settings().rollsBack() && !shared.isEmpty()) {
-    String host = shared.getLast().place().host();
-    Outcome _ = run(host, () -> planner(host).rollback(RollbackScope.everything(shared), shared, List.of()));
-  }
-}
+     * Reverts the {@link SharedPaths} of hosts that are about to be rolled back. What fails here is tried again, and
+     * reported, by each host's own rollback.
+     */
+    public void revertSharedPaths(List<BatchFailure.HostState> stopped) {
+        List<Entry> shared = SharedPaths.changes(stopped.stream()
+                .filter(host -> host.failure()
+                        .filter(why -> why.kind() == Failure.Kind.UNREACHABLE)
+                        .isEmpty())
+                .flatMap(host ->
+                        RollbackScope.of(
+                                log.ledger().open(host.host()), host.failure().isPresent())
+                                .reverted()
+                                .stream())
+                .filter(entry -> entry.isInEffect() && !entry.controlsService())
+                .toList());
+        if (control.settings().rollsBack() && !shared.isEmpty()) {
+            String host = shared.getLast().place().host();
+            Outcome _ = run(host, () -> planner(host).rollback(RollbackScope.everything(shared), shared, List.of()));
+        }
+    }
 
-private static long lastId(List<Entry> entries) {
+    private static long lastId(List<Entry> entries) {
         return entries.isEmpty() ? -1 : entries.getLast().id();
     }
 
@@ -166,7 +179,8 @@ private static long lastId(List<Entry> entries) {
             throws Failure, InterruptedException {
         reserve(host, entries);
         // The host may have changed while it waited for the others.
-        Reversal reversal = planner(host).undo(entries, SharedPaths.records(host, entries, log.ledger()::records), options);
+        Reversal reversal =
+                planner(host).undo(entries, SharedPaths.records(host, entries, log.ledger()::records), options);
         Set<String> subjects = approved.stream().map(Act::subject).collect(Collectors.toSet());
         Optional<PlannedOutcome.Blocked> blocker = reversal.blocker()
                 .or(() -> reversal.lines().stream()

@@ -103,8 +103,11 @@ record AttemptJudge(
             return succeeded(done, judged.result(), facts);
         }
 
-        Failure failure = shown(unmet.map(condition ->
-                        unmet(condition, number).evidence(judged.hasFailed() ? ResultJudge.lastLines(judged.result(), "msg", "stderr") : ResultJudge.lastLines(judged.result(), "stderr")))
+        Failure failure = shown(unmet.map(condition -> unmet(condition, number)
+                        .evidence(
+                                judged.hasFailed()
+                                        ? ResultJudge.lastLines(judged.result(), "msg", "stderr")
+                                        : ResultJudge.lastLines(judged.result(), "stderr")))
                 .or(() -> moduleError)
                 .orElseGet(() -> judge.failure(title, judged.result())));
         boolean wantsRetry = unmet.isPresent()

@@ -47,10 +47,15 @@ public record HostHttpClient(HostAccess host, Tls tls) {
      * @throws Failure with a {@code PortReason} if the host cannot connect to the server, or of kind UNREACHABLE if the
      *     SSH connection is lost
      */
-    public HttpReply send(RequestTarget target, Request request, Duration timeout) throws Failure, IOException, InterruptedException { return send(target, request, timeout, Optional.empty()); }
+    public HttpReply send(RequestTarget target, Request request, Duration timeout)
+            throws Failure, IOException, InterruptedException {
+        return send(target, request, timeout, Optional.empty());
+    }
 
-/** @param download receives the body, whatever its size */
-public HttpReply send(RequestTarget target, Request request, Duration timeout, Optional<OutputStream> download) throws Failure, IOException, InterruptedException { Countdown time = Countdown.realTime(timeout);
+    /** @param download receives the body, whatever its size */
+    public HttpReply send(RequestTarget target, Request request, Duration timeout, Optional<OutputStream> download)
+            throws Failure, IOException, InterruptedException {
+        Countdown time = Countdown.realTime(timeout);
         TlsSettings settings = target.tls() ? tls.settings() : null;
         ByteChannel raw = host.connect(target.host(), target.port(), timeout);
         return ChannelTimeout.call(raw, time.remaining(), () -> {

@@ -38,41 +38,54 @@ public final class HttpExchange {
     private static final int MAX_HEADER_BYTES = 1 << 16;
 
     private final ByteChannel channel;
-    private final EmbeddedChannel codec = new EmbeddedChannel(new HttpClientCodec(MAX_LINE_BYTES, MAX_HEADER_BYTES, 1 << 13, false));
+    private final EmbeddedChannel codec =
+            new EmbeddedChannel(new HttpClientCodec(MAX_LINE_BYTES, MAX_HEADER_BYTES, 1 << 13, false));
 
-/** Writes the body to a file. Only its beginning goes on to the reply, so that it may have any size. */
-private static final class Download extends MessageToMessageDecoder<HttpObject> {
-  private final OutputStream out;
-  private long size;
+    /** Writes the body to a file. Only its beginning goes on to the reply, so that it may have any size. */
+    private static final class Download extends MessageToMessageDecoder<HttpObject> {
+        private final OutputStream out;
+        private long size;
 
-  Download(OutputStream out) { this.out = out; }
+        Download(OutputStream out) {
+            this.out = out;
+        }
 
-  @Override protected void decode(ChannelHandlerContext context, HttpObject part, List<Object> next) throws IOException {
-    if (part instanceof HttpContent content && part.decoderResult().isSuccess()) {
-      ByteBuf bytes = content.content();
-      bytes.getBytes(bytes.readerIndex(), out, bytes.readableBytes());
-      size += bytes.readableBytes();
-      if (size > MAX_BODY_BYTES) { bytes.clear(); }
-    } else if (part instanceof HttpResponse response && HttpUtil.getContentLength(response, 0L) > MAX_BODY_BYTES) {
-      response.headers().remove(HttpHeaderNames.CONTENT_LENGTH);
+        @Override
+        protected void decode(ChannelHandlerContext context, HttpObject part, List<Object> next) throws IOException {
+            if (part instanceof HttpContent content && part.decoderResult().isSuccess()) {
+                ByteBuf bytes = content.content();
+                bytes.getBytes(bytes.readerIndex(), out, bytes.readableBytes());
+                size += bytes.readableBytes();
+                if (size > MAX_BODY_BYTES) {
+                    bytes.clear();
+                }
+            } else if (part instanceof HttpResponse response
+                    && HttpUtil.getContentLength(response, 0L) > MAX_BODY_BYTES) {
+                response.headers().remove(HttpHeaderNames.CONTENT_LENGTH);
+            }
+            next.add(ReferenceCountUtil.retain(part));
+        }
     }
-    next.add(ReferenceCountUtil.retain(part));
-  }
-}
 
-private HttpExchange(ByteChannel channel, Optional<OutputStream> download) { this.channel = channel;
-download.ifPresent(out -> codec.pipeline().addLast(new Download(out)));
-codec.pipeline().addLast(new HttpObjectAggregator(MAX_BODY_BYTES)); }
+    private HttpExchange(ByteChannel channel, Optional<OutputStream> download) {
+        this.channel = channel;
+        download.ifPresent(out -> codec.pipeline().addLast(new Download(out)));
+        codec.pipeline().addLast(new HttpObjectAggregator(MAX_BODY_BYTES));
+    }
 
     /**
      * Sends the request and waits for the complete response.
      *
      * @throws IOException with a user-facing message if there is no valid response
      */
-    public static HttpReply send(ByteChannel channel, FullHttpRequest request) throws IOException { return send(channel, request, Optional.empty()); }
+    public static HttpReply send(ByteChannel channel, FullHttpRequest request) throws IOException {
+        return send(channel, request, Optional.empty());
+    }
 
-/** @param download receives the whole body */
-static HttpReply send(ByteChannel channel, FullHttpRequest request, Optional<OutputStream> download) throws IOException { HttpExchange exchange = new HttpExchange(channel, download);
+    /** @param download receives the whole body */
+    static HttpReply send(ByteChannel channel, FullHttpRequest request, Optional<OutputStream> download)
+            throws IOException {
+        HttpExchange exchange = new HttpExchange(channel, download);
         try {
             return exchange.send(request);
         } finally {
@@ -93,7 +106,10 @@ static HttpReply send(ByteChannel channel, FullHttpRequest request, Optional<Out
         try {
             return readResponse();
         } catch (TooLongFrameException e) {
-            throw new IOException("the response is larger than " + (MAX_BODY_BYTES >> 20) + " MiB", e); } catch (DecoderException e) { throw new IOException("cannot store the response: " + e.getMessage(), e); }
+            throw new IOException("the response is larger than " + (MAX_BODY_BYTES >> 20) + " MiB", e);
+        } catch (DecoderException e) {
+            throw new IOException("cannot store the response: " + e.getMessage(), e);
+        }
     }
 
     private HttpReply readResponse() throws IOException {

@@ -26,7 +26,12 @@ import java.util.stream.Collectors;
  * @param automatic the changed packages that apt has installed only for others
  */
 public record PackagePlan(
-        boolean root, List<Changed> changes, Set<String> available, boolean stale, PackageUnits units, Set<String> automatic) {
+        boolean root,
+        List<Changed> changes,
+        Set<String> available,
+        boolean stale,
+        PackageUnits units,
+        Set<String> automatic) {
 
     PackagePlan(boolean root, List<Changed> changes, Set<String> available) {
         this(root, changes, available, false, PackageUnits.NONE, Set.of());
@@ -122,7 +127,8 @@ public record PackagePlan(
             throw refused(reply);
         }
         List<String> lines = reply.lines();
-        return new PackagePlan(lines.contains("me=0"), List.of(), Set.of(), lines.contains("stale"), PackageUnits.NONE, Set.of());
+        return new PackagePlan(
+                lines.contains("me=0"), List.of(), Set.of(), lines.contains("stale"), PackageUnits.NONE, Set.of());
     }
 
     static PackagePlan read(ScriptResult reply) throws Failure {
@@ -135,14 +141,17 @@ public record PackagePlan(
         List<String> rest = lines.subList(plan.size(), lines.size());
         Set<String> available = new HashSet<>();
         Map<String, String> installed = new HashMap<>();
-Set<String> automatic = new HashSet<>();
+        Set<String> automatic = new HashSet<>();
         for (String line : rest) {
             String[] words = line.split(" ", -1);
             Matcher there = AVAILABLE.matcher(line);
             if (there.matches()) {
                 available.add(there.group(1) + "=" + there.group(2).replaceFirst("^0:", ""));
             } else if (words.length == 3 && words[0].equals("rpm")) {
-                installed.put(words[1], words[2]); } else if (words.length == 2 && words[0].equals("automatic")) { automatic.add(words[1]); }
+                installed.put(words[1], words[2]);
+            } else if (words.length == 2 && words[0].equals("automatic")) {
+                automatic.add(words[1]);
+            }
         }
         List<Changed> changes = switch (plan.stream()
                 .filter(l -> l.startsWith("tool="))

@@ -72,7 +72,11 @@ final class PackageTransaction {
             }
             back.add(old.map(spec -> one.after().isEmpty() ? "+" + spec : spec)
                     .orElseGet(() -> "-" + one.name() + "=" + one.after().orElseThrow()));
-if (one.after().isEmpty() && before.automatic().contains(one.name())) { back.add("~" + one.name()); } } Stream<String> parameters = Stream.concat(Stream.of("back", "present", ""), back.stream());
+            if (one.after().isEmpty() && before.automatic().contains(one.name())) {
+                back.add("~" + one.name());
+            }
+        }
+        Stream<String> parameters = Stream.concat(Stream.of("back", "present", ""), back.stream());
         return new Undo.Steps(List.of(new Step.Run(script(parameters, environment, deadline))));
     }
 

@@ -139,15 +139,26 @@ public final class AnsibleUriModule implements Module<AnsibleUriArguments, Ansib
     @Override
     public Value.MapValue act(HostAccess host, ModuleCall<AnsibleUriArguments> call, Act act)
             throws Failure, InterruptedException {
-if (call.args().dest().isEmpty()) { return send(host, call, Optional.empty()); }
-try {
-  Path download = Files.createTempFile("rappel-response", "");
-  try { return send(host, call, Optional.of(download)); } finally { Files.deleteIfExists(download); }
-} catch (IOException e) { throw Failure.of(Failure.Kind.FAILED, "cannot keep the response in a temporary file").because(e); }
-}
+        if (call.args().dest().isEmpty()) {
+            return send(host, call, Optional.empty());
+        }
+        try {
+            Path download = Files.createTempFile("rappel-response", "");
+            try {
+                return send(host, call, Optional.of(download));
+            } finally {
+                Files.deleteIfExists(download);
+            }
+        } catch (IOException e) {
+            throw Failure.of(Failure.Kind.FAILED, "cannot keep the response in a temporary file")
+                    .because(e);
+        }
+    }
 
-private static Value.MapValue send(HostAccess host, ModuleCall<AnsibleUriArguments> call, Optional<Path> download) throws Failure, InterruptedException {
-AnsibleUriArguments args = call.args(); UriExchange exchange = new UriExchange(host, args, RequestContext.of(host, call), download);
+    private static Value.MapValue send(HostAccess host, ModuleCall<AnsibleUriArguments> call, Optional<Path> download)
+            throws Failure, InterruptedException {
+        AnsibleUriArguments args = call.args();
+        UriExchange exchange = new UriExchange(host, args, RequestContext.of(host, call), download);
         Countdown time = Countdown.stopwatch(host);
         HttpReply reply;
         String message;
@@ -215,8 +226,6 @@ AnsibleUriArguments args = call.args(); UriExchange exchange = new UriExchange(h
             return location;
         }
     }
-
-
 
     @Override
     public Undo undo(State before, ModuleCall<AnsibleUriArguments> call, Change.Some<State> change) {

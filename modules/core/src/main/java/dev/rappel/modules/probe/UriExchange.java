@@ -34,13 +34,15 @@ final class UriExchange {
     private final Optional<UrlParts.Credentials> credentials;
     private final Map<String, String> headers = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
     private final Map<String, String> cookies = new LinkedHashMap<>();
-    
-/** The local file that receives the body of the last response. */
-private final Optional<Path> download;
 
-private RequestTarget target;
+    /** The local file that receives the body of the last response. */
+    private final Optional<Path> download;
 
-    UriExchange(HostAccess host, AnsibleUriArguments args, RequestContext context, Optional<Path> download) { this.download = download; UrlParts url = UrlParts.of(args.url());
+    private RequestTarget target;
+
+    UriExchange(HostAccess host, AnsibleUriArguments args, RequestContext context, Optional<Path> download) {
+        this.download = download;
+        UrlParts url = UrlParts.of(args.url());
         this.host = host;
         this.args = args;
         this.context = context;
@@ -164,8 +166,15 @@ private RequestTarget target;
         }
         Optional<TlsSettings> tls = next.tls() ? Optional.of(context.tls(host, args)) : Optional.empty();
         HttpReply reply;
-try (OutputStream out = download.isPresent() ? Files.newOutputStream(download.get()) : OutputStream.nullOutputStream()) {
-reply = new HostHttpClient(route, tls::orElseThrow).send(next, new HostHttpClient.Request(method, all, body), Duration.ofSeconds(args.timeout()), download.map(_ -> out)); }
+        try (OutputStream out =
+                download.isPresent() ? Files.newOutputStream(download.get()) : OutputStream.nullOutputStream()) {
+            reply = new HostHttpClient(route, tls::orElseThrow)
+                    .send(
+                            next,
+                            new HostHttpClient.Request(method, all, body),
+                            Duration.ofSeconds(args.timeout()),
+                            download.map(_ -> out));
+        }
         if (sharesCookies) {
             COOKIE.matcher(reply.header("set-cookie").orElse(""))
                     .results()

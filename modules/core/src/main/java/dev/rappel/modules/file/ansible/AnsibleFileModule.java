@@ -255,8 +255,10 @@ public final class AnsibleFileModule extends PathModule<AnsibleFileArguments, An
             throws BlockedException {
         String path = target.path().text();
         if (!args.force()) {
+            // Roles test for Ansible's wording.
             throw new BlockedException(
-                    "refusing to replace " + path + ", which is " + entry.noun() + ", with a link",
+                    "refusing to convert from " + (entry instanceof PathEntry.Directory ? "directory" : "file") + " to "
+                            + (args.is(AnsibleFileArguments.State.HARD) ? "hard link" : "symlink") + " for " + path,
                     "set `force: true`");
         }
         if (entry instanceof PathEntry.Directory) {

@@ -122,8 +122,13 @@ public record DownloadTarget(HostPath file, PathState state, int umask, Requeste
     }
 
     /** Uploads a response that Rappel has received. */
-    public void store(HostAccess host, Path response) throws Failure, InterruptedException { UploadedContent content;
-try { content = new UploadedContent(new FileContent.Local(response, Sha256.of(response), Files.size(response))); } catch (IOException e) { throw Failure.of(Failure.Kind.FAILED, "cannot read the response").because(e); }
+    public void store(HostAccess host, Path response) throws Failure, InterruptedException {
+        UploadedContent content;
+        try {
+            content = new UploadedContent(new FileContent.Local(response, Sha256.of(response), Files.size(response)));
+        } catch (IOException e) {
+            throw Failure.of(Failure.Kind.FAILED, "cannot read the response").because(e);
+        }
         switch (diff(content)) {
             case Change.None<DownloadTarget> _ -> {}
             case Change.Blocked<DownloadTarget>(String why, String help, var _) ->

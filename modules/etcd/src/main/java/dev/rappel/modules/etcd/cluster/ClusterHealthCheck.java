@@ -58,8 +58,14 @@ public final class ClusterHealthCheck {
         if (!state.hasQuorum()) {
             boolean lost = state.answered().stream().anyMatch(a -> a.status().leader() == 0);
             summary = lost ? "the quorum is lost, and the cluster serves no requests" : "no quorum was found";
-            boolean stopped = state.unresponsive().stream().anyMatch(report -> report.reason() == MemberReason.NOT_RUNNING);
-help = lost ? (stopped ? "start members until a majority is running" : "find out why the other members cannot be reached") + "; if they are permanently lost, run etcd-restore.yml" : "";
+            boolean stopped =
+                    state.unresponsive().stream().anyMatch(report -> report.reason() == MemberReason.NOT_RUNNING);
+            help = lost
+                    ? (stopped
+                                    ? "start members until a majority is running"
+                                    : "find out why the other members cannot be reached")
+                            + "; if they are permanently lost, run etcd-restore.yml"
+                    : "";
         } else {
             summary = state.alarms().isEmpty() ? "still serving" : "serving reads only";
         }
@@ -101,7 +107,7 @@ help = lost ? (stopped ? "start members until a majority is running" : "find out
                             (status.learner() ? "read" : "linearizable read") + " failed: " + failed.why(),
                             requiresLogin(failed) ? AuthStatus.CREDENTIALS_HELP : state.seeJournal(a))));
             // etcd 3.3 does not report what it has applied.
-if (status.raftApplied() > 0 && status.raftIndex() - status.raftApplied() > MAX_APPLY_LAG) {
+            if (status.raftApplied() > 0 && status.raftIndex() - status.raftApplied() > MAX_APPLY_LAG) {
                 found.add(new ClusterProblem(
                         a.host(),
                         (status.raftIndex() - status.raftApplied()) + " log entries are not applied yet",

@@ -104,7 +104,11 @@ public final class ConfigTranslator {
         return switch (rule.get().op()) {
             case DROP -> drop(setting, why);
             case RENAME -> rename(setting, rule.get());
-            case VALUE -> rule.get().to().isEmpty() || (setting.form() == ConfigSetting.Form.KEY && after.keyOf(rule.get().toName()).isEmpty()) ? drop(setting, why)
+            case VALUE ->
+                rule.get().to().isEmpty()
+                                || (setting.form() == ConfigSetting.Form.KEY
+                                        && after.keyOf(rule.get().toName()).isEmpty())
+                        ? drop(setting, why)
                         : change(
                                 setting,
                                 List.of(given(
@@ -151,9 +155,13 @@ public final class ConfigTranslator {
     }
 
     private Outcome rename(ConfigSetting setting, TranslationRules.Rule rule) {
-if (config.settings().stream().anyMatch(other -> other.name().equals(rule.to()) && other.form() == setting.form()) && before.knowsFlag(rule.to()) && (before.isDefault(setting.name(), setting.value()) || config.value(rule.to()).equals(Optional.of(setting.value())))) {
-  return drop(setting, rule.to() + " replaces it, and is set too");
-}
+        if (config.settings().stream()
+                        .anyMatch(other -> other.name().equals(rule.to()) && other.form() == setting.form())
+                && before.knowsFlag(rule.to())
+                && (before.isDefault(setting.name(), setting.value())
+                        || config.value(rule.to()).equals(Optional.of(setting.value())))) {
+            return drop(setting, rule.to() + " replaces it, and is set too");
+        }
         if (setting.form() == ConfigSetting.Form.KEY && after.keyOf(rule.to()).isEmpty()) {
             return before.isDefault(setting.name(), setting.value())
                     ? drop(setting, rule.why())

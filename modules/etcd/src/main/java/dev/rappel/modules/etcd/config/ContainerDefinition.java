@@ -316,8 +316,12 @@ public final class ContainerDefinition {
     }
 
     private String quadletMount(String mount) {
-return Stream.of(mount.split(",", -1)).map(field -> field.matches("(source|src)=.*") ? "source=" + quadletVolume(field.substring(field.indexOf('=') + 1)) : field).collect(Collectors.joining(","));
-}
+        return Stream.of(mount.split(",", -1))
+                .map(field -> field.matches("(source|src)=.*")
+                        ? "source=" + quadletVolume(field.substring(field.indexOf('=') + 1))
+                        : field)
+                .collect(Collectors.joining(","));
+    }
 
     /** Resolves a relative path, or the name of a {@code .volume} file. */
     private String quadletVolume(String volume) {

@@ -29,14 +29,16 @@ record KnownOptions(MinorVersion minor, Map<String, Option> flags, Set<String> k
         return find(minor).isPresent();
     }
 
-/** Returns the options of a version. Those of the nearest known one stand in for an unknown one, so that it can be read. */
-static KnownOptions of(MinorVersion minor) {
-  return find(minor).or(() -> find(minor.compareTo(OLDEST) < 0 ? OLDEST : newest())).orElseThrow();
-}
+    /** Returns the options of a version. Those of the nearest known one stand in for an unknown one, so that it can be read. */
+    static KnownOptions of(MinorVersion minor) {
+        return find(minor)
+                .or(() -> find(minor.compareTo(OLDEST) < 0 ? OLDEST : newest()))
+                .orElseThrow();
+    }
 
-static MinorVersion newest() {
-  return Stream.iterate(OLDEST, KnownOptions::isKnown, MinorVersion::next).reduce(OLDEST, (_, next) -> next);
-}
+    static MinorVersion newest() {
+        return Stream.iterate(OLDEST, KnownOptions::isKnown, MinorVersion::next).reduce(OLDEST, (_, next) -> next);
+    }
 
     private static Optional<KnownOptions> find(MinorVersion minor) {
         return CACHE.computeIfAbsent(minor, KnownOptions::read);

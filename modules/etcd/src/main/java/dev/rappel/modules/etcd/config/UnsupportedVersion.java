@@ -12,12 +12,14 @@ public record UnsupportedVersion(MinorVersion minor) {
     }
 
     public String why() {
-        return "etcd %s is not supported: this release of rappel knows %s to %s".formatted(minor, KnownOptions.OLDEST, KnownOptions.newest());
+        return "etcd %s is not supported: this release of rappel knows %s to %s"
+                .formatted(minor, KnownOptions.OLDEST, KnownOptions.newest());
     }
 
     public String help() {
         return minor.compareTo(KnownOptions.OLDEST) < 0
-                ? "take a backup with etcd-backup, upgrade to %s by hand with etcd's upgrade guide, one minor version at a time, and continue from there".formatted(KnownOptions.OLDEST)
+                ? "take a backup with etcd-backup, upgrade to %s by hand with etcd's upgrade guide, one minor version at a time, and continue from there"
+                        .formatted(KnownOptions.OLDEST)
                 : "upgrade rappel, or change the version by hand with etcd's guide for " + minor;
     }
 }

@@ -26,8 +26,9 @@ final class WrapperScript {
     private static final Set<String> OPENING = Set.of("if", "case", "for", "while", "until", "{");
     private static final Set<String> CLOSING = Set.of("fi", "esac", "done", "}");
     private static final Set<String> PREFIXES = Set.of("then", "do", "else", "elif", "!", "exec", "readonly", "local");
-    private static final Pattern IMPLICIT = Pattern.compile("HOME|HOSTNAME|HOSTTYPE|LANG|LOGNAME|PATH|PP?ID|PWD|RANDOM|SHELL|TERM|USER|E?UID|BASH.*|.*_DIRECTORY|INVOCATION_ID|MAINPID|NOTIFY_SOCKET|PIDFILE|XDG_.*");
-private static final int MAX_SOURCED_FILES = 16;
+    private static final Pattern IMPLICIT = Pattern.compile(
+            "HOME|HOSTNAME|HOSTTYPE|LANG|LOGNAME|PATH|PP?ID|PWD|RANDOM|SHELL|TERM|USER|E?UID|BASH.*|.*_DIRECTORY|INVOCATION_ID|MAINPID|NOTIFY_SOCKET|PIDFILE|XDG_.*");
+    private static final int MAX_SOURCED_FILES = 16;
 
     private final Map<String, String> files;
     private final Map<String, String> variables;
@@ -212,12 +213,16 @@ private static final int MAX_SOURCED_FILES = 16;
     }
 
     /** A variable that nothing sets is empty, unless the shell, systemd or a command may have set it. */
-private String unset(String name) {
-  boolean unknown = IMPLICIT.matcher(name).matches() || commands.stream().flatMap(command -> command.words().stream()).anyMatch(word -> word.value().equals(name) || word.value().startsWith(name + "="));
-  return unknown ? "${" + name + "}" : "";
-}
+    private String unset(String name) {
+        boolean unknown = IMPLICIT.matcher(name).matches()
+                || commands.stream()
+                        .flatMap(command -> command.words().stream())
+                        .anyMatch(word ->
+                                word.value().equals(name) || word.value().startsWith(name + "="));
+        return unknown ? "${" + name + "}" : "";
+    }
 
-private Optional<String> lookUp(String name) {
+    private Optional<String> lookUp(String name) {
         return name.matches("[0-9@*]") ? Optional.of(CommandWord.UNKNOWN) : Optional.ofNullable(variables.get(name));
     }
 }

@@ -162,7 +162,10 @@ public final class HealthModule implements ReadOnlyModule<HealthArguments, Healt
             "newest",
             "minor",
             "downgrade",
-            "alarms", "nospace", "revision", "keys");
+            "alarms",
+            "nospace",
+            "revision",
+            "keys");
 
     @Override
     public Value.MapValue act(HostAccess host, ModuleCall<HealthArguments> call, Act act)
@@ -198,7 +201,9 @@ public final class HealthModule implements ReadOnlyModule<HealthArguments, Healt
                 .put(
                         "alarms",
                         cluster.alarms().stream().map(MemberAlarm::toString).collect(Collectors.joining(",")))
-                .put("nospace", cluster.alarms().stream().anyMatch(MemberAlarm::isNoSpace)).put("revision",
+                .put("nospace", cluster.alarms().stream().anyMatch(MemberAlarm::isNoSpace))
+                .put(
+                        "revision",
                         cluster.answered().stream()
                                 .mapToLong(a -> a.status().revision())
                                 .max()

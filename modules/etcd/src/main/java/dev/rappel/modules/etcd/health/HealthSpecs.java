@@ -63,7 +63,7 @@ public final class HealthSpecs {
                     Outputs.text("minor", "The highest minor version that a member runs, such as `3.6`."),
                     Outputs.bool("downgrade", "Whether a cluster downgrade is enabled."),
                     Outputs.bool("nospace", "Whether a NOSPACE alarm is raised."),
-Outputs.text("alarms", "The active alarms, comma-separated; empty if there are none."),
+                    Outputs.text("alarms", "The active alarms, comma-separated; empty if there are none."),
                     Outputs.integer("revision", "The current revision, which every write increases."),
                     Outputs.integer("keys", "The number of keys."));
 

@@ -183,9 +183,13 @@ public record NextVersionModule(MemberDiscovery discovery)
     @Override
     public Change<State> diff(State state, ModuleCall<NextVersionArguments> call) {
         VersionNumber target = call.args().target();
-Optional<UnsupportedVersion> unsupported = UnsupportedVersion.among(Stream.concat(state.running().stream(), Stream.of(target)).map(MinorVersion::of));
-if (unsupported.isPresent()) { return new Change.Blocked<>(unsupported.get().why(), unsupported.get().help()); }
-List<String> missing = state.remainingMinors(target)
+        Optional<UnsupportedVersion> unsupported = UnsupportedVersion.among(
+                Stream.concat(state.running().stream(), Stream.of(target)).map(MinorVersion::of));
+        if (unsupported.isPresent()) {
+            return new Change.Blocked<>(
+                    unsupported.get().why(), unsupported.get().help());
+        }
+        List<String> missing = state.remainingMinors(target)
                 .filter(minor -> state.releases().of(minor, target).isEmpty())
                 .map(minor -> MinorVersion.of(target).equals(minor) ? target.written() : minor.toString())
                 .toList();

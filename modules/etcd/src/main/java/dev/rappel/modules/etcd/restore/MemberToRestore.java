@@ -231,9 +231,11 @@ record MemberToRestore(String host, DiscoveredMember member, Map<String, String>
     }
 
     boolean isRunning() {
-        return member.process().isPresent() || member.property("ActiveState").matches("activating|deactivating")
-// A unit counts as started before its container is.
-|| (member.container().isPresent() && member.property("SubState").equals("running"));
+        return member.process().isPresent()
+                || member.property("ActiveState").matches("activating|deactivating")
+                // A unit counts as started before its container is.
+                || (member.container().isPresent()
+                        && member.property("SubState").equals("running"));
     }
 
     /** Returns why no snapshot can be restored on this host. */

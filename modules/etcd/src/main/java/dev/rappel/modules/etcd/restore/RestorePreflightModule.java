@@ -77,7 +77,7 @@ public record RestorePreflightModule(MemberDiscovery discovery, SnapshotReader s
                     Outputs.text(
                             "other_minor", "The minor version that a host has installed instead; empty if none has."),
                     Outputs.bool("static_pods", "Whether any member is a static pod."),
-Outputs.bool("auth", "Whether authentication is enabled in the snapshot."));
+                    Outputs.bool("auth", "Whether authentication is enabled in the snapshot."));
 
     @Override
     public ModuleSpec<RestorePreflightArguments> spec() {
@@ -194,7 +194,11 @@ Outputs.bool("auth", "Whether authentication is enabled in the snapshot."));
                                 .flatMap(member -> member.otherMinor().stream())
                                 .findFirst()
                                 .orElse(""))
-                .put("static_pods", state.cluster.members().stream().anyMatch(member -> member.member().isPod())).put("auth", state.cluster.snapshot().backend().auth())
+                .put(
+                        "static_pods",
+                        state.cluster.members().stream()
+                                .anyMatch(member -> member.member().isPod()))
+                .put("auth", state.cluster.snapshot().backend().auth())
                 .fields();
     }
 

@@ -106,7 +106,8 @@ record Rclone(Duration timeout) {
     private static String output(LocalCommand.Result result, String what) throws Failure {
         if (!result.ok()) {
             throw Failure.of(Failure.Kind.FAILED, what)
-                    .why(("rclone exited with status " + result.status() + ": " + result.lastLine()).replaceFirst(": $", ""))
+                    .why(("rclone exited with status " + result.status() + ": " + result.lastLine())
+                            .replaceFirst(": $", ""))
                     .help("check the remote, as the user that runs rappel: rclone listremotes");
         }
         return result.out();

@@ -15,7 +15,8 @@ import java.util.Set;
 final class SnapshotSource {
     /** These say nothing about the member, which may well be serving. */
     private static final Set<MemberReason> ACCESS_PROBLEMS = EnumSet.of(
-            MemberReason.HOST_UNREACHABLE, MemberReason.NO_PERMISSION,
+            MemberReason.HOST_UNREACHABLE,
+            MemberReason.NO_PERMISSION,
             MemberReason.TLS,
             MemberReason.LOGIN_NEEDED,
             MemberReason.UNIT_NOT_FOUND,

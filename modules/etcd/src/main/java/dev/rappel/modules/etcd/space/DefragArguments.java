@@ -25,9 +25,13 @@ public record DefragArguments(
         @ExampleValue("true")
         boolean always,
 
-        @Doc("Whether a NOSPACE alarm makes the database need defragmenting. An alarm that is raised during a run then stops it, because the plan has not foreseen that.") @DefaultValue("true") @ExampleValue("false") boolean onAlarm,
+        @Doc(
+                "Whether a NOSPACE alarm makes the database need defragmenting. An alarm that is raised during a run then stops it, because the plan has not foreseen that.")
+        @DefaultValue("true")
+        @ExampleValue("false")
+        boolean onAlarm,
 
-@Doc("Change nothing, and only return whether the database needs defragmenting.")
+        @Doc("Change nothing, and only return whether the database needs defragmenting.")
         @DefaultValue("false")
         @ExampleValue("true")
         boolean readOnly,

@@ -96,7 +96,8 @@ public final class DefragModule implements DisruptingModule<DefragArguments, Def
                 boolean due = !status.learner()
                         && (call.args().always()
                                 || unused >= call.args().gain().bytes()
-                                || (call.args().onAlarm() && rpc.alarms().stream().anyMatch(MemberAlarm::isNoSpace))
+                                || (call.args().onAlarm()
+                                        && rpc.alarms().stream().anyMatch(MemberAlarm::isNoSpace))
                                 || DatabaseUsage.query(host, connections)
                                         .filter(DatabaseUsage::isFragmented)
                                         .isPresent());

@@ -22,15 +22,14 @@ import java.util.stream.Collectors;
 
 /** Disarms the NOSPACE alarm, so that the cluster accepts writes again. */
 public final class SpaceAlarmModule implements ResultlessModule<SpaceAlarmArguments, SpaceAlarmModule.State> {
-/**
- * The state of the alarm.
- *
- * @param imminent whether a member is so close to its quota that writes may raise the alarm at any time; only a plan asks
- * @param expected whether the alarm may be raised by the time that the task runs
- 
- */
-public record State(boolean raised, boolean imminent, boolean expected) {}
-
+    /**
+     * The state of the alarm.
+     *
+     * @param imminent whether a member is so close to its quota that writes may raise the alarm at any time; only a plan asks
+     * @param expected whether the alarm may be raised by the time that the task runs
+     *
+     */
+    public record State(boolean raised, boolean imminent, boolean expected) {}
 
     public static final ModuleSpec<SpaceAlarmArguments> SPEC =
             ModuleSpec.of("etcd.space_alarm", SpaceAlarmArguments.class, """
@@ -59,29 +58,52 @@ public record State(boolean raised, boolean imminent, boolean expected) {}
     public ObservationMethod<State> observe(ModuleCall<SpaceAlarmArguments> call) {
         return new ObservationMethod.Direct<>(host -> {
             try (EtcdClient rpc = ClusterQuery.voter(host, connections(call))) {
-                return new State(rpc.alarms().stream().anyMatch(MemberAlarm::isNoSpace),
-  host.isPlanning() && DatabaseUsage.ofCluster(host, connections(call)).stream().anyMatch(usage -> usage.isFull() || usage.isFragmented()), false); } }); }
+                return new State(
+                        rpc.alarms().stream().anyMatch(MemberAlarm::isNoSpace),
+                        host.isPlanning()
+                                && DatabaseUsage.ofCluster(host, connections(call)).stream()
+                                        .anyMatch(usage -> usage.isFull() || usage.isFragmented()),
+                        false);
+            }
+        });
+    }
 
-@Override public State predict(State observed, ModuleCall<SpaceAlarmArguments> call, List<Act> earlier) { return new State(observed.raised, observed.imminent, observed.imminent); }
+    @Override
+    public State predict(State observed, ModuleCall<SpaceAlarmArguments> call, List<Act> earlier) {
+        return new State(observed.raised, observed.imminent, observed.imminent);
+    }
 
-@Override public Change<State> diff(State state, ModuleCall<SpaceAlarmArguments> call) {
-  return state.raised || state.expected
-     ? new Change.Some<>(List.of(Act.quiet(Act.Kind.CHANGE, "alarm NOSPACE", state.raised ? "on → off" : "disarm, if writes have raised it by then")), new State(false, false, false), Set.of())
-     : new Change.None<>();
-}
+    @Override
+    public Change<State> diff(State state, ModuleCall<SpaceAlarmArguments> call) {
+        return state.raised || state.expected
+                ? new Change.Some<>(
+                        List.of(Act.quiet(
+                                Act.Kind.CHANGE,
+                                "alarm NOSPACE",
+                                state.raised ? "on → off" : "disarm, if writes have raised it by then")),
+                        new State(false, false, false),
+                        Set.of())
+                : new Change.None<>();
+    }
 
     @Override
     public Value.MapValue act(HostAccess host, ModuleCall<SpaceAlarmArguments> call, Act act)
             throws Failure, InterruptedException {
         try (EtcdClient rpc = ClusterQuery.voter(host, connections(call))) {
-// Each member applies writes on its own, so its alarm may come after the check below.
-List<DatabaseUsage> full = DatabaseUsage.ofCluster(host, connections(call)).stream()
-   .filter(usage -> usage.status().learner() ? usage.isFull() : usage.status().dbSize() >= usage.quota()).toList();
-if (!full.isEmpty()) {
-  throw Failure.of(Failure.Kind.FAILED, "the NOSPACE alarm stays, because a member would raise it again")
-    .why(full.stream().map(DatabaseUsage::describe).collect(Collectors.joining("; ")))
-    .help(full.stream().map(DatabaseUsage::remedy).distinct().collect(Collectors.joining("\n")));
-}
+            // Each member applies writes on its own, so its alarm may come after the check below.
+            List<DatabaseUsage> full = DatabaseUsage.ofCluster(host, connections(call)).stream()
+                    .filter(usage -> usage.status().learner()
+                            ? usage.isFull()
+                            : usage.status().dbSize() >= usage.quota())
+                    .toList();
+            if (!full.isEmpty()) {
+                throw Failure.of(Failure.Kind.FAILED, "the NOSPACE alarm stays, because a member would raise it again")
+                        .why(full.stream().map(DatabaseUsage::describe).collect(Collectors.joining("; ")))
+                        .help(full.stream()
+                                .map(DatabaseUsage::remedy)
+                                .distinct()
+                                .collect(Collectors.joining("\n")));
+            }
             for (MemberAlarm alarm : rpc.alarms()) {
                 if (alarm.isNoSpace()) {
                     rpc.disarm(alarm);
@@ -113,8 +135,7 @@ if (!full.isEmpty()) {
     }
 
     @Override
-    public Undo undo(
-            State before, ModuleCall<SpaceAlarmArguments> call, Change.Some<State> change) {
+    public Undo undo(State before, ModuleCall<SpaceAlarmArguments> call, Change.Some<State> change) {
         return new Undo.Nothing();
     }
 }

@@ -22,10 +22,11 @@ enum ClusterCondition {
     UNKNOWN;
 
     /**
- * @param unqueriedHosts how many hosts of the play are unreachable or excluded
- * @param waiting see {@link LeaderlessMembers#waiting}
- */
-    static ClusterCondition of(ClusterState cluster, List<ClusterProblem> problems, int unqueriedHosts, Set<String> waiting) {
+     * @param unqueriedHosts how many hosts of the play are unreachable or excluded
+     * @param waiting see {@link LeaderlessMembers#waiting}
+     */
+    static ClusterCondition of(
+            ClusterState cluster, List<ClusterProblem> problems, int unqueriedHosts, Set<String> waiting) {
         if (problems.isEmpty()) {
             return HEALTHY;
         }

@@ -24,27 +24,44 @@ import java.util.stream.Stream;
  * @param waiting the hosts of such members
  */
 record LeaderlessMembers(Set<String> waiting, List<ClusterProblem> causes) {
-    private static final String HELP = "members connect to the URLs in the member list, whatever their options say: make them reachable there."
-            + " If the addresses have changed for good, restore the cluster with etcd-restore.yml";
+    private static final String HELP =
+            "members connect to the URLs in the member list, whatever their options say: make them reachable there."
+                    + " If the addresses have changed for good, restore the cluster with etcd-restore.yml";
 
     private record Finding(String host, PeerListener listener, SortedMap<String, String> unreachable) {}
 
     /** Queries nothing if a voter serves. */
-    static LeaderlessMembers find(HostAccess host, MemberAccessByHost connections, ClusterState cluster) throws Failure, InterruptedException {
-        Set<String> silent = cluster.unresponsive().stream().filter(report -> report.reason() == MemberReason.TIMEOUT).map(MemberReport::host).collect(Collectors.toSet());
+    static LeaderlessMembers find(HostAccess host, MemberAccessByHost connections, ClusterState cluster)
+            throws Failure, InterruptedException {
+        Set<String> silent = cluster.unresponsive().stream()
+                .filter(report -> report.reason() == MemberReason.TIMEOUT)
+                .map(MemberReport::host)
+                .collect(Collectors.toSet());
         List<HostAccess> suspects = host.partitionHosts().stream()
                 .filter(each -> cluster.healthyVoters().isEmpty())
-                .filter(each -> silent.contains(each.name()) || cluster.on(each.name()).filter(member -> member.status().leader() == 0).isPresent())
+                .filter(each -> silent.contains(each.name())
+                        || cluster.on(each.name())
+                                .filter(member -> member.status().leader() == 0)
+                                .isPresent())
                 .toList();
-        List<Finding> findings = Parallel.all(suspects, each -> probe(each, connections.of(each).unit())).stream().flatMap(Optional::stream).toList();
+        List<Finding> findings = Parallel.all(
+                        suspects, each -> probe(each, connections.of(each).unit()))
+                .stream()
+                .flatMap(Optional::stream)
+                .toList();
         // A peer that is down is reported as such.
         List<ClusterProblem> causes = findings.stream()
                 .flatMap(peer -> findings.stream()
                         .flatMap(caller -> Stream.ofNullable(caller.unreachable.get(peer.listener.name())))
                         .distinct()
-                        .map(why -> new ClusterProblem(peer.host, "it runs, but its peers cannot connect to its URL in the member list, %s (it listens at %s)".formatted(why, addresses(peer.listener)), HELP)))
+                        .map(why -> new ClusterProblem(
+                                peer.host,
+                                "it runs, but its peers cannot connect to its URL in the member list, %s (it listens at %s)"
+                                        .formatted(why, addresses(peer.listener)),
+                                HELP)))
                 .toList();
-        return new LeaderlessMembers(findings.stream().map(Finding::host).filter(silent::contains).collect(Collectors.toSet()), causes);
+        return new LeaderlessMembers(
+                findings.stream().map(Finding::host).filter(silent::contains).collect(Collectors.toSet()), causes);
     }
 
     private static Optional<Finding> probe(HostAccess host, String unit) throws InterruptedException {
@@ -57,6 +74,8 @@ record LeaderlessMembers(Set<String> waiting, List<ClusterProblem> causes) {
     }
 
     private static String addresses(PeerListener listener) {
-        return listener.urls().stream().map(url -> url.host() + ":" + url.port()).collect(Collectors.joining(", "));
+        return listener.urls().stream()
+                .map(url -> url.host() + ":" + url.port())
+                .collect(Collectors.joining(", "));
     }
 }

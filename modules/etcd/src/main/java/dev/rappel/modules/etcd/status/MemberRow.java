@@ -66,9 +66,11 @@ record MemberRow(String name, OptionalLong id, State state, Optional<Live> live,
         }
 
         /** Returns the bytes in use, which etcd reports from 3.4 on. */
-Optional<Long> dbInUse() { return Optional.of(status.dbInUse()).filter(bytes -> bytes > 0); }
+        Optional<Long> dbInUse() {
+            return Optional.of(status.dbInUse()).filter(bytes -> bytes > 0);
+        }
 
-String role() {
+        String role() {
             if (status.learner()) {
                 return "learner";
             }

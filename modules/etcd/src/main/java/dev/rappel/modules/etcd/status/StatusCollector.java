@@ -50,8 +50,8 @@ record StatusCollector(HostAccess host, MemberAccessByHost connections, MemberRe
         }
         List<ClusterProblem> problems = problems(cluster, host.unreachableHosts());
         LeaderlessMembers leaderless = LeaderlessMembers.find(host, connections, cluster);
-problems.addAll(0, leaderless.causes());
-DataComparator data = new DataComparator(host, connections);
+        problems.addAll(0, leaderless.causes());
+        DataComparator data = new DataComparator(host, connections);
         // Hash only once: in the run, unless other problems end a health check at its plan.
         boolean hash = args.hashes() && (!host.isPlanning() || !problems.isEmpty());
         problems.addAll((hash ? data.hashes(args.hash().hashTimeout()) : data.revisions(cluster)).problems());

@@ -23,7 +23,9 @@ record StatusWarning(Kind kind, List<String> members, String message, String rem
         SLOW_DISK,
         CERTIFICATE,
         RESTART_PENDING,
-        RESTART_UNSAFE, UNCHECKED, UNSUPPORTED_VERSION;
+        RESTART_UNSAFE,
+        UNCHECKED,
+        UNSUPPORTED_VERSION;
 
         String id() {
             return name().toLowerCase(Locale.ROOT);

@@ -29,8 +29,10 @@ final class StatusWarnings {
     static List<StatusWarning> of(StatusReport status, Duration certificateWarning) {
         List<StatusWarning> warnings = new ArrayList<>();
         downgrade(status).or(() -> mixedVersions(status)).ifPresent(warnings::add);
-        UnsupportedVersion.among(status.versions().stream().map(MinorVersion::of)).ifPresent(version -> warnings.add(new StatusWarning(Kind.UNSUPPORTED_VERSION, List.of(), version.why(), version.help())));
-quota(status).forEach(warnings::add);
+        UnsupportedVersion.among(status.versions().stream().map(MinorVersion::of))
+                .ifPresent(version -> warnings.add(
+                        new StatusWarning(Kind.UNSUPPORTED_VERSION, List.of(), version.why(), version.help())));
+        quota(status).forEach(warnings::add);
         for (MemberRow row : status.members()) {
             List<String> member = List.of(row.name());
             long dbBytes = row.live().map(live -> live.status().dbSize()).orElse(0L);

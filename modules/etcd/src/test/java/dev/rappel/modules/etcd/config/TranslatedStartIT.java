@@ -51,7 +51,8 @@ final class TranslatedStartIT {
             "config-file|version|help|feature-gates|name|data-dir|initial-cluster|(initial-advertise-peer|advertise-client|listen-(client|peer))-urls");
 
     /** Added to 3.4 after 3.4.23, the last release that is always available. */
-    private static final Pattern LATE_3_4 = Pattern.compile("next-cluster-version-compatible|listen-client-http-urls|tls-m(in|ax)-version");
+    private static final Pattern LATE_3_4 =
+            Pattern.compile("next-cluster-version-compatible|listen-client-http-urls|tls-m(in|ax)-version");
 
     @TempDir
     private Path directory;
@@ -72,18 +73,21 @@ final class TranslatedStartIT {
         names.removeIf(OWN.asMatchPredicate());
         Map<String, String> faults = new TreeMap<>();
         for (Form form : List.of(Form.FLAG, Form.VARIABLE, Form.KEY)) {
-            int unchanged = translate(files(form, from, Map.of()), from, to).rewrites().size();
+            int unchanged =
+                    translate(files(form, from, Map.of()), from, to).rewrites().size();
             Map<String, String> defaults = new TreeMap<>();
             for (String name : names) {
                 KnownOptions.Option option = table.flags().getOrDefault(name, new KnownOptions.Option("", "string"));
                 String byDefault = option.defaultValue().replaceFirst("^''| \\(.*", "");
-                if (byDefault.matches("[^ \"]+") && (form != Form.KEY || table.keyOf(name).isPresent())) {
+                if (byDefault.matches("[^ \"]+")
+                        && (form != Form.KEY || table.keyOf(name).isPresent())) {
                     defaults.put(name, byDefault);
                 }
                 for (String value : new TreeSet<>(List.of(defaults.getOrDefault(name, other(option)), other(option)))) {
                     Map<String, String> files = files(form, from, Map.of(name, value));
                     ConfigTranslation translation = translate(files, from, to);
-                    if (translation.refusals().isEmpty() && (translation.rewrites().size() != unchanged || !table.knowsFlag(name))) {
+                    if (translation.refusals().isEmpty()
+                            && (translation.rewrites().size() != unchanged || !table.knowsFlag(name))) {
                         // A value that the old binary rejects is in no member's configuration.
                         Optional<String> fault = fault(files, from, to);
                         if (fault.isPresent() && start(files, from).isEmpty()) {
@@ -112,8 +116,21 @@ final class TranslatedStartIT {
                 ServerSocket peer = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             clientUrl = "http://127.0.0.1:" + client.getLocalPort();
             String peerUrl = "http://127.0.0.1:" + peer.getLocalPort();
-            location = Map.of("name", "m", "data-dir", directory + "/data", "initial-cluster", "m=" + peerUrl,
-                    "listen-client-urls", clientUrl, "advertise-client-urls", clientUrl, "listen-peer-urls", peerUrl, "initial-advertise-peer-urls", peerUrl);
+            location = Map.of(
+                    "name",
+                    "m",
+                    "data-dir",
+                    directory + "/data",
+                    "initial-cluster",
+                    "m=" + peerUrl,
+                    "listen-client-urls",
+                    clientUrl,
+                    "advertise-client-urls",
+                    clientUrl,
+                    "listen-peer-urls",
+                    peerUrl,
+                    "initial-advertise-peer-urls",
+                    peerUrl);
         }
     }
 
@@ -122,7 +139,8 @@ final class TranslatedStartIT {
         Map<String, String> all = new TreeMap<>(location);
         all.putAll(options);
         if (form == Form.KEY) {
-            Map<String, String> files = Map.of(UNIT, "[Service]\nExecStart=/b/etcd --config-file=" + FILE + "\n", FILE, "name: m\n");
+            Map<String, String> files =
+                    Map.of(UNIT, "[Service]\nExecStart=/b/etcd --config-file=" + FILE + "\n", FILE, "name: m\n");
             return with(files, OptionSetter.set(config(files, minor), minor, all, ""));
         }
         String text = all.entrySet().stream()
@@ -144,10 +162,11 @@ final class TranslatedStartIT {
     }
 
     private static MemberConfig config(Map<String, String> files, MinorVersion minor) {
-        List<ConfigSources.TextFile> units = new TreeMap<>(files).entrySet().stream()
-                .filter(file -> !file.getKey().equals(FILE))
-                .map(file -> new ConfigSources.TextFile(file.getKey(), file.getValue()))
-                .toList();
+        List<ConfigSources.TextFile> units = new TreeMap<>(files)
+                .entrySet().stream()
+                        .filter(file -> !file.getKey().equals(FILE))
+                        .map(file -> new ConfigSources.TextFile(file.getKey(), file.getValue()))
+                        .toList();
         return MemberConfig.of(TestSources.ofUnit(units, List.of(), files, Optional.empty(), Map.of()), minor);
     }
 
@@ -168,23 +187,35 @@ final class TranslatedStartIT {
     private Optional<String> start(Map<String, String> files, MinorVersion minor) throws Exception {
         DirectoryDeleter.delete(directory.resolve("data"));
         Path log = directory.resolve("log");
-        ProcessBuilder builder = new ProcessBuilder(new ArrayList<>(List.of(binary(minor)))).directory(directory.toFile()).redirectErrorStream(true).redirectOutput(log.toFile());
+        ProcessBuilder builder = new ProcessBuilder(new ArrayList<>(List.of(binary(minor))))
+                .directory(directory.toFile())
+                .redirectErrorStream(true)
+                .redirectOutput(log.toFile());
         if (files.containsKey(FILE)) {
-            builder.command().add("--config-file=" + Files.writeString(directory.resolve("etcd.yml"), files.getOrDefault(FILE, "")));
+            builder.command()
+                    .add("--config-file="
+                            + Files.writeString(directory.resolve("etcd.yml"), files.getOrDefault(FILE, "")));
         }
         for (ConfigSetting setting : config(files, minor).settings()) {
             if (setting.form() == Form.VARIABLE) {
                 builder.environment().put(variable(setting.name()), setting.value());
-            } else if (setting.form() == Form.FLAG && !setting.name().equals("config-file") && (minor.minor() > 4 || !LATE_3_4.matcher(setting.name()).matches())) {
+            } else if (setting.form() == Form.FLAG
+                    && !setting.name().equals("config-file")
+                    && (minor.minor() > 4 || !LATE_3_4.matcher(setting.name()).matches())) {
                 builder.command().add("--" + setting.name() + "=" + setting.value());
             }
         }
         Process etcd = builder.start();
         try (HttpClient http = HttpClient.newHttpClient()) {
-            HttpRequest request = HttpRequest.newBuilder(URI.create(clientUrl + "/version")).version(HttpClient.Version.HTTP_1_1).timeout(Duration.ofSeconds(20)).build();
+            HttpRequest request = HttpRequest.newBuilder(URI.create(clientUrl + "/version"))
+                    .version(HttpClient.Version.HTTP_1_1)
+                    .timeout(Duration.ofSeconds(20))
+                    .build();
             for (int attempt = 0; attempt < 400 && !etcd.waitFor(50, TimeUnit.MILLISECONDS); attempt++) {
                 try {
-                    if (http.send(request, HttpResponse.BodyHandlers.discarding()).statusCode() == 200) {
+                    if (http.send(request, HttpResponse.BodyHandlers.discarding())
+                                    .statusCode()
+                            == 200) {
                         return Optional.empty();
                     }
                 } catch (IOException notYet) {
@@ -199,7 +230,11 @@ final class TranslatedStartIT {
     }
 
     private static String binary(MinorVersion minor) throws Exception {
-        EtcdVersion version = new EtcdVersion(3, (int) minor.minor(), List.of(23, 33, 14, 1).get((int) minor.minor() - 4));
-        return ReleaseStore.ofThisUser().get(version, ReleaseArch.current(), OracleIT.QUIET).etcd().toString();
+        EtcdVersion version =
+                new EtcdVersion(3, (int) minor.minor(), List.of(23, 33, 14, 1).get((int) minor.minor() - 4));
+        return ReleaseStore.ofThisUser()
+                .get(version, ReleaseArch.current(), OracleIT.QUIET)
+                .etcd()
+                .toString();
     }
 }

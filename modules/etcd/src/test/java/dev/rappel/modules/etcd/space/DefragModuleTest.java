@@ -69,8 +69,8 @@ final class DefragModuleTest {
     }
 
     private static ModuleCall<DefragArguments> call(String endpoint) {
-        return ModuleCall.of(
-                new DefragArguments(new DataSize(GB, "1GB"), false, true, false, Duration.ofSeconds(9), access(endpoint)));
+        return ModuleCall.of(new DefragArguments(
+                new DataSize(GB, "1GB"), false, true, false, Duration.ofSeconds(9), access(endpoint)));
     }
 
     static MemberAccess access(String endpoint) {

@@ -12,8 +12,12 @@ public final class CheckedTranslation {
     /** The run verifies a translation by translating its result. */
     public static ConfigTranslation of(DiscoveredMember member, MinorVersion from, MinorVersion to) {
         ConfigTranslation first = ConfigTranslator.translate(member.config(from), from, to);
-        if (first.files().isEmpty()) { return first; }
-        List<ConfigTranslation.Refusal> refusals = ConfigTranslator.translate(ConfigFileInstaller.promised(member, first).config(from), from, to).refusals();
+        if (first.files().isEmpty()) {
+            return first;
+        }
+        List<ConfigTranslation.Refusal> refusals = ConfigTranslator.translate(
+                        ConfigFileInstaller.promised(member, first).config(from), from, to)
+                .refusals();
         return refusals.isEmpty() ? first : new ConfigTranslation(first.rewrites(), refusals, List.of(), List.of());
     }
 }

@@ -36,9 +36,14 @@ public final class VersionChangeCheck {
         if (!member.isRoot()) {
             found.add(new HostProblem("only root can read the member's state", "add `become: true` to the play"));
         }
-        Optional<UnsupportedVersion> unsupported = UnsupportedVersion.among(Stream.concat(member.runningMinor().stream(), Stream.of(from, to)));
-if (unsupported.isPresent()) { return List.of(new HostProblem(unsupported.get().why(), unsupported.get().help())); }
-if (!ConfigTranslator.supports(from, to)) { found.add(new HostProblem(
+        Optional<UnsupportedVersion> unsupported =
+                UnsupportedVersion.among(Stream.concat(member.runningMinor().stream(), Stream.of(from, to)));
+        if (unsupported.isPresent()) {
+            return List.of(
+                    new HostProblem(unsupported.get().why(), unsupported.get().help()));
+        }
+        if (!ConfigTranslator.supports(from, to)) {
+            found.add(new HostProblem(
                     "cannot change directly from etcd " + from + " to " + to,
                     "change one minor version at a time, between 3.4 and 3.7"));
             return found;

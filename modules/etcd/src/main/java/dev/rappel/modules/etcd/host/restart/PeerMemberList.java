@@ -54,29 +54,35 @@ public final class PeerMemberList {
     }
 
     /**
- * Tries the peer URLs of the member list from the host of a member that has no leader.
- *
- * @return why each peer that cannot be reached is not, by name; empty if the member's own peer port does not answer
- */
-public static Optional<SortedMap<String, String>> unreachablePeers(HostAccess host, String unit) throws Failure, InterruptedException {
-  Optional<List<ListedMember>> peers = peersOf(host, unit);
-  if (peers.isEmpty()) { return Optional.empty(); }
-  SortedMap<String, String> unreachable = new ConcurrentSkipListMap<>();
-  var _ = Parallel.all(peers.get().stream().filter(peer -> !peer.peerUrls().isEmpty()).toList(), peer -> {
-    String written = peer.peerUrls().getFirst();
-    Endpoint.Url url = Endpoint.Url.parse(written);
-    PeerProbe.Result result = PeerProbe.run(host, url, () -> PeerConnections.tlsSettings(host, unit, url.tls()));
-    switch (result) {
-      case PeerProbe.NoAnswer(String why) -> unreachable.put(peer.name(), written + ": " + why);
-      case PeerProbe.Refused(PeerHandshake.Refusal refusal) -> unreachable.put(peer.name(), written + ": " + refusal.why());
-      case PeerProbe.Accepted _, PeerProbe.Forbidden _ -> {}
+     * Tries the peer URLs of the member list from the host of a member that has no leader.
+     *
+     * @return why each peer that cannot be reached is not, by name; empty if the member's own peer port does not answer
+     */
+    public static Optional<SortedMap<String, String>> unreachablePeers(HostAccess host, String unit)
+            throws Failure, InterruptedException {
+        Optional<List<ListedMember>> peers = peersOf(host, unit);
+        if (peers.isEmpty()) {
+            return Optional.empty();
+        }
+        SortedMap<String, String> unreachable = new ConcurrentSkipListMap<>();
+        var _ = Parallel.all(
+                peers.get().stream().filter(peer -> !peer.peerUrls().isEmpty()).toList(), peer -> {
+                    String written = peer.peerUrls().getFirst();
+                    Endpoint.Url url = Endpoint.Url.parse(written);
+                    PeerProbe.Result result =
+                            PeerProbe.run(host, url, () -> PeerConnections.tlsSettings(host, unit, url.tls()));
+                    switch (result) {
+                        case PeerProbe.NoAnswer(String why) -> unreachable.put(peer.name(), written + ": " + why);
+                        case PeerProbe.Refused(PeerHandshake.Refusal refusal) ->
+                            unreachable.put(peer.name(), written + ": " + refusal.why());
+                        case PeerProbe.Accepted _, PeerProbe.Forbidden _ -> {}
+                    }
+                    return result;
+                });
+        return Optional.of(unreachable);
     }
-    return result;
-  });
-  return Optional.of(unreachable);
-}
 
-private static List<ListedMember> parse(String body) {
+    private static List<ListedMember> parse(String body) {
         List<ListedMember> members = new ArrayList<>();
         try {
             for (JsonNode member : JSON.readTree(body)) {
