@@ -62,7 +62,7 @@
     serial: 1
   if_stopped: |-
     a joining member is still a learner, so the quorum does not depend on it
-    to continue: run this playbook again; to cancel: -e etcd_remove=ITS_HOST
+    to cancel the join, run this playbook with -e etcd_remove=ITS_HOST
   tasks:
     - name: Add each new host as a member
       etcd.join:

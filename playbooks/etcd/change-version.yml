@@ -14,8 +14,7 @@
     etcd_allow_packaged: false # true: also replace binaries owned by a package that is not held
     etcd_any_patch: false # true: accept patch releases with known bugs in this step; for testing
   if_stopped: |-
-    no member was restarted; to continue: run this playbook again; if a downgrade is already enabled, to
-    roll back: {{etcd_way_back}}, with the same inventory
+    no member was restarted; a downgrade that has been enabled stays so until it is finished or rolled back
   tasks:
     - name: Check the target version
       assert:
@@ -108,8 +107,9 @@
     etcd_archive: ""
     etcd_image_archive: ""
   if_stopped: |-
-    the cluster can run with mixed versions in the meantime; to check it: etcd-health.yml, with the same inventory
-    to continue: run this playbook again; to roll back: {{etcd_way_back}}, with the same inventory
+    the cluster can run with mixed versions in the meantime, and a downgrade stays enabled
+    a member whose binary has been replaced runs the previous version until it is restarted
+    {{etcd_way_back}} rolls the change back
   tasks:
     - name: Translate the configuration
       etcd.config:

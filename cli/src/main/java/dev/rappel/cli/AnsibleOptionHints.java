@@ -21,6 +21,7 @@ final class AnsibleOptionHints {
         return Optional.ofNullable(
                 switch (option) {
                     case "--check", "-C" -> "`rappel plan` shows what a run would do";
+                    case "apply" -> "`rappel run` applies a plan or a playbook";
                     case "--diff", "-D" -> "omit it: file diffs are always shown";
                     case "--syntax-check" -> "`rappel check` validates the files without connecting";
                     case "--list-tasks", "--list-tags" ->

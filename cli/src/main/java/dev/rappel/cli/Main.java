@@ -14,6 +14,7 @@ import dev.rappel.cli.command.ResumeCommand;
 import dev.rappel.cli.command.RunCommand;
 import dev.rappel.cli.command.RunStatusCommand;
 import dev.rappel.cli.command.SchemaCommand;
+import dev.rappel.cli.command.ShowCommand;
 import dev.rappel.cli.command.UndoCommand;
 import dev.rappel.cli.guards.GuardsCommand;
 import dev.rappel.cli.help.Examples;
@@ -94,6 +95,7 @@ public final class Main implements Callable<Integer>, SignalHandling.Source {
             ResumeCommand.class,
             RunCommand.class,
             SchemaCommand.class,
+            ShowCommand.class,
             RunStatusCommand.class,
             UndoCommand.class);
 

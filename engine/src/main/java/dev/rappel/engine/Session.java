@@ -20,6 +20,7 @@ import dev.rappel.engine.run.control.RunSettings;
 import dev.rappel.engine.text.Failure;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Consumer;
 
 /**
  * The entry point of the engine: plans playbooks and runs plans.
@@ -56,6 +57,12 @@ public record Session(Inventory inventory, CallResolver calls, Hosts hosts, int 
      */
     public Planned plan(List<Playbook> playbooks, HostSorter order, List<String> unreachable)
             throws Failure, InterruptedException {
+        return plan(playbooks, order, unreachable, _ -> {});
+    }
+
+    /** @param progress receives the title of each task before it is planned */
+    public Planned plan(List<Playbook> playbooks, HostSorter order, List<String> unreachable, Consumer<String> progress)
+            throws Failure, InterruptedException {
         if (calls.isReverting()) {
             List<Play> plays = playbooks.stream()
                     .flatMap(playbook -> playbook.plays().stream())
@@ -67,12 +74,12 @@ public record Session(Inventory inventory, CallResolver calls, Hosts hosts, int 
                     List.of());
         }
         Planner planner = new Planner(inventory, calls, hosts, order, forks, unreachable);
-        List<PlayPlan> plays = planner.plan(playbooks);
+        List<PlayPlan> plays = planner.plan(playbooks, progress);
         // Whether a resumed run may skip a call can depend on the work after it, which only a plan shows.
         Set<Place> needed = calls.needed(planner.skipped(), plays);
         if (!needed.isEmpty()) {
             planner = new Planner(inventory, calls.needing(needed), hosts, order, forks, unreachable);
-            plays = planner.plan(playbooks).stream()
+            plays = planner.plan(playbooks, progress).stream()
                     .map(play -> play.needing(needed))
                     .toList();
         }

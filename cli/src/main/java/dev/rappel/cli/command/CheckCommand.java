@@ -11,6 +11,7 @@ import dev.rappel.cli.session.LoadedPlaybooks;
 import dev.rappel.cli.session.PlaybookOptions;
 import dev.rappel.cli.terminal.CommandOutput;
 import dev.rappel.cli.terminal.ExitCode;
+import dev.rappel.cli.terminal.WaitLine;
 import dev.rappel.engine.inventory.Inventory;
 import dev.rappel.engine.module.Parallel;
 import dev.rappel.engine.plan.check.DelegatedHosts;
@@ -80,7 +81,10 @@ public final class CheckCommand implements Callable<Integer> {
         // Checking never blocks, so it would not notice a stop request. It can be abandoned at any point.
         FutureTask<LoadedPlaybooks> checking = new FutureTask<>(this::check);
         Threads.start("check", checking);
-        LoadedPlaybooks loaded = Parallel.result(checking);
+        LoadedPlaybooks loaded;
+        try (WaitLine _ = WaitLine.show(CommandOutput.of(spec, json, secrets), () -> "checking the files")) {
+            loaded = Parallel.result(checking);
+        }
         return show(
                 loaded.problems(),
                 loaded.kinds(),

@@ -4,6 +4,7 @@ import dev.rappel.cli.fleet.FleetRun;
 import dev.rappel.cli.fleet.RolloutOptions;
 import dev.rappel.cli.metrics.CommandMetrics;
 import dev.rappel.cli.session.ConnectingCommandOptions;
+import dev.rappel.cli.session.History;
 import dev.rappel.cli.session.PlanCreation;
 import dev.rappel.cli.session.PlaybookOptions;
 import dev.rappel.cli.session.RunExecution;
@@ -109,8 +110,19 @@ final class PlanAndRun {
     /** Prints which run the command is about. */
     void announce(Function<RecordedRunText, String> line) {
         if (!output.json()) {
-            output.text(List.of(line.apply(RecordedRunText.forStandardOutput(secrets())), ""));
+            RecordedRunText text = RecordedRunText.forStandardOutput(secrets());
+            output.text(text.style().wrap(0, "", line.apply(text)));
+            output.text(List.of(""));
         }
+    }
+
+    /** Names the unfinished runs that a command without a run's name is not about, and returns the one that it is about. */
+    Optional<History.Run> announceOthers(History history, Optional<History.Run> chosen) throws Failure {
+        if (!output.json()) {
+            output.text(RecordedRunText.forStandardOutput(secrets())
+                    .list("other unfinished runs:", history.unfinishedBesides(chosen)));
+        }
+        return chosen;
     }
 
     CommandOutput output() {

@@ -106,9 +106,8 @@ public final class PlanCommand implements Callable<Integer> {
         Optional<SavedPlan> old = SavedPlan.among(files);
         if (old.isPresent()) {
             throw Failure.of(Failure.Kind.USAGE, old.get().file() + " is already a plan")
-                    .help("rappel run "
-                            + old.get().file()
-                            + "; or plan again: rappel plan "
+                    .help("rappel show " + old.get().file() + " prints it, and rappel run "
+                            + old.get().file() + " applies it; or plan again: rappel plan "
                             + old.get().plan().request().quotedArguments());
         }
         Optional<String> each = fleetOptions.fleet();
@@ -136,7 +135,7 @@ public final class PlanCommand implements Callable<Integer> {
     }
 
     private Optional<Path> save(Plan plan, KnownSecrets secrets) throws Failure {
-        Optional<Path> file = destination(plan.id(), plan.mayChange() || plan.blocked());
+        Optional<Path> file = destination(plan.id(), plan.mayChange() && !plan.blocked());
         if (file.isPresent()) {
             PlanFile.write(plan, file.get(), secrets);
         }

@@ -83,4 +83,14 @@ record RecordedRunText(OutputSanitizer style, ZoneId zone) {
     String title(RecordedRun run) {
         return style.line(run.name() + "  " + run.plan().line());
     }
+
+    /** Returns a heading and one line for each run; nothing if there is no run. */
+    List<String> list(String heading, List<History.Run> runs) {
+        return runs.isEmpty()
+                ? List.of()
+                : Stream.concat(
+                                Stream.of(heading),
+                                runs.stream().flatMap(run -> style.wrap(0, "  ", line(run)).stream()))
+                        .toList();
+    }
 }

@@ -4,6 +4,7 @@ import dev.rappel.cli.help.Examples;
 import dev.rappel.cli.session.History;
 import dev.rappel.cli.session.RunHistory;
 import dev.rappel.cli.terminal.ExitCode;
+import dev.rappel.engine.event.RecordedRun;
 import dev.rappel.engine.fleet.RecordedFleet;
 import dev.rappel.engine.report.FleetReport;
 import dev.rappel.engine.report.HtmlReport;
@@ -53,7 +54,9 @@ public final class ReportCommand implements Callable<Integer> {
         History history = History.ofThisUser();
         return switch (name == null ? newest(history) : history.named(name)) {
             case History.Single(RunHistory.Entry entry) ->
-                write(entry.run().name(), HtmlReport.of(entry.run(), ZoneId.systemDefault()));
+                write(
+                        entry.run().name(),
+                        HtmlReport.of(continuedBy(history, entry), entry.run(), ZoneId.systemDefault()));
             case History.OfFleet(RecordedFleet fleet) ->
                 write(
                         fleet.name(),
@@ -80,11 +83,23 @@ public final class ReportCommand implements Callable<Integer> {
     }
 
     private static History.Run newest(History history) throws Failure {
-        List<History.Run> recent = history.recent();
+        List<History.Run> recent = history.currentFirst();
         if (recent.isEmpty()) {
             throw Failure.of(Failure.Kind.REFUSED, "no runs found to report on")
                     .why("no journals found in " + history.runs().directory());
         }
         return recent.getFirst();
+    }
+
+    /** Returns the unfinished runs that this one continues, oldest first. */
+    private static List<RecordedRun> continuedBy(History history, RunHistory.Entry entry) throws Failure {
+        List<RecordedRun> earlier = history.chainOf(entry).stream()
+                .takeWhile(link -> !link.journal().equals(entry.journal()))
+                .map(RunHistory.Entry::run)
+                .toList();
+        return earlier.reversed().stream()
+                .takeWhile(run -> !run.isDone())
+                .toList()
+                .reversed();
     }
 }

@@ -79,7 +79,9 @@ public final class ResumeCommand implements Callable<Integer> {
 
     private ExitCode call(PlanAndRun run) throws Failure, InterruptedException {
         History history = History.ofThisUser();
-        History.Run previous = (name == null ? history.unfinished() : Optional.of(history.named(name)))
+        History.Run previous = (name == null
+                        ? run.announceOthers(history, history.resumable())
+                        : Optional.of(history.named(name)))
                 .orElseThrow(() -> Failure.of(Failure.Kind.REFUSED, "no run to resume")
                         .why("the latest run with changes has finished")
                         .help("to resume another run: rappel resume RUN (rappel status lists them)"));

@@ -16,6 +16,7 @@ import java.io.PrintWriter;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -29,7 +30,7 @@ import picocli.CommandLine.Spec;
         name = "status",
         mixinStandardHelpOptions = true,
         description = {
-            "Shows the state of the latest run, or of the named one, and lists earlier runs.",
+            "Shows the state of the latest run that was not refused, or of the named one, and lists other runs.",
             "The state is read from the local journal; no host is contacted."
         })
 @Examples("""
@@ -43,7 +44,7 @@ public final class RunStatusCommand implements Callable<Integer> {
     @Parameters(paramLabel = "RUN", arity = "0..1", description = "A run name, or its last three characters.")
     private @Nullable String name;
 
-    @Option(names = "--json", description = "Print one JSON object per run, newest first.")
+    @Option(names = "--json", description = "Print one JSON object per run: that run, then the others, newest first.")
     private boolean json;
 
     @Override
@@ -66,7 +67,7 @@ public final class RunStatusCommand implements Callable<Integer> {
     }
 
     private List<History.Run> selected(History history) throws Failure {
-        List<History.Run> runs = new ArrayList<>(name == null ? history.recent() : List.of(history.named(name)));
+        List<History.Run> runs = new ArrayList<>(name == null ? history.currentFirst() : List.of(history.named(name)));
         // Only the first run is shown in full.
         if (!runs.isEmpty() && runs.getFirst() instanceof History.OfFleet(RecordedFleet fleet)) {
             runs.set(0, new History.OfFleet(history.withReversals(fleet, new KnownSecrets())));
@@ -103,10 +104,19 @@ public final class RunStatusCommand implements Callable<Integer> {
             return ExitCode.DONE.number();
         }
         text.lines(recent.getFirst()).forEach(out::println);
-        if (recent.size() > 1) {
+        List<History.Run> unfinished =
+                name == null ? history.unfinishedBesides(Optional.of(recent.getFirst())) : List.of();
+        List<History.Run> others = recent.stream()
+                .skip(1)
+                .filter(run -> unfinished.stream().noneMatch(run::isSame))
+                .toList();
+        if (!unfinished.isEmpty()) {
             out.println();
-            out.println("earlier runs:");
-            recent.stream().skip(1).forEach(run -> out.println("  " + text.line(run)));
+            text.list("other unfinished runs:", unfinished).forEach(out::println);
+        }
+        if (!others.isEmpty()) {
+            out.println();
+            text.list("other runs:", others).forEach(out::println);
         }
         return ExitCode.DONE.number();
     }

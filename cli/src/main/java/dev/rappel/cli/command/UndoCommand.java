@@ -102,7 +102,9 @@ public final class UndoCommand implements Callable<Integer> {
 
     private ExitCode call(PlanAndRun run) throws Failure, InterruptedException {
         History history = History.ofThisUser();
-        History.Run chosen = (name == null ? history.latestWithChanges() : Optional.of(history.named(name)))
+        History.Run chosen = (name == null
+                        ? run.announceOthers(history, history.latestWithChanges())
+                        : Optional.of(history.named(name)))
                 .orElseThrow(() ->
                         Failure.of(Failure.Kind.REFUSED, "no run to undo").why("no recorded run has changed a host"));
         return switch (chosen) {

@@ -85,7 +85,10 @@ record Inspection(List<String> hosts, List<Finding> findings, SequencedMap<Strin
                 .anyMatch(finding -> finding.report().state() instanceof GuardReport.Unknown(Failure failure)
                         && failure.help().isEmpty());
         return Optional.of(Failure.of(kind, String.join(", ", causes))
-                .help(lacksRemedy ? "check the guard's variables; -v shows the probe's output" : ""));
+                .help(
+                        lacksRemedy
+                                ? "check the probe in the guard's file, and the guard's variables; -v shows the probe's output"
+                                : ""));
     }
 
     private static void count(long number, String noun, String state, List<String> causes) {

@@ -25,6 +25,14 @@ public record History(StateDirectory state) {
     public sealed interface Run {
         /** Returns the time that decides which run is the latest. */
         Instant time();
+
+        String name();
+
+        boolean isDone();
+
+        default boolean isSame(Run other) {
+            return name().equals(other.name());
+        }
     }
 
     public record Single(RunHistory.Entry entry) implements Run {
@@ -32,12 +40,32 @@ public record History(StateDirectory state) {
         public Instant time() {
             return entry.run().began();
         }
+
+        @Override
+        public String name() {
+            return entry.run().name();
+        }
+
+        @Override
+        public boolean isDone() {
+            return entry.run().isDone();
+        }
     }
 
     public record OfFleet(RecordedFleet fleet) implements Run {
         @Override
         public Instant time() {
             return fleet.state().last();
+        }
+
+        @Override
+        public String name() {
+            return fleet.name();
+        }
+
+        @Override
+        public boolean isDone() {
+            return fleet.isDone();
         }
     }
 
@@ -63,17 +91,48 @@ public record History(StateDirectory state) {
                 : onHosts;
     }
 
+    /** Returns the recent runs, the one that a bare {@code status} means first. */
+    public List<Run> currentFirst() throws Failure {
+        List<Run> recent = recent();
+        if (recent.isEmpty()
+                || !(recent.getFirst() instanceof Single(RunHistory.Entry entry)
+                        && entry.run().isIncidental())) {
+            return recent;
+        }
+        Optional<Run> current = latest(run -> !run.isIncidental());
+        return Stream.concat(
+                        current.stream(),
+                        recent.stream()
+                                .filter(run -> current.filter(run::isSame).isEmpty()))
+                .toList();
+    }
+
+    /** Returns the run that a bare {@code undo} means. One that was refused would hide the run that it has met. */
     public Optional<Run> latestWithChanges() throws Failure {
-        return Stream.<Run>concat(runs().latestWithChanges().stream().map(Single::new), recentFleets().stream())
+        return latest(run -> run.hasChanges() && !run.wasRefused());
+    }
+
+    private Optional<Run> latest(Predicate<RecordedRun> condition) throws Failure {
+        return Stream.<Run>concat(runs().latest(condition).stream().map(Single::new), recentFleets().stream())
                 .max(Comparator.comparing(Run::time));
     }
 
-    /** Returns the latest run with changes, if that run did not finish. */
-    public Optional<Run> unfinished() throws Failure {
-        return latestWithChanges().filter(latest -> switch (latest) {
-            case Single(RunHistory.Entry entry) -> !entry.run().isDone();
-            case OfFleet(RecordedFleet fleet) -> !fleet.isDone();
-        });
+    /** Returns the run that a bare {@code resume} means. One that a guard has refused counts only if it hides none. */
+    public Optional<Run> resumable() throws Failure {
+        Optional<Run> current =
+                latest(run -> run.hasChanges() && !run.isIncidental()).filter(run -> !run.isDone());
+        return current.isPresent()
+                ? current
+                : latest(run -> run.hasChanges() && !run.wasLockedOut()).filter(run -> !run.isDone());
+    }
+
+    /** Returns the recent runs that are unfinished, other than this one. */
+    public List<Run> unfinishedBesides(Optional<Run> chosen) throws Failure {
+        return Stream.<Run>concat(
+                        runs().unfinished().stream().map(Single::new),
+                        recentFleets().stream().filter(fleet -> !fleet.isDone()))
+                .filter(run -> chosen.filter(run::isSame).isEmpty())
+                .toList();
     }
 
     /** Returns the runs that share a ledger with this one, oldest first, as far as their journals exist. */

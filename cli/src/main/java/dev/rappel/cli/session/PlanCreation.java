@@ -3,6 +3,7 @@ package dev.rappel.cli.session;
 import dev.rappel.cli.metrics.CommandMetrics;
 import dev.rappel.cli.terminal.CommandOutput;
 import dev.rappel.cli.terminal.ExitCode;
+import dev.rappel.cli.terminal.WaitLine;
 import dev.rappel.engine.event.RecordedRun;
 import dev.rappel.engine.inventory.Inventory;
 import dev.rappel.engine.inventory.connection.ConnectionSettings;
@@ -21,6 +22,7 @@ import dev.rappel.engine.ssh.HostConnections;
 import dev.rappel.engine.text.DiagnosticCollector;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.text.KnownSecrets;
+import dev.rappel.engine.text.QuantityText;
 import dev.rappel.engine.value.NamedSecrets;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -31,6 +33,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
 
 /**
  * Creates a plan for both {@code plan} and {@code run}: reads the files, reports all errors,
@@ -186,7 +190,10 @@ public final class PlanCreation implements AutoCloseable {
 
     /** Reads and checks the playbooks. */
     public LoadedPlaybooks load(List<Path> files, PlaybookOptions options) throws Failure, InterruptedException {
-        LoadedPlaybooks loaded = LoadedPlaybooks.of(files, options, become, connectionOptions.verbosity());
+        LoadedPlaybooks loaded;
+        try (WaitLine _ = waiting(() -> "reading the files")) {
+            loaded = LoadedPlaybooks.of(files, options, become, connectionOptions.verbosity());
+        }
         if (!loaded.problems().hasErrors()) {
             loaded.misplaced().forEach(loaded.problems()::add);
         }
@@ -242,8 +249,10 @@ public final class PlanCreation implements AutoCloseable {
                 loaded.playbooks(),
                 scope.map(limits -> limits.confinement(all)));
         if (!problems.hasErrors()) {
-            OfflineTaskCheck.errors(loaded.playbooks(), calls, inventory.get(), secrets)
-                    .forEach(problems::add);
+            try (WaitLine _ = waiting(() -> "checking the tasks")) {
+                OfflineTaskCheck.errors(loaded.playbooks(), calls, inventory.get(), secrets)
+                        .forEach(problems::add);
+            }
         }
         output.problems(problems);
         if (problems.hasErrors()) {
@@ -271,7 +280,11 @@ public final class PlanCreation implements AutoCloseable {
         if (locksFirst.isPresent()) {
             opened.connections().expectLocks();
         }
-        SequencedMap<String, Failure> unreachable = opened.connect();
+        String hosts = QuantityText.count(opened.hosts().size(), "host");
+        SequencedMap<String, Failure> unreachable;
+        try (WaitLine _ = waiting(() -> "connecting to " + hosts)) {
+            unreachable = opened.connect();
+        }
         if (!unreachable.isEmpty()) {
             boolean continues = opened.canContinueWithout(unreachable.keySet());
             output.unreachable(unreachable, opened.hosts().size(), continues);
@@ -286,7 +299,11 @@ public final class PlanCreation implements AutoCloseable {
             opened.tryLock(RunExecution.lockHolder(StateDirectory.name(locksFirst.get(), id)));
         }
         long start = System.nanoTime();
-        PlaybookSession.Planned planned = opened.plan(id, request, List.copyOf(unreachable.keySet()));
+        AtomicReference<String> task = new AtomicReference<>("");
+        PlaybookSession.Planned planned;
+        try (WaitLine _ = waiting(() -> "observing " + hosts + task.get())) {
+            planned = opened.plan(id, request, List.copyOf(unreachable.keySet()), title -> task.set(": " + title));
+        }
         return new Result.Created(
                 planned.plan(),
                 planned.learnedValues(),
@@ -295,6 +312,11 @@ public final class PlanCreation implements AutoCloseable {
                 opened,
                 Duration.ofNanos(System.nanoTime() - start),
                 unreachable.isEmpty());
+    }
+
+    /** Fleets and rehearsals show their own progress. */
+    private WaitLine waiting(Supplier<String> what) {
+        return WaitLine.show(shared.isPresent() || scope.isPresent() ? output.silent() : output, what);
     }
 
     private HostConnections connect(ConnectionSettingsByHost connections, PlanRequest request)

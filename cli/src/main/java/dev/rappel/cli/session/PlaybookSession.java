@@ -28,6 +28,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
@@ -141,9 +142,11 @@ public record PlaybookSession(
      *
      * @param unreachable the hosts that were skipped as unreachable
      */
-    Planned plan(String id, PlanRequest request, List<String> unreachable) throws Failure, InterruptedException {
+    Planned plan(String id, PlanRequest request, List<String> unreachable, Consumer<String> progress)
+            throws Failure, InterruptedException {
         Instant createdAt = Instant.now();
-        Session.Planned planned = engine().plan(loaded.playbooks(), new StrategyHostSorter(inventory), unreachable);
+        Session.Planned planned =
+                engine().plan(loaded.playbooks(), new StrategyHostSorter(inventory), unreachable, progress);
         List<PlayPlan> plays = planned.plays();
         List<Plan.FileHash> files = PlanInputHashes.of(loaded, inventory, plays);
         secrets.addPublicNames(files.stream().map(Plan.FileHash::path).toList());

@@ -42,8 +42,8 @@ public record RunFiles(String name, Optional<Path> directory, Journal journal) i
         }
         Optional<Path> created = Optional.empty();
         try {
-            if (scope == WriteScope.NOTHING) {
-                RunRetention.prune(state.runs());
+            if (scope != WriteScope.HOSTS) {
+                RunRetention.prune(state.runs(), scope);
             }
             Path directory = state.newRun(start, made.plan().id(), scope);
             created = Optional.of(directory);

@@ -1,6 +1,7 @@
 package dev.rappel.cli.session;
 
 import dev.rappel.engine.event.RecordedRun;
+import dev.rappel.engine.plan.PlanRequest;
 import dev.rappel.engine.plan.resolve.WriteScope;
 import dev.rappel.engine.text.Failure;
 import java.io.IOException;
@@ -10,9 +11,12 @@ import java.nio.file.StandardOpenOption;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -24,6 +28,9 @@ import java.util.stream.Stream;
  */
 public record RunHistory(Path directory, Optional<Path> former) {
     public static final int MAX_RECENT = 5;
+
+    /** How many runs are searched for unfinished ones. */
+    private static final int MAX_SEARCHED = 20;
 
     private static final String RESUMED_BY = "resumed-by";
 
@@ -75,12 +82,12 @@ public record RunHistory(Path directory, Optional<Path> former) {
 
     /** Returns the most recent runs whose journals are readable. */
     public List<Entry> recent() throws Failure {
-        return recent(newestFirst());
+        return recent(newestFirst(), MAX_RECENT);
     }
 
     /** Like {@link #recent}, without the runs that could not change a host. */
     List<Entry> recentOnHosts() throws Failure {
-        return recent(onHosts());
+        return recent(onHosts(), MAX_RECENT);
     }
 
     private List<Path> onHosts() throws Failure {
@@ -89,10 +96,10 @@ public record RunHistory(Path directory, Optional<Path> former) {
                 .toList();
     }
 
-    private static List<Entry> recent(List<Path> runs) {
+    private static List<Entry> recent(List<Path> runs, int limit) {
         List<Entry> recent = new ArrayList<>();
         for (Path run : runs) {
-            if (recent.size() == MAX_RECENT) {
+            if (recent.size() == limit) {
                 break;
             }
             try {
@@ -104,17 +111,34 @@ public record RunHistory(Path directory, Optional<Path> former) {
         return recent;
     }
 
-    /** Returns the latest run with changes to hosts. One that was locked out would hide the run that held the lock. */
-    public Optional<Entry> latestWithChanges() throws Failure {
+    /** Returns the latest run that could change a host and meets a condition. */
+    Optional<Entry> latest(Predicate<RecordedRun> condition) throws Failure {
         for (Path runDirectory : onHosts()) {
-            Optional<Entry> found = readEntry(runDirectory);
-            if (found.isPresent()
-                    && found.get().run().hasChanges()
-                    && !found.get().run().wasLockedOut()) {
+            Optional<Entry> found = readEntry(runDirectory).filter(entry -> condition.test(entry.run()));
+            if (found.isPresent()) {
                 return found;
             }
         }
         return Optional.empty();
+    }
+
+    /** Returns the recent runs that have left changes half done, and that no later run has continued or repeated. */
+    List<Entry> unfinished() throws Failure {
+        List<Entry> unfinished = new ArrayList<>();
+        Set<List<Object>> repeated = new HashSet<>();
+        for (Entry entry : recent(onHosts(), MAX_SEARCHED)) {
+            RecordedRun run = entry.run();
+            if (run.isDone() && !run.isUndo()) {
+                repeated.add(work(run));
+            } else if (!run.isDone()
+                    && run.hasChanges()
+                    && !run.wasRefused()
+                    && !repeated.contains(work(run))
+                    && withSuccessors(entry).size() == 1) {
+                unfinished.add(entry);
+            }
+        }
+        return unfinished;
     }
 
     /** Returns those of the named runs that have begun. */
@@ -249,5 +273,11 @@ public record RunHistory(Path directory, Optional<Path> former) {
             throw Failure.of(Failure.Kind.REFUSED, "cannot list the runs in " + directory)
                     .because(e);
         }
+    }
+
+    /** Identifies the tasks and hosts of a run. Its variables may have been corrected since. */
+    private static List<Object> work(RecordedRun run) {
+        PlanRequest request = run.plan().request();
+        return List.of(request.line(), request.task(), request.limit(), request.tags(), request.skipTags());
     }
 }

@@ -17,7 +17,7 @@ final class RunMarker {
 
     static void write(Path run, WriteScope scope) throws IOException {
         if (scope != WriteScope.HOSTS) {
-            Files.createFile(run.resolve(scope == WriteScope.NOTHING ? READ_ONLY : LOCAL_ONLY));
+            Files.createFile(file(run, scope));
         }
     }
 
@@ -26,5 +26,9 @@ final class RunMarker {
             return WriteScope.NOTHING;
         }
         return Files.exists(run.resolve(LOCAL_ONLY)) ? WriteScope.CONTROL_MACHINE : WriteScope.HOSTS;
+    }
+
+    static Path file(Path run, WriteScope scope) {
+        return run.resolve(scope == WriteScope.NOTHING ? READ_ONLY : LOCAL_ONLY);
     }
 }

@@ -10,27 +10,28 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Removes the directories of old runs that only read. Those of all other runs stay. */
+/** Removes the directories of old runs that change no host, such as health checks and backups. All others stay. */
 final class RunRetention {
     static final int MAX_READ_ONLY_RUNS = 100;
 
     private RunRetention() {}
 
-    /** Leaves room for one more run. Other processes may be pruning at the same time. */
-    static void prune(Path runs) throws Failure {
+    /** Leaves room for one more run of a scope. Other processes may be pruning at the same time. */
+    static void prune(Path runs, WriteScope scope) throws Failure {
         new RunHistory(runs, Optional.empty())
                 .newestFirst().stream()
-                        .filter(run -> RunMarker.read(run) == WriteScope.NOTHING)
+                        .filter(run -> RunMarker.read(run) == scope)
                         .skip(MAX_READ_ONLY_RUNS - 1)
-                        .filter(RunRetention::isDisposable)
+                        .filter(run -> isDisposable(run, scope))
                         .forEach(RunRetention::remove);
     }
 
-    private static boolean isDisposable(Path run) {
+    private static boolean isDisposable(Path run, WriteScope scope) {
         try {
             return RunHistory.readEntry(run)
                     .map(RunHistory.Entry::run)
-                    .filter(recorded -> recorded.hasChanges() || recorded.state() instanceof RecordedRun.State.Running)
+                    .filter(recorded -> (scope == WriteScope.NOTHING && recorded.hasChanges())
+                            || recorded.state() instanceof RecordedRun.State.Running)
                     .isEmpty();
         } catch (Failure unreadable) {
             return false;
@@ -39,7 +40,7 @@ final class RunRetention {
 
     /** Removes the marker last, so that a later run finishes a removal that was interrupted. */
     static void remove(Path run) {
-        Path marker = run.resolve(RunMarker.READ_ONLY);
+        Path marker = RunMarker.file(run, RunMarker.read(run));
         try (Stream<Path> files = Files.list(run)) {
             for (Path file : files.filter(file -> !file.equals(marker)).toList()) {
                 Files.deleteIfExists(file);

@@ -1,6 +1,7 @@
 package dev.rappel.cli.session;
 
 import dev.rappel.cli.terminal.TerminalQuestions;
+import dev.rappel.cli.terminal.WaitLine;
 import dev.rappel.engine.inventory.read.LocalProgram;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Vault;
@@ -54,9 +55,12 @@ record VaultId(String label, String source) {
             password = strip(typed.getBytes(StandardCharsets.UTF_8), "\\s");
         } else {
             Path file = Path.of(source);
-            password = Files.isExecutable(file) && LocalProgram.isProgram(file)
-                    ? strip(LocalProgram.output(file, scriptArguments(), scriptTimeout), "[\\r\\n]")
-                    : strip(readFile(file), "\\s");
+            // A script may prompt.
+            try (WaitLine.Pause _ = WaitLine.pause()) {
+                password = Files.isExecutable(file) && LocalProgram.isProgram(file)
+                        ? strip(LocalProgram.output(file, scriptArguments(), scriptTimeout), "[\\r\\n]")
+                        : strip(readFile(file), "\\s");
+            }
         }
         if (password.length == 0) {
             throw Failure.of(Failure.Kind.INVALID, "the vault password from " + source + " is empty")

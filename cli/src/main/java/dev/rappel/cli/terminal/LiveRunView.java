@@ -43,6 +43,15 @@ public final class LiveRunView implements EventListener, AutoCloseable {
     private static final class RunningTask {
         private final long since = System.nanoTime();
         private String detail = "";
+
+        /** Whether it is only a report of progress, which no event will end. */
+        private boolean notice;
+
+        static RunningTask notice() {
+            RunningTask task = new RunningTask();
+            task.notice = true;
+            return task;
+        }
     }
 
     private final Terminal terminal;
@@ -93,9 +102,13 @@ public final class LiveRunView implements EventListener, AutoCloseable {
     @Override
     public synchronized void on(Event event) {
         switch (event) {
-            case Event.TaskStarted(var _, Place place, var _) -> running.put(place, new RunningTask());
+            case Event.TaskStarted(var _, Place place, var _) -> {
+                dropNotices();
+                running.put(place, new RunningTask());
+            }
+            case Event.PlayStarted _, Event.BatchStarted _, Event.UndoEnded _ -> dropNotices();
             case Event.Progress(var _, Place place, String what) ->
-                running.computeIfAbsent(place, _ -> new RunningTask()).detail = what;
+                running.computeIfAbsent(place, _ -> RunningTask.notice()).detail = what;
             case Event.ActStarted e ->
                 running.computeIfAbsent(e.place(), _ -> new RunningTask()).detail =
                         e.act().line();
@@ -132,6 +145,10 @@ public final class LiveRunView implements EventListener, AutoCloseable {
     @Override
     public Duration drainTimeout() {
         return FREEZE_TIMEOUT;
+    }
+
+    private void dropNotices() {
+        running.values().removeIf(task -> task.notice);
     }
 
     /** Runs a drawing action. A failure disables the view but does not affect the run. */

@@ -43,9 +43,9 @@ public final class TerminalQuestions {
     private static <T> Optional<T> answer(Supplier<@Nullable T> reader) throws InterruptedException {
         // A terminal read cannot be interrupted, and a pending read must not keep the process alive.
         FutureTask<Optional<T>> typed = new FutureTask<>(() -> Optional.ofNullable(reader.get()));
-        Threads.start("answer", typed);
         Optional<T> answer = Optional.empty();
-        try {
+        try (WaitLine.Pause _ = WaitLine.pause()) {
+            Threads.start("answer", typed);
             answer = typed.get();
             return answer;
         } catch (ExecutionException e) {

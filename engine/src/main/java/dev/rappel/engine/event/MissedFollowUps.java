@@ -8,7 +8,7 @@ import java.util.function.UnaryOperator;
  * change, such as a reload after a configuration change. Only a resumed run still reports the earlier task as
  * changed.
  *
- * @param tasks one line per task and host
+ * @param tasks one line per task
  *
  */
 public record MissedFollowUps(List<String> tasks) {

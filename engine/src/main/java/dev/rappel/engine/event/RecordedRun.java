@@ -186,9 +186,23 @@ public record RecordedRun(Event.RunStarted start, List<Event> events) {
 
     /** Whether it has ended without any change, because another run held a lock or a reservation. */
     public boolean wasLockedOut() {
+        return endedUntouched(Set.of(Failure.Kind.LOCKED));
+    }
+
+    /** Whether a lock, a guard or a stale plan has ended it before any change. */
+    public boolean wasRefused() {
+        return endedUntouched(Set.of(Failure.Kind.LOCKED, Failure.Kind.REFUSED, Failure.Kind.STALE));
+    }
+
+    private boolean endedUntouched(Set<Failure.Kind> kinds) {
         return state() instanceof State.Ended(Optional<Failure> failure)
-                && failure.filter(ended -> ended.kind() == Failure.Kind.LOCKED).isPresent()
+                && failure.filter(ended -> kinds.contains(ended.kind())).isPresent()
                 && entries().isEmpty();
+    }
+
+    /** Whether it must not be taken for the latest run, because it would hide the one that the operator is dealing with. */
+    public boolean isIncidental() {
+        return wasRefused() || (isDone() && plan().request().task().isPresent());
     }
 
     /** Whether an {@code undo} would do anything: revert a change that is still in place, or finish a block. */

@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * What a run reports about its hosts, live or from its journal: the summary, and the advice after a stop. What was
@@ -245,12 +246,19 @@ public final class RunState {
         for (PlayPlan play : plays) {
             for (TaskPlan task : play.tasks()) {
                 TaskIndex index = new TaskIndex(play.number(), task.number());
-                task.hostPlans().stream()
+                String missed = task.hostPlans().stream()
                         .filter(host -> !task.follows().isEmpty() && isTriggered(task, host.host()))
-                        .filter(host -> !host.iterations().stream().allMatch(PlannedOutcome.Same.class::isInstance))
+                        .filter(host -> !host.iterations().stream()
+                                .allMatch(outcome -> outcome instanceof PlannedOutcome.Same
+                                        || (outcome instanceof PlannedOutcome.Skipped
+                                                && expectedChanges(task, host.host()))))
                         .filter(host -> of(host.host()).reached.getOrDefault(index, 0)
                                 < host.iterations().size())
-                        .forEach(host -> lines.add(host.host() + "  \"" + task.title() + "\""));
+                        .map(TaskPlan.HostPlan::host)
+                        .collect(Collectors.joining(", "));
+                if (!missed.isEmpty()) {
+                    lines.add(missed + "  \"" + task.title() + "\"");
+                }
             }
         }
         return new MissedFollowUps(lines);
@@ -262,5 +270,12 @@ public final class RunState {
                 .anyMatch(entry -> entry.isInEffect()
                         && entry.reportsChange()
                         && task.follows().contains(entry.place().taskIndex()));
+    }
+
+    /** Whether the plan has foreseen the changes that a task follows, so that it skips the task for another reason. */
+    private boolean expectedChanges(TaskPlan task, String host) {
+        return task.follows().stream()
+                .allMatch(followed -> plays.get(followed.play()).tasks().get(followed.task()).iterations(host).stream()
+                        .anyMatch(PlannedOutcome::changes));
     }
 }

@@ -57,16 +57,33 @@ public final class ConnectionVariables {
     /** What one edit leaves of {@code ansible}. It spares a large project most comparisons. */
     private static final Pattern PREFIX = Pattern.compile("(?i)[_ -]*(ans|.{2,5}ble|a.{1,3}ibl)");
 
+    /** The engine's own settings, which like those of the connection are read wherever they are defined. */
+    private static final Set<String> SETTINGS = Set.of(
+            "rappel_command_turns",
+            "rappel_guards",
+            "rappel_plugin_timeout",
+            "rappel_reservation_timeout",
+            "rappel_restart_watch",
+            "rappel_undo_days",
+            "rappel_undo_runs",
+            "rappel_undo_secrets",
+            "rappel_undo_size");
+
+    private static final Pattern SETTING_PREFIX = Pattern.compile("(?i)[_ -]*(rap|.{2,4}pel|r.{1,2}pp)");
+
     private ConnectionVariables() {}
 
-    /** Warns if a variable is probably a misspelled connection variable, which would silently have no effect. */
+    /** Warns if a variable is probably a misspelled connection variable or setting, which would silently have no effect. */
     public static void checkSpelling(InventoryVariable variable, DiagnosticCollector problems) {
         intendedName(variable).ifPresent(meant -> problems.add(misspelled(variable, meant)));
     }
 
-    /** Returns the connection variable of which this one is a near miss. */
+    /** Returns the connection variable or setting of which this one is a near miss. */
     public static Optional<String> intendedName(InventoryVariable variable) {
         String name = variable.name();
+        if (SETTING_PREFIX.matcher(name).lookingAt()) {
+            return DidYouMean.within(MAX_EDITS, name, SETTINGS).filter(_ -> !SETTINGS.contains(name));
+        }
         // No connection setting is a collection, so a list such as `ansible_users` is the playbook's own.
         if (NAMES.contains(name)
                 || !PREFIX.matcher(name).lookingAt()
@@ -78,10 +95,17 @@ public final class ConnectionVariables {
                 .or(() -> DidYouMean.within(MAX_EDITS, name, NAMES));
     }
 
-    private static Diagnostic misspelled(InventoryVariable variable, String meant) {
+    /** Returns the warning for a near miss of any variable that Rappel reads. */
+    public static Diagnostic misspelled(InventoryVariable variable, String meant) {
         SourceSpan name = variable.span();
-        if (SecretConnectionVariables.contains(meant)) {
+        if (SecretConnectionVariables.contains(meant) || meant.endsWith("password")) {
             SecretConnectionVariables.hideRestOfLine(name.source(), name.end() + 1);
+        }
+        if (!NAMES.contains(meant)) {
+            return Diagnostic.warning(
+                            InventoryErrorCode.MISSPELLED_SETTING, "`" + variable.name() + "` is not a setting", name)
+                    .note(meant.equals("rappel_guards") ? "it enables no guard" : "Rappel does not use its value")
+                    .help("did you mean `" + meant + "`?");
         }
         return Diagnostic.warning(
                         InventoryErrorCode.MISSPELLED_CONNECTION_VARIABLE,

@@ -46,6 +46,7 @@ public enum InventoryErrorCode implements DiagnosticCode {
     /** A setting in {@code ansible.cfg} that is invalid, or that cannot be ignored and is not supported. */
     BAD_ANSIBLE_CONFIG("R0238"),
     MISSPELLED_CONNECTION_VARIABLE("R0239"),
+    MISSPELLED_SETTING("R0240"),
 
     EMPTY_PATTERN("R0230"),
     BAD_REGEX("R0231"),

@@ -2,10 +2,12 @@ package dev.rappel.engine.plan;
 
 import dev.rappel.engine.inventory.config.AnsibleConfig;
 import dev.rappel.engine.inventory.config.AnsibleSetting;
+import dev.rappel.engine.text.BundledPlaybooks;
 import dev.rappel.engine.text.syntax.ShellWords;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /**
  * The command-line options that a plan was created with.
@@ -70,7 +72,9 @@ public record PlanRequest(
 
     /** Summarizes the playbooks and inventories in one line. */
     public String line() {
-        String what = task.map(adHoc -> "exec " + adHoc.module()).orElseGet(() -> String.join(", ", playbooks));
+        String what = task.map(adHoc -> "exec " + adHoc.module())
+                .orElseGet(
+                        () -> playbooks.stream().map(BundledPlaybooks::shorten).collect(Collectors.joining(", ")));
         return (inventories.isEmpty() ? what : what + "   inventory " + String.join(", ", inventories))
                 + cluster.map(selected -> "   cluster " + selected.name()).orElse("");
     }
@@ -85,7 +89,8 @@ public record PlanRequest(
 
     /** Returns the arguments that repeat this request, unquoted. */
     public List<String> arguments() {
-        List<String> arguments = new ArrayList<>(playbooks);
+        List<String> arguments = new ArrayList<>(
+                playbooks.stream().map(BundledPlaybooks::shorten).toList());
         task.ifPresent(adHoc -> arguments.addAll(adHoc.commandLine()));
         if (ansible) {
             arguments.add("--ansible");

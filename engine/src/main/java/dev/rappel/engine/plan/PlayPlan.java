@@ -43,6 +43,11 @@ public record PlayPlan(
         List<RewritingMember> rewritingMembers,
         List<String> warnings,
         Set<Place> needed) {
+    /** The default parts of a policy. */
+    public static final String ALL_AT_ONCE = "all hosts at once, task by task";
+
+    public static final String ON_FAILURE = "; stop at the first failure and roll that host back";
+
     public PlayPlan {
         hosts = List.copyOf(hosts);
         tasks = List.copyOf(tasks);

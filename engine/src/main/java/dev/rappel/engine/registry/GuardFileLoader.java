@@ -97,7 +97,13 @@ public final class GuardFileLoader {
                 Diagnostic.error(GuardErrorCode.UNKNOWN_GUARD, "the guard file `" + entry + "` does not exist", span);
         try {
             List<Path> candidates = directories.stream()
-                    .map(directory -> directory.resolve(entry).toAbsolutePath().normalize())
+                    .map(directory -> directory
+                            .resolve(
+                                    entry.startsWith("~/")
+                                            ? System.getProperty("user.home") + entry.substring(1)
+                                            : entry)
+                            .toAbsolutePath()
+                            .normalize())
                     .distinct()
                     .toList();
             Optional<Path> found = candidates.stream().filter(Files::exists).findFirst();

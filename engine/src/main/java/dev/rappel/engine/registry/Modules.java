@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.ServiceLoader;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Supplier;
@@ -182,8 +183,8 @@ public final class Modules {
         return guards.get();
     }
 
-    /** Whether the engine or a service guard reads this variable. */
-    public boolean isSetting(String name) {
+    /** Returns the variables that configure the engine and the guards. */
+    public Set<String> settings() {
         return Stream.concat(
                         Stream.of(
                                 RetentionPolicy.class,
@@ -192,7 +193,8 @@ public final class Modules {
                                 RestartWatch.class),
                         guards().stream().flatMap(guard -> guard.settingsTypes().stream()))
                 .flatMap(type -> RecordSchema.of(type).components().stream())
-                .anyMatch(component -> component.variable().equals(Optional.of(name)));
+                .flatMap(component -> component.variable().stream())
+                .collect(Collectors.toSet());
     }
 
     /**

@@ -3,6 +3,7 @@ package dev.rappel.engine.report;
 import dev.rappel.engine.plan.Plan;
 import dev.rappel.engine.plan.PlannedOutcome;
 import dev.rappel.engine.plan.TaskPlan;
+import dev.rappel.engine.text.BundledPlaybooks;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.text.QuantityText;
 import dev.rappel.engine.text.TerminalCapabilities.TextStyle;
@@ -19,7 +20,7 @@ public final class BlockedPlanText {
     /**
      * @param alone whether the task runs on no other host
      */
-    private record Blocker(String host, boolean alone, String task, PlannedOutcome.Blocked outcome) {
+    private record Blocker(String host, boolean alone, String task, String where, PlannedOutcome.Blocked outcome) {
         /** Returns the summary, unless it only repeats the task's title. */
         HostText what() {
             return new HostText(host, outcome.what().equals(task) ? "" : outcome.what());
@@ -68,6 +69,12 @@ public final class BlockedPlanText {
             return blockers.getFirst().task() + (others == 0 ? "" : ", and " + QuantityText.count(others, "more task"));
         }
 
+        /** Returns the position of the first task, if that is in a file of the user's own. */
+        String where() {
+            String where = blockers.getFirst().where();
+            return where.isEmpty() || BundledPlaybooks.contain(where) ? "" : "  (" + where + ")";
+        }
+
         String summary() {
             return blockers.stream().allMatch(Blocker::alone) ? tasks() : hosts() + ": " + tasks();
         }
@@ -101,7 +108,8 @@ public final class BlockedPlanText {
         for (TaskPlan.HostPlan hostPlan : task.hostPlans()) {
             for (PlannedOutcome outcome : hostPlan.iterations()) {
                 if (outcome instanceof PlannedOutcome.Blocked blocked) {
-                    add(new Blocker(hostPlan.host(), task.hostPlans().size() == 1, task.title(), blocked));
+                    add(new Blocker(
+                            hostPlan.host(), task.hostPlans().size() == 1, task.title(), task.where(), blocked));
                 }
             }
         }
@@ -127,7 +135,8 @@ public final class BlockedPlanText {
             lines.addAll(style.wrap(
                     0,
                     "  " + style.paint(TextStyle.ERROR, "x") + " ",
-                    style.paint(TextStyle.BOLD, cause.hosts()) + "  " + style.line(cause.tasks())));
+                    style.paint(TextStyle.BOLD, cause.hosts()) + "  " + style.line(cause.tasks())
+                            + style.text(cause.where())));
             lines.addAll(OutputSanitizer.withPrefix(
                     "    why:  ",
                     cause.why()

@@ -6,16 +6,20 @@ import dev.rappel.engine.ledger.Place;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.GuardVerdict;
 import dev.rappel.engine.module.SummaryTable;
+import dev.rappel.engine.plan.PlannedOutcome;
 import dev.rappel.engine.plan.PlayPlan;
+import dev.rappel.engine.plan.TaskPlan;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.text.QuantityText;
 import dev.rappel.engine.text.TerminalCapabilities.TextStyle;
 import dev.rappel.engine.value.DurationText;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -54,6 +58,12 @@ public final class EventText implements RunText {
     /** The host on which each running task runs, if it is delegated. */
     private final Map<Place, String> delegates = new HashMap<>();
 
+    /** The plays in which the plan has nothing to do. */
+    private final Set<Integer> idlePlays = new HashSet<>();
+
+    /** The heading of such a play, which is printed only if a line follows it. */
+    private List<String> heading = List.of();
+
     private int play;
     private int hostWidth;
 
@@ -68,6 +78,20 @@ public final class EventText implements RunText {
 
     @Override
     public List<String> lines(Event event) {
+        List<String> lines = render(event);
+        if (event instanceof Event.PlayStarted started) {
+            heading = verbose || !idlePlays.contains(started.play()) ? List.of() : lines;
+            return heading.isEmpty() ? lines : List.of();
+        }
+        if (lines.isEmpty() || event instanceof Event.RunEnded || event instanceof Event.BackgroundEnded) {
+            return lines;
+        }
+        List<String> all = Stream.concat(heading.stream(), lines.stream()).toList();
+        heading = List.of();
+        return all;
+    }
+
+    private List<String> render(Event event) {
         return switch (event) {
             case Event.RunStarted started -> started(started);
             case Event.PlayStarted started -> {
@@ -88,9 +112,8 @@ public final class EventText implements RunText {
             case Event.ActEnded ended -> remember(ended);
             case Event.TaskEnded ended -> ended(ended);
             case Event.TaskFailed failed -> failed(failed.place(), failed.failure());
-            case Event.UndoStarted(var _, String host, int acts) ->
-                List.of(mark(TextStyle.WARNING, "▸") + host(host) + "  rolling back "
-                        + QuantityText.count(acts, "change"));
+            case Event.UndoStarted started ->
+                List.of(mark(TextStyle.WARNING, "▸") + host(started.host()) + "  rolling back");
             case Event.UndoEnded ended -> undone(ended);
             case Event.SoakStarted(var _, int _, var time) ->
                 List.of(mark(TextStyle.FAINT, "▸") + "watching for " + DurationText.print(time));
@@ -128,6 +151,12 @@ public final class EventText implements RunText {
 
     private List<String> started(Event.RunStarted started) {
         for (PlayPlan planned : started.plan().plays()) {
+            if (planned.tasks().stream()
+                    .flatMap(TaskPlan::outcomes)
+                    .allMatch(outcome ->
+                            outcome instanceof PlannedOutcome.Same || outcome instanceof PlannedOutcome.Skipped)) {
+                idlePlays.add(planned.number());
+            }
             planned.tasks().stream()
                     .filter(task -> task.title().equals(task.module()))
                     .forEach(task -> unnamed.put(List.of(planned.number(), task.number()), task.where()));

@@ -11,6 +11,9 @@ import java.util.SequencedMap;
 public record FailureText(OutputSanitizer style) {
     private static final int MAX_EVIDENCE_LINES = 40;
 
+    /** The most that a caller puts before the lines. */
+    private static final int INDENT = 5;
+
     /**
      * @param lead a prefix for the first line, such as {@code "h2: "}
      */
@@ -74,10 +77,12 @@ public record FailureText(OutputSanitizer style) {
                 String.valueOf(failure.evidence().size()));
     }
 
+    /** A line that names a command is not wrapped, so that the command can be copied. */
     private void addIndented(String head, String text, List<String> lines) {
         String lead = head;
         for (String line : text.lines().toList()) {
-            lines.add(lead + style.text(line));
+            boolean keeps = !style.terminal().wraps() || line.contains("rappel ") || line.startsWith(" ");
+            lines.addAll(keeps ? List.of(lead + style.text(line)) : style.wrap(INDENT, lead, style.text(line)));
             lead = " ".repeat(head.length());
         }
     }

@@ -1,20 +1,24 @@
 package dev.rappel.engine.report;
 
 import dev.rappel.engine.event.Event;
+import dev.rappel.engine.ledger.Interruption.Member;
 import dev.rappel.engine.ledger.Place;
+import dev.rappel.engine.module.Disruption;
 import dev.rappel.engine.report.TimeAxis.Bar;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * The timeline of one host. A service counts as interrupted until the operation that disrupts it finishes or is
- * rolled back.
+ * The timeline of one host. A member counts as interrupted until a guard has seen it serve. Any other service does
+ * until it has been restarted, started or rolled back.
  */
 final class HostTimeline {
     /** An ongoing interruption. */
@@ -24,6 +28,12 @@ final class HostTimeline {
     private final List<Bar> tasks = new ArrayList<>();
     private final List<Bar> overlays = new ArrayList<>();
     private final Map<Place, String> interrupting = new HashMap<>();
+    /** The members that no guard has seen serve since they were interrupted. */
+    private final Set<Member> members = new HashSet<>();
+
+    /** The subjects of acts that have stopped an unguarded service for longer than they ran. */
+    private final Set<String> stopped = new HashSet<>();
+
     private Optional<Interruption> down = Optional.empty();
     private Duration interrupted = Duration.ZERO;
     private Instant undoing;
@@ -37,21 +47,60 @@ final class HostTimeline {
         tasks.add(axis.bar("task", e.at().minus(e.took()), e.at(), e.place().title()));
     }
 
-    void stopped(Instant at, Place place, String act) {
+    void started(Event.ActStarted e) {
+        e.interruptions().stream()
+                .filter(interruption -> !interruption.undeclared())
+                .forEach(interruption -> members.add(interruption.member()));
+        if (e.interruptions().isEmpty()
+                && e.act()
+                        .effects(Disruption.class)
+                        .anyMatch(disruption -> disruption.extent() == Disruption.Extent.LASTING)) {
+            stopped.add(e.act().subject());
+        }
+        interrupt(e.at(), e.place(), e.act().line());
+    }
+
+    /** Any further act on a stopped service, or a command that starts it by name, is taken for its start. */
+    void ended(Event.ActEnded e) {
+        if (e.act().kind().changes()
+                && e.act()
+                        .effects(Disruption.class)
+                        .noneMatch(disruption -> disruption.extent() == Disruption.Extent.LASTING)) {
+            stopped.removeIf(subject -> e.act().subject().equals(subject)
+                    || e.act().line().contains("start " + subject.replaceFirst("\\.service$", "")));
+        }
+        settle(e.at());
+    }
+
+    void returned(Event.MemberReturned e) {
+        if (members.removeIf(e.member()::isSame)) {
+            settle(e.at());
+        }
+    }
+
+    private void settle(Instant at) {
+        if (members.isEmpty() && stopped.isEmpty()) {
+            back(at);
+        }
+    }
+
+    private void interrupt(Instant at, Place place, String act) {
         interrupting.put(place, act);
         down = down.or(() -> Optional.of(new Interruption(at, act)));
     }
 
     void refused() {
         down = Optional.empty();
+        members.clear();
+        stopped.clear();
     }
 
-    void back(Instant at) {
+    private void back(Instant at) {
         down.ifPresent(d -> {
             overlays.add(axis.bar("stop", d.since(), at, d.act()));
             interrupted = interrupted.plus(Duration.between(d.since(), at));
         });
-        down = Optional.empty();
+        refused();
     }
 
     void undoing(Instant at) {
@@ -61,7 +110,7 @@ final class HostTimeline {
     /** Records a rollback step. Rolling back a disruptive operation interrupts the service again. */
     void undo(Event.UndoStepStarted e) {
         if (interrupting.containsKey(e.place())) {
-            stopped(e.at(), e.place(), interrupting.get(e.place()));
+            interrupt(e.at(), e.place(), interrupting.get(e.place()));
         }
     }
 

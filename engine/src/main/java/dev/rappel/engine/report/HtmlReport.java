@@ -9,6 +9,7 @@ import dev.rappel.engine.report.HtmlTemplate.FailurePanel;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.text.KnownSecrets;
 import dev.rappel.engine.text.TerminalCapabilities;
+import dev.rappel.engine.value.Value;
 import dev.rappel.engine.value.ValueText;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -16,33 +17,42 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Renders a run as a self-contained HTML page that can be attached to a ticket. */
 public final class HtmlReport {
     private static final String TEMPLATE = "report.html";
 
+    private final List<RecordedRun> earlier;
     private final RecordedRun run;
     private final ZoneId zone;
     private final Optional<RehearsalSummary> rehearsal;
     private final TimeAxis timeline;
 
-    private HtmlReport(RecordedRun run, ZoneId zone, Optional<RehearsalSummary> rehearsal) {
+    private HtmlReport(List<RecordedRun> earlier, RecordedRun run, ZoneId zone, Optional<RehearsalSummary> rehearsal) {
         this.rehearsal = rehearsal;
+        this.earlier = earlier;
         this.run = run;
         this.zone = zone;
-        this.timeline = new TimeAxis(run.began(), run.last(), zone);
+        this.timeline = new TimeAxis((earlier.isEmpty() ? run : earlier.getFirst()).began(), run.last(), zone);
     }
 
     /**
      * @param zone the time zone for timestamps
      */
     public static String of(RecordedRun run, ZoneId zone) {
-        return new HtmlReport(run, zone, Optional.empty()).html();
+        return of(List.of(), run, zone);
+    }
+
+    /** @param earlier the runs that this one continues, oldest first; the timeline includes them */
+    public static String of(List<RecordedRun> earlier, RecordedRun run, ZoneId zone) {
+        return new HtmlReport(earlier, run, zone, Optional.empty()).html();
     }
 
     /** Renders one run of a rehearsal, below the result of the whole rehearsal. */
     public static String ofRehearsal(RecordedRun run, ZoneId zone, RehearsalSummary rehearsal) {
-        return new HtmlReport(run, zone, Optional.of(rehearsal)).html();
+        return new HtmlReport(List.of(), run, zone, Optional.of(rehearsal)).html();
     }
 
     private record Page(
@@ -74,7 +84,18 @@ public final class HtmlReport {
         Optional<Failure> failure =
                 run.failure(zone).map(f -> NextCommandText.appendTo(f, rehearsal.isPresent() ? List.of() : run.next()));
         return HtmlTemplate.render(
-                TEMPLATE, Map.of("rehearsal", rehearsal.stream().toList()), header(failure), page(failure));
+                TEMPLATE,
+                Map.of(
+                        "rehearsal",
+                        rehearsal.stream().toList(),
+                        "continues",
+                        earlier.stream()
+                                .map(part -> part.name() + ", started " + HtmlTemplate.timestamp(part.began(), zone))
+                                .toList(),
+                        "undoes",
+                        run.isUndo()),
+                header(failure),
+                page(failure));
     }
 
     private HtmlTemplate.Header header(Optional<Failure> failure) {
@@ -92,7 +113,9 @@ public final class HtmlReport {
     }
 
     private Page page(Optional<Failure> failure) {
-        Map<String, TimeAxis.Row> rows = timeline.rows(run.events());
+        Map<String, TimeAxis.Row> rows = timeline.rows(Stream.concat(earlier.stream(), Stream.of(run))
+                .flatMap(part -> part.events().stream())
+                .toList());
         return new Page(
                 checks(),
                 failure.map(FailurePanel::of).stream().toList(),
@@ -153,7 +176,7 @@ public final class HtmlReport {
                         asked.act().line(),
                         asked.verdict() instanceof GuardVerdict.Denied denied ? "refused: " + denied.why() : "allowed",
                         allowed ? "good" : "bad",
-                        ValueText.line(asked.verdict().seen())));
+                        observed(asked.verdict().seen())));
             }
         }
         return decisions;
@@ -174,5 +197,24 @@ public final class HtmlReport {
             }
         }
         return log;
+    }
+
+    /** Formats what the guards have seen, as in {@code etcd: voters 3, needed 2}. */
+    private static String observed(Value seen) {
+        return switch (seen) {
+            case Value.MapValue(var fields) ->
+                fields.entrySet().stream()
+                        .map(field -> field.getKey().replace('_', ' ')
+                                + (field.getValue() instanceof Value.MapValue ? ": " : " ")
+                                + observed(field.getValue()))
+                        .collect(Collectors.joining(", "));
+            case Value.ListValue(var items) ->
+                items.isEmpty()
+                        ? "none"
+                        : items.stream()
+                                .map(HtmlReport::observed)
+                                .collect(Collectors.joining(items.getFirst() instanceof Value.MapValue ? "; " : " "));
+            default -> ValueText.line(seen);
+        };
     }
 }

@@ -21,7 +21,7 @@ import java.util.stream.Collectors;
  */
 record MoreWorkText(OutputSanitizer style, boolean runs) {
     /** Says why these plays may do more than the plan shows; empty if they may not. */
-    Optional<String> reason(List<PlayPlan> plays) {
+    private Optional<String> reason(List<PlayPlan> plays) {
         List<String> causes = new ArrayList<>();
         if (growsAfter(Cause.SIDE_EFFECT, plays)) {
             causes.add("a command or other side effect");
@@ -42,8 +42,8 @@ record MoreWorkText(OutputSanitizer style, boolean runs) {
                         .anyMatch(host -> host.allowance().growsAfter(cause));
     }
 
-    List<String> note(PlayPlan play) {
-        return reason(List.of(play)).map(this::line).orElse(List.of());
+    List<String> note(List<PlayPlan> plays) {
+        return reason(plays).map(this::line).orElse(List.of());
     }
 
     /** Returns one line for each removal that the play approves but does not show as an act. */

@@ -17,7 +17,11 @@ public final class NextCommandText {
     /** Renders the commands, or returns an empty list if there are none. */
     public static List<String> lines(List<NextCommand> commands) {
         List<String> lines = new ArrayList<>();
+        boolean resumes = commands.stream().anyMatch(command -> command.purpose() == NextCommand.Purpose.RESUME);
         for (NextCommand command : commands) {
+            if (resumes && command.purpose() == NextCommand.Purpose.RUN_AGAIN) {
+                continue; // one way forward
+            }
             lines.add(OutputSanitizer.pad(label(command.purpose()), LABEL_WIDTH) + command.line());
             for (RollbackRecipe.Input input : command.inputs()) {
                 lines.add(" ".repeat(LABEL_WIDTH) + "where " + input.placeholder() + " is " + input.description());

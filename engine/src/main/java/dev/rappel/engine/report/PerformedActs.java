@@ -3,6 +3,7 @@ package dev.rappel.engine.report;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -17,11 +18,35 @@ final class PerformedActs {
         }
     }
 
+    /** For the verbs with which the plan's descriptions begin. */
+    private static final Map<String, String> PAST_TENSE = Map.of(
+            "runs",
+            "ran",
+            "unpacks",
+            "unpacked",
+            "start",
+            "started",
+            "stop",
+            "stopped",
+            "restart",
+            "restarted",
+            "reload",
+            "reloaded",
+            "enable",
+            "enabled",
+            "disable",
+            "disabled");
+
     private final Set<Performed> acts = new LinkedHashSet<>();
 
     /** Adds an act. Its texts must be sanitized, because a secret is not recognized in an abbreviated path. */
     void add(String subject, String description) {
-        acts.add(new Performed(subject, description));
+        String verb = description.split("[ :,]", 2)[0];
+        acts.add(new Performed(
+                subject,
+                subject.isEmpty()
+                        ? description
+                        : PAST_TENSE.getOrDefault(verb, verb) + description.substring(verb.length())));
     }
 
     /** Returns one phrase for each group of acts. */

@@ -1,5 +1,6 @@
 package dev.rappel.engine.report;
 
+import dev.rappel.engine.event.RecordedRun;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.plan.CommandTurns;
 import dev.rappel.engine.plan.GuardedCluster;
@@ -23,6 +24,7 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.SequencedSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Renders a plan as human-readable text. */
 public final class PlanText {
@@ -52,13 +54,52 @@ public final class PlanText {
     /** Returns the plan without its summary line. */
     public List<String> lines(Plan plan, Duration observing) {
         List<String> lines = new ArrayList<>();
-        lines.addAll(style.wrap(0, style.paint(TextStyle.BOLD, "plan") + "  ", head(plan, observing)));
+        lines.addAll(head(plan, CLOCK.format(plan.made().atZone(zone)) + " (" + OutputSanitizer.time(observing) + ")"));
         lines.addAll(plays(plan));
         return lines;
     }
 
+    /** Returns a plan that was created earlier, without its summary line. */
+    public List<String> saved(Plan plan) {
+        return Stream.concat(head(plan, RecordedRun.time(plan.made(), zone)).stream(), plays(plan).stream())
+                .toList();
+    }
+
     /** Returns the plan without its first line and its summary line. */
     List<String> plays(Plan plan) {
+        List<String> lines = new ArrayList<>(showsOnlyCauses(plan) ? findings(plan) : work(plan));
+        if (plan.blocked()) {
+            lines.add("");
+            lines.add(style.paint(TextStyle.ERROR, "Blocked"));
+            lines.addAll(new BlockedPlanText(plan).lines(style));
+        }
+        lines.add("");
+        return lines;
+    }
+
+    /** The work of a blocked plan will never run. That of an undo shows what can be skipped. */
+    private boolean showsOnlyCauses(Plan plan) {
+        return plan.blocked() && !outcomeText.verbose() && !plan.resumed().isReverting();
+    }
+
+    /** Returns the warnings and messages of a plan, which often explain why it is blocked. */
+    private List<String> findings(Plan plan) {
+        List<String> lines = new ArrayList<>();
+        for (PlayPlan play : plan.plays()) {
+            lines.addAll(warnings(play.warnings()));
+            play.clusters().forEach(cluster -> lines.addAll(warnings(cluster.warnings())));
+            lines.addAll(byTask(play.withTasks(play.tasks().stream()
+                    .filter(task -> task.outcomes()
+                            .anyMatch(outcome -> outcome instanceof PlannedOutcome.Same(Optional<String> message)
+                                    && message.isPresent()))
+                    .toList())));
+        }
+        return lines.isEmpty()
+                ? lines
+                : Stream.concat(Stream.of(""), lines.stream()).toList();
+    }
+
+    private List<String> work(Plan plan) {
         List<String> lines = new ArrayList<>();
         List<PlayPlan> idle = new ArrayList<>();
         MoreWorkText moreWork = new MoreWorkText(style, !plan.isNoOp());
@@ -72,35 +113,30 @@ public final class PlanText {
                     idle.add(play);
                 }
             } else {
-                lines.addAll(folded(idle, moreWork));
+                lines.addAll(folded(idle));
                 idle.clear();
                 lines.addAll(heading(play));
                 lines.addAll(tasks);
-                lines.addAll(moreWork.note(play));
+
                 lines.addAll(removals);
             }
         }
-        lines.addAll(folded(idle, moreWork));
-        if (plan.blocked()) {
-            lines.add("");
-            lines.add(style.paint(TextStyle.ERROR, "Blocked"));
-            lines.addAll(new BlockedPlanText(plan).lines(style));
-        }
-        lines.add("");
+        lines.addAll(folded(idle));
+        lines.addAll(moreWork.note(plan.plays()));
         return lines;
     }
 
     /** Returns one line for consecutive plays that have nothing to show. */
-    private List<String> folded(List<PlayPlan> plays, MoreWorkText moreWork) {
+    private List<String> folded(List<PlayPlan> plays) {
         if (plays.isEmpty()) {
             return List.of();
         }
         boolean reads = plays.stream().flatMap(play -> play.tasks().stream()).anyMatch(TaskPlan::hasLaterOutcome);
         String titles = plays.stream().map(PlayPlan::title).distinct().collect(Collectors.joining(", "));
         List<String> lines = new ArrayList<>(List.of(""));
-        String reason = moreWork.reason(plays).map(text -> "; " + text).orElse("");
+
         String idle = plays.stream().allMatch(play -> play.hosts().isEmpty()) ? ": no hosts" : ": nothing to do";
-        style.wrap(0, "", style.line(titles + (reads ? ": only read-only tasks" : idle) + reason))
+        style.wrap(0, "", style.line(titles + (reads ? ": only read-only tasks" : idle)))
                 .forEach(line -> lines.add(style.paint(TextStyle.FAINT, line)));
         return lines;
     }
@@ -120,6 +156,10 @@ public final class PlanText {
                     ? style.paint(TextStyle.ADDED, "No changes.") + style.text(" " + hosts + " up to date.")
                     : style.paint(TextStyle.BOLD, "Nothing to do.")
                             + style.text(" No task applies to the " + hosts + ".");
+        }
+        if (showsOnlyCauses(plan)) {
+            return style.paint(TextStyle.BOLD, "Plan: " + blocked + " blocked.") + " -v shows the other tasks."
+                    + saved.map(file -> "\nSaved: " + style.text(file)).orElse("");
         }
         StringBuilder end = new StringBuilder("Plan: ");
         end.append(QuantityText.count(changing(plan), "host")).append(" to change, ");
@@ -185,20 +225,26 @@ public final class PlanText {
                 + (reading == 0 ? "." : " (and " + reading + " read-only).");
     }
 
-    private String head(Plan plan, Duration observing) {
-        return String.join(
-                "   ",
-                style.line(plan.line()),
-                QuantityText.count(hosts(plan), "host"),
-                "observed " + CLOCK.format(plan.made().atZone(zone)) + " (" + OutputSanitizer.time(observing) + ")");
+    private List<String> head(Plan plan, String observed) {
+        return style.wrap(
+                0,
+                style.paint(TextStyle.BOLD, "plan") + "  ",
+                String.join(
+                        "   ",
+                        style.line(plan.line()),
+                        QuantityText.count(hosts(plan), "host"),
+                        "observed " + observed));
     }
 
     private List<String> heading(PlayPlan play) {
         List<String> lines = new ArrayList<>();
         lines.add("");
         lines.add(style.paint(TextStyle.BOLD, play.title()) + style.text("   " + HostNameRanges.brief(play.hosts())));
-        if (!play.policy().isBlank()) {
-            lines.addAll(style.wrap(0, "  ", style.line(play.policy())));
+        String policy = outcomeText.verbose()
+                ? play.policy()
+                : play.policy().replace(PlayPlan.ON_FAILURE, "").replace(PlayPlan.ALL_AT_ONCE, "");
+        if (!policy.isBlank()) {
+            lines.addAll(style.wrap(0, "  ", style.line(policy)));
         }
         if (risksOutage(play)) {
             lines.addAll(style.wrap(
@@ -436,8 +482,7 @@ public final class PlanText {
 
     private static long restarts(Plan plan) {
         return plan.outcomes()
-                .flatMap(o ->
-                        o instanceof PlannedOutcome.Acts acts ? acts.acts().stream() : java.util.stream.Stream.of())
+                .flatMap(o -> o instanceof PlannedOutcome.Acts acts ? acts.acts().stream() : Stream.of())
                 .filter(a -> a.kind() == Act.Kind.INTERRUPT || a.disrupts())
                 .count();
     }

@@ -80,7 +80,8 @@ public record RunSummaryText(OutputSanitizer style) {
     }
 
     private String what(HostResult alike) {
-        String counts = counts(alike.changed(), alike.same(), alike.skipped());
+        String counts =
+                alike.standing() == HostStatus.PUT_BACK ? "" : counts(alike.changed(), alike.same(), alike.skipped());
         return style.text(statusLabel(alike.standing()) + (counts.isEmpty() ? "" : "   " + counts));
     }
 
@@ -123,13 +124,17 @@ public record RunSummaryText(OutputSanitizer style) {
 
     private String last(Event.RunEnded ended) {
         long changed = ended.hosts().stream()
-                .filter(h -> h.changed() > 0
-                        || (ended.failure().isEmpty() && h.standing().isRolledBack()))
+                .filter(h -> ended.failure().isEmpty()
+                        ? h.changed() > 0 || h.standing().isRolledBack()
+                        : h.changed() > 0 && h.standing() != HostStatus.PUT_BACK)
+                .count();
+        long rolledBack = ended.hosts().stream()
+                .filter(h -> ended.failure().isPresent() && h.standing() == HostStatus.PUT_BACK)
                 .count();
         String numbers = QuantityText.count(ended.hosts().size(), "host")
                 + ", "
                 + changed
-                + " changed, "
+                + " changed, " + (rolledBack == 0 ? "" : rolledBack + " rolled back, ")
                 + OutputSanitizer.time(ended.took());
         if (ended.failure().isEmpty()) {
             boolean partial = ended.hosts().stream().anyMatch(h -> h.standing() == HostStatus.PARTLY_PUT_BACK);

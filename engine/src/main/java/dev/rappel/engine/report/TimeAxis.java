@@ -67,11 +67,10 @@ record TimeAxis(Instant start, Instant end, ZoneId zone) {
                 when e.end() != Event.TaskEnd.SKIPPED ->
                     of(all, e.place().host()).ended(e);
                 case Event.ActStarted e
-                when e.act().disrupts() ->
-                    of(all, e.place().host()).stopped(e.at(), e.place(), e.act().line());
+                when e.act().disrupts() -> of(all, e.place().host()).started(e);
                 case Event.ActRefused e -> of(all, e.place().host()).refused();
-                case Event.ActEnded e
-                when e.act().disrupts() -> of(all, e.place().host()).back(e.at());
+                case Event.ActEnded e -> of(all, e.place().host()).ended(e);
+                case Event.MemberReturned e -> all.values().forEach(timeline -> timeline.returned(e));
                 case Event.UndoStarted e -> of(all, e.host()).undoing(e.at());
                 case Event.UndoStepStarted e -> of(all, e.place().host()).undo(e);
                 case Event.UndoEnded e -> of(all, e.host()).undone(e);

@@ -134,7 +134,7 @@ final class EarlyUpload implements AutoCloseable {
         for (String host : hosts) {
             Thread one = uploads.get(host);
             if (one != null && !control.interruptibly(() -> one.join(REPORT_AFTER))) {
-                log.report(new Place(plan.number(), 0, 0, host, "large files"), "are still being uploaded");
+                log.report(new Place(plan.number(), 0, 0, host, "large files"), "large files are still being uploaded");
                 boolean _ = control.interruptibly(() -> one.join(Duration.ofDays(1)));
             }
         }

@@ -210,6 +210,9 @@ public final class SourceTextReader {
                     .toList();
             return DidYouMean.closest(last.toString(), names)
                     .map(n -> missing.help("did you mean " + file.resolveSibling(n) + "?"))
+                    .or(() -> DidYouMean.within(2, name.replaceFirst("\\.yml$", ""), BundledPlaybooks.names())
+                            .map(n ->
+                                    missing.help("did you mean the playbook " + n + "? `rappel playbooks` lists them")))
                     .orElse(missing);
         } catch (IOException e) {
             return missing;

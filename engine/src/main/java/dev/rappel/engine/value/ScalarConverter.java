@@ -59,7 +59,10 @@ sealed interface ScalarConverter {
                         DurationText.parse(text).map(d -> new Value.Time(d, text)),
                         type,
                         scalar,
-                        bare(text) ? List.of("add a unit: `" + text + "s`") : List.of());
+                        bare(text)
+                                ? List.of("add a unit: `" + text + "s`, `" + text + "m`, `" + text + "h` or `" + text
+                                        + "d`")
+                                : List.of());
             case SIZE ->
                 parsed(
                         DataSize.parse(text),

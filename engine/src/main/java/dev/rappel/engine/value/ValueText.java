@@ -15,7 +15,7 @@ public final class ValueText {
                 .collect(Collectors.joining(", "));
     }
 
-    private static String line(Value value) {
+    public static String line(Value value) {
         String whole = whole(value);
         return whole.length() <= MAX_LENGTH ? whole : whole.substring(0, MAX_LENGTH) + " …";
     }

@@ -3,6 +3,8 @@ package dev.rappel.engine.report;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rappel.engine.event.Event;
+import dev.rappel.engine.host.RunAs;
+import dev.rappel.engine.ledger.Interruption;
 import dev.rappel.engine.ledger.Place;
 import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.Step;
@@ -58,5 +60,23 @@ final class TimeAxisTest {
     void a_service_that_could_not_be_rolled_back_is_not_back() {
         Failure stuck = Failure.of(Failure.Kind.STUCK, "it does not start");
         assertThat(note(started(1), undone(9, Optional.of(stuck)))).isEqualTo("interrupted since 10:02:12");
+    }
+
+    @Test
+    void a_member_is_down_from_its_stop_until_a_guard_sees_it_serve() {
+        Interruption.Member member = new Interruption.Member("etcd", "h1", "etcd.service", Optional.empty());
+        Event stop = new Event.ActStarted(
+                at(1),
+                RESTART,
+                0,
+                Samples.restart(),
+                false,
+                false,
+                List.of(new Interruption(member, RunAs.LOGIN, false, true, true, false)));
+        Event stopped = new Event.ActEnded(at(2), RESTART, 0, Samples.restart(), false, Duration.ofSeconds(1));
+
+        assertThat(note(stop, stopped)).isEqualTo("interrupted since 10:02:12");
+        assertThat(note(stop, stopped, new Event.MemberReturned(at(31), RESTART, member)))
+                .isEqualTo("interrupted for 30.0s");
     }
 }

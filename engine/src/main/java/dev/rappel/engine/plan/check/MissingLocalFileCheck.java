@@ -3,6 +3,8 @@ package dev.rappel.engine.plan.check;
 import dev.rappel.engine.expr.Expression;
 import dev.rappel.engine.inventory.Host;
 import dev.rappel.engine.inventory.Inventory;
+import dev.rappel.engine.inventory.InventoryVariable;
+import dev.rappel.engine.inventory.VariableLayers;
 import dev.rappel.engine.module.ArgumentTextKind;
 import dev.rappel.engine.module.DeclaredArgument;
 import dev.rappel.engine.plan.resolve.CallBuilder;
@@ -11,6 +13,8 @@ import dev.rappel.engine.playbook.model.Playbook;
 import dev.rappel.engine.playbook.model.Task;
 import dev.rappel.engine.playbook.model.TemplatedValue;
 import dev.rappel.engine.playbook.model.TemplatedValueEvaluator;
+import dev.rappel.engine.registry.ModuleUseErrorCode;
+import dev.rappel.engine.text.BundledPlaybooks;
 import dev.rappel.engine.text.Diagnostic;
 import dev.rappel.engine.text.SourceSpan;
 import dev.rappel.engine.value.EvaluationResult;
@@ -20,6 +24,7 @@ import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -34,6 +39,9 @@ public final class MissingLocalFileCheck {
     private final Inventory inventory;
     private final AssignedVariables assigned = new AssignedVariables();
     private final SequencedMap<String, SequencedMap<SourceSpan, TemplatedValue>> missing = new LinkedHashMap<>();
+
+    /** The variable that names each missing file, if one does. */
+    private final Map<String, InventoryVariable> definitions = new HashMap<>();
 
     private MissingLocalFileCheck(Inventory inventory) {
         this.inventory = inventory;
@@ -51,11 +59,19 @@ public final class MissingLocalFileCheck {
             }
         }
         List<Diagnostic> all = new ArrayList<>();
-        check.missing.forEach((path, places) -> all.add(diagnostic(path, places)));
+        check.missing.forEach((path, places) -> all.add(check.diagnostic(path, places)));
         return all;
     }
 
-    private static Diagnostic diagnostic(String path, SequencedMap<SourceSpan, TemplatedValue> places) {
+    private Diagnostic diagnostic(String path, SequencedMap<SourceSpan, TemplatedValue> places) {
+        InventoryVariable definition = definitions.get(path);
+        if (definition != null
+                && BundledPlaybooks.contain(
+                        places.firstEntry().getKey().source().name())) {
+            return Diagnostic.error(ModuleUseErrorCode.LOCAL_FILE, "cannot read `" + path + "`", definition.span())
+                    .note("no such file")
+                    .help("set `" + definition.name() + "` to a file on the machine that runs rappel");
+        }
         Diagnostic diagnostic = CallBuilder.unreadable(path, places.firstEntry().getValue(), "no such file");
         for (SourceSpan place : places.keySet()) {
             if (!place.equals(places.firstEntry().getKey())) {
@@ -78,18 +94,23 @@ public final class MissingLocalFileCheck {
             if (given instanceof TemplatedValue.Filled path && task.loop().isEmpty() && meaning.isFile()) {
                 play.hosts().stream()
                         .flatMap(name -> inventory.host(name).stream())
-                        .forEach(host -> file(task, host, meaning, path));
+                        .forEach(host -> file(play, task, host, meaning, path));
             }
         }
     }
 
-    private void file(Task task, Host host, ArgumentTextKind meaning, TemplatedValue.Filled path) {
+    private void file(Play play, Task task, Host host, ArgumentTextKind meaning, TemplatedValue.Filled path) {
         NameBindings names = task.scope().bindings(host, assigned.on(host.name()));
         if (task.conditions().stream().allMatch(condition -> holds(condition, names))
                 && TemplatedValueEvaluator.evaluate(path, names) instanceof EvaluationResult.Known(Value.Scalar value)
                 && !meaning.mayBeRemote(value.written())
                 && isMissing(value.written(), path)) {
             missing.computeIfAbsent(value.written(), _ -> new LinkedHashMap<>()).putIfAbsent(path.span(), path);
+            play.names().vars(host).all().values().stream()
+                    .map(VariableLayers.Definition::variable)
+                    .filter(variable -> variable.value() instanceof Value.Scalar given
+                            && given.written().equals(value.written()))
+                    .forEach(variable -> definitions.putIfAbsent(value.written(), variable));
         }
     }
 

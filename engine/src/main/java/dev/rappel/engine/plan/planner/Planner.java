@@ -60,6 +60,7 @@ import java.util.SequencedSet;
 import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
@@ -145,10 +146,12 @@ public final class Planner {
     }
 
     /**
+     * @param progress receives the title of each task before it is planned
      * @throws Failure of kind UNREACHABLE if a host becomes unreachable; task errors are recorded
      *     in the plan instead
      */
-    public List<PlayPlan> plan(List<Playbook> playbooks) throws Failure, InterruptedException {
+    public List<PlayPlan> plan(List<Playbook> playbooks, Consumer<String> progress)
+            throws Failure, InterruptedException {
         List<PlayPlan> plans = new ArrayList<>();
         SelectedHosts selected = new SelectedHosts(calls, values);
         for (Playbook playbook : playbooks) {
@@ -156,7 +159,7 @@ public final class Planner {
                 boolean reached = !aborted;
                 Play play = reached ? selected.narrow(written) : written.only(List.of());
                 traits.clear();
-                PlayPlan plan = plan(play, plans.size());
+                PlayPlan plan = plan(play, plans.size(), progress);
                 if (reached
                         && aborted
                         && !written.equals(playbooks.getLast().plays().getLast())) {
@@ -173,7 +176,7 @@ public final class Planner {
         return plans;
     }
 
-    private PlayPlan plan(Play play, int number) throws Failure, InterruptedException {
+    private PlayPlan plan(Play play, int number, Consumer<String> progress) throws Failure, InterruptedException {
         plays.add(play);
         steps.clear();
         warnings.clear();
@@ -197,6 +200,7 @@ public final class Planner {
                     .toList();
             try (TaskPrefetch prefetch = new TaskPrefetch(prefetched, play, next, calls, hosts, forks)) {
                 for (int index = tasks.size(); index < end; index++) {
+                    progress.accept(title(play.tasks().get(index), List.of()));
                     paths.enter(index);
                     tasks.add(plan(play, index, order, partitions, prefetch, paths));
                     paths.leave(index);

@@ -1,5 +1,6 @@
 package dev.rappel.engine.plan.planner;
 
+import dev.rappel.engine.plan.PlayPlan;
 import dev.rappel.engine.playbook.model.Play;
 import dev.rappel.engine.playbook.model.Strategy;
 import dev.rappel.engine.text.QuantityText;
@@ -15,7 +16,7 @@ final class StrategySummary {
     static String sentence(Play play) {
         Strategy strategy = play.strategy();
         if (!strategy.rolls()) {
-            return "all hosts at once, task by task; stop at the first failure and roll that" + " host back";
+            return PlayPlan.ALL_AT_ONCE + PlayPlan.ON_FAILURE;
         }
         List<String> parts = new ArrayList<>();
         parts.add(size(strategy));
@@ -40,7 +41,7 @@ final class StrategySummary {
         if (strategy.confirm()) {
             parts.add("confirm each batch after the first");
         }
-        return String.join(", ", parts) + "; stop at the first failure and roll that host back";
+        return String.join(", ", parts) + PlayPlan.ON_FAILURE;
     }
 
     private static String size(Strategy strategy) {

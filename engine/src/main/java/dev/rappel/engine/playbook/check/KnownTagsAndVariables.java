@@ -8,9 +8,16 @@ import java.util.Set;
  *
  * @param tags the tags of all plays and tasks
  * @param variables the variables that are referenced, read by a module, or defined anywhere other than in {@code -e}
+ * @param settings those that a module reads or that have a default
+ * @param used those that are referenced
  */
-public record KnownTagsAndVariables(Set<String> tags, Set<String> variables) {
+public record KnownTagsAndVariables(Set<String> tags, Set<String> variables, Set<String> settings, Set<String> used) {
     public KnownTagsAndVariables() {
-        this(new LinkedHashSet<>(), new LinkedHashSet<>());
+        this(new LinkedHashSet<>(), new LinkedHashSet<>(), new LinkedHashSet<>(), new LinkedHashSet<>());
+    }
+
+    public void addSetting(String name) {
+        variables.add(name);
+        settings.add(name);
     }
 }

@@ -139,6 +139,7 @@ final class PlayReader {
         inventory.ifPresent(i -> withVariables.forEach(h -> builder.inventory(i.vars(h))));
         variables.layers().forEach(builder::layer);
         known.variables().addAll(builder.scope().names());
+        variables.defaults().variables().keySet().forEach(known::addSetting);
         VariableLayers.Layer extra = builder.extra(request.extraLayer(), problems);
         NameScope scope = builder.scope()
                 .with(setByTasks.declared())
@@ -191,7 +192,8 @@ final class PlayReader {
         TaskSequence.Built built = tasks.finish(sequence, handlers, ofRoles, draft.hasRoles());
         List<Task> guard = tasks.readGuard(draft.guard());
         tasks.collectNames(known);
-        known.variables().addAll(new NameUseCheck(names, definitions, setByTasks, hosts, problems).check(nameUses));
+        known.used().addAll(new NameUseCheck(names, definitions, setByTasks, hosts, problems).check(nameUses));
+        known.variables().addAll(known.used());
         if (variables.lacksFile()) {
             // Suppress follow-up errors for variables that the unreadable file may define.
             problems.removeIf(d -> UNKNOWN_NAMES.contains(d.code()));

@@ -156,7 +156,7 @@ final class PlayTasksReader {
             known.tags().addAll(task.tags());
             task.module().arguments().stream()
                     .flatMap(a -> a.variable().stream())
-                    .forEach(known.variables()::add);
+                    .forEach(known::addSetting);
         }
     }
 }

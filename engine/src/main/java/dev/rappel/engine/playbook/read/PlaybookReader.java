@@ -70,7 +70,9 @@ public final class PlaybookReader {
             Set<String> tags = new HashSet<>();
             Playbook playbook = ansible().read(source, file, request, tags::add, problems);
             checkTags(tags, problems);
-            return new Playbook(playbook.name(), guards.read(playbook.plays(), problems));
+            List<Play> guarded = guards.read(playbook.plays(), problems);
+            SettingSpellingCheck.check(request, guarded, Set.of(), Set.of(), problems);
+            return new Playbook(playbook.name(), guarded);
         }
         return readNative(source, file);
     }
@@ -99,6 +101,7 @@ public final class PlaybookReader {
                 play -> play.guards().all().forEach(guard -> known.variables().addAll(guard.variables())));
         checkTags(known.tags(), found);
         checkExtra(known.variables(), found);
+        SettingSpellingCheck.check(request, guarded, known.settings(), known.used(), found);
         new AnsiblePlaybookDetector(drafts, request.modules())
                 .summarize(found.sorted(), source.name(), ansibleRemedy)
                 .forEach(problems::add);
@@ -129,7 +132,7 @@ public final class PlaybookReader {
                     || ConnectionVariables.intendedName(variable).isPresent();
             if (typed && !builtIn && !known.contains(variable.name())) {
                 DidYouMean.question(variable.name(), known)
-                        .filter(_ -> !request.modules().isSetting(variable.name()))
+                        .filter(_ -> !request.modules().settings().contains(variable.name()))
                         .ifPresent(guess -> found.add(Diagnostic.warning(
                                         PlaybookErrorCode.UNUSED_EXTRA,
                                         "unused variable `" + variable.name() + "`",

@@ -154,10 +154,10 @@ public record HostFailure(String host, Failure failure, Optional<Failure> stuck,
         return help.toString();
     }
 
-    /** Appends a hint that running the playbook again will continue with the rolled-back host. */
+    /** Appends a hint that resuming will continue with the rolled-back host. */
     public static String withRerunAdvice(String help) {
         return (help.isEmpty() ? "" : help + (help.contains("\n") ? "\n" : "; "))
-                + "after fixing the cause, run the playbook again to continue with this host";
+                + "after fixing the cause, resume the run to continue with this host";
     }
 
     private static Failure.Kind kind(HostFailure first, boolean changed) {

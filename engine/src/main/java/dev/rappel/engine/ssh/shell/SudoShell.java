@@ -163,7 +163,8 @@ public final class SudoShell {
                                 .why("sudo requires a password, which is not sent to a host whose key has changed");
                     }
                     if (answered) {
-                        throw refused(connection, user, "").why("sudo rejected the password");
+                        throw refused(connection, user, "")
+                                .why("sudo rejected the password, or the login user has no sudoers entry");
                     }
                     byte[] line = (ShellQuoting.word(password) + "\n").getBytes(StandardCharsets.UTF_8);
                     int _ = exec.send(line, line.length, TIMEOUT);

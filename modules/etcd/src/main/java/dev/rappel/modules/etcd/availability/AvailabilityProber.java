@@ -114,8 +114,11 @@ final class AvailabilityProber implements BackgroundTask {
                     member.renew();
                 }
             } else if (!stopped) {
-                recorder.missed(member.host(), begun);
                 retryOnOthers(number, begun);
+                // During an election, reads fail on members that are up.
+                if (!member.awaitsLeader(CALL_TIMEOUT)) {
+                    recorder.missed(member.host(), begun);
+                }
             }
             Thread.sleep(untilNextProbe(
                     Duration.ofNanos(System.nanoTime() - start),

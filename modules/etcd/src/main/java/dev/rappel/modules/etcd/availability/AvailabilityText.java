@@ -14,7 +14,8 @@ import java.util.stream.Stream;
 
 /** Formats availability statistics for the terminal and the journal. */
 final class AvailabilityText {
-    private static final String LEGEND = "gap: the longest time in which a probe was waiting and none succeeded";
+    private static final String LEGEND =
+            "gap: the longest time in which a probe was waiting and none succeeded; p99: 99% of the reads were faster";
 
     private static final Duration SECOND = Duration.ofSeconds(1);
     private static final double MILLIS = 1e3;
@@ -124,8 +125,8 @@ final class AvailabilityText {
         return time.toMinutes() + "m " + time.toSecondsPart() + "s";
     }
 
-    /** Formats a number with spaces between groups of digits, as in {@code 1 240}. */
+    /** Formats a number as in {@code 1,240}. */
     static String count(long number) {
-        return String.format(Locale.ROOT, "%,d", number).replace(',', ' ');
+        return String.format(Locale.ROOT, "%,d", number);
     }
 }

@@ -28,6 +28,6 @@ record Phase(Kind kind, String name) {
     }
 
     String label() {
-        return kind == Kind.TRANSFER ? "leadership transfer" : name;
+        return kind == Kind.TRANSFER ? "leadership transfer" : equals(FIRST) ? "before the first task" : name;
     }
 }

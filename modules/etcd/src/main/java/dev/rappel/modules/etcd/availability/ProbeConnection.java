@@ -24,6 +24,7 @@ final class ProbeConnection {
     private final AtomicLong cluster;
     private volatile boolean healthy;
     private volatile boolean learner;
+    private volatile long term;
     private volatile boolean closed;
 
     /**
@@ -87,6 +88,7 @@ final class ProbeConnection {
                 throw wrongCluster();
             }
             healthy = true;
+            term = answer.term();
             return answer;
         } catch (Failure e) {
             healthy = false;
@@ -112,6 +114,17 @@ final class ProbeConnection {
                 return true;
             }
             throw e;
+        }
+    }
+
+    /** Whether the member has kept running, and has seen an election since its last successful read. */
+    boolean awaitsLeader(Duration deadline) throws InterruptedException {
+        try {
+            EtcdClient rpc = client();
+            MemberStatus status = rpc.status(deadline);
+            return rpc.isOriginalConnection() && status.raftTerm() != term;
+        } catch (Failure | RuntimeException e) {
+            return false;
         }
     }
 

@@ -123,7 +123,8 @@ record RunningMemberOptions(
             throw Failure.of(Failure.Kind.FAILED, "etcd is not running on " + host.name())
                     .reason(MemberReason.NOT_RUNNING)
                     .why("the container " + stopped.name() + " has no etcd process")
-                    .help("check: " + stopped.engine() + " logs " + stopped.name());
+                    .help("check: " + stopped.engine() + " logs " + stopped.name()
+                            + "; if another container has replaced it, set etcd_unit to its name");
         } else if (reply.status() == 5 || reply.status() == 6) {
             // Do not fall back to the default address: another cluster may be listening there.
             OtherEtcdInstances other = OtherEtcdInstances.parse(reply.out());

@@ -11,10 +11,13 @@ import dev.rappel.modules.etcd.host.member.MemberDiscovery;
 import dev.rappel.modules.etcd.rpc.Endpoint;
 import dev.rappel.modules.etcd.snapshot.SnapshotSummary;
 import dev.rappel.modules.etcd.version.MinorVersion;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -114,6 +117,18 @@ record MemberToRestore(String host, DiscoveredMember member, Map<String, String>
 
     String peerUrls() {
         return member.option("initial-advertise-peer-urls").orElse("");
+    }
+
+    /** Whether it listens on none of the peer ports that it advertises, which works only if something forwards them. */
+    boolean listensElsewhere() {
+        Set<String> listening = ports(member.option("listen-peer-urls").orElse("http://localhost:2380"));
+        return member.container().isEmpty() && Collections.disjoint(listening, ports(peerUrls()));
+    }
+
+    private static Set<String> ports(String urls) {
+        return Stream.of(urls.split(",", -1))
+                .map(url -> url.substring(url.lastIndexOf(':') + 1).strip())
+                .collect(Collectors.toSet());
     }
 
     /** Whether all its advertised peer URLs are local, and so unreachable from other hosts. */
@@ -258,7 +273,11 @@ record MemberToRestore(String host, DiscoveredMember member, Map<String, String>
                     "copy etcdutl (etcdctl before 3.5) from the matching release archive into the directory of the etcd binary");
         }
         if (member.option("data-dir").filter(path -> path.startsWith("/")).isEmpty()) {
-            return problem("its configuration has no absolute data directory", "set data-dir to an absolute path");
+            return member.config(minor().orElseThrow())
+                    .parseError()
+                    .flatMap(why -> problem(why, "make its configuration readable, or start the member"))
+                    .or(() -> problem(
+                            "its configuration has no absolute data directory", "set data-dir to an absolute path"));
         }
         return peerUrls().isEmpty()
                 ? problem("its configuration has no advertised peer URL", "set initial-advertise-peer-urls")

@@ -57,6 +57,12 @@ final class RestoreNotices {
                                 "warning: every write since revision %d is lost, and the snapshot's time is unknown: it may be much older than its file, which was modified at %s"
                                         .formatted(snapshot.revision(), TIME.format(snapshot.modified()))));
         add("new cluster", join(cluster.members().stream().map(MemberToRestore::host)));
+        cluster.members().stream()
+                .filter(member -> cluster.members().size() > 1 && member.listensElsewhere())
+                .forEach(member -> add(
+                        "peer port",
+                        "warning: %s advertises %s, but listen-peer-urls has another port; unless that is forwarded, the restored members cannot reach each other"
+                                .formatted(member.host(), member.peerUrls())));
         add(
                 "restore tool",
                 join(cluster.members().stream().map(MemberToRestore::tool).distinct()));

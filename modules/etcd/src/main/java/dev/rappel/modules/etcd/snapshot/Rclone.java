@@ -106,10 +106,16 @@ record Rclone(Duration timeout) {
     private static String output(LocalCommand.Result result, String what) throws Failure {
         if (!result.ok()) {
             throw Failure.of(Failure.Kind.FAILED, what)
-                    .why(("rclone exited with status " + result.status() + ": " + result.lastLine())
+                    .why(("rclone exited with status " + result.status() + ": " + cause(result))
                             .replaceFirst(": $", ""))
-                    .help("check the remote, as the user that runs rappel: rclone listremotes");
+                    .help("check the remote, as the user that runs rappel: rclone lsl REMOTE:PATH");
         }
         return result.out();
+    }
+
+    /** Returns rclone's last log entry, which begins with the date and may have several lines. */
+    private static String cause(LocalCommand.Result result) {
+        String[] entries = String.join("\n", result.lastLines(10)).split("(?m)^[0-9/]{10} [0-9:]{8} ", -1);
+        return entries[entries.length - 1].strip().replaceAll("\\s+", " ");
     }
 }

@@ -98,7 +98,8 @@ public final class SnapshotReader {
         }
         if (!names.contains(file.name())) {
             throw Failure.of(Failure.Kind.INVALID, "there is no file " + file + ", here or on that remote")
-                    .help("list the snapshots: " + listCommand(file));
+                    .help("list the snapshots: " + listCommand(file)
+                            + "\nwith a wrong password, a crypt remote lists nothing");
         }
         names.retainAll(List.of(
                 file.name(),

@@ -6,6 +6,7 @@ import dev.rappel.engine.platform.DirectoryDeleter;
 import dev.rappel.engine.platform.UserCacheDirectory;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.etcd.host.member.BinaryVersionCache;
+import java.io.EOFException;
 import java.io.IOException;
 import java.nio.file.DirectoryNotEmptyException;
 import java.nio.file.FileAlreadyExistsException;
@@ -80,7 +81,10 @@ record LocalRelease(Map<String, FileContent.Local> binaries) {
         try {
             return ReleaseTarReader.extract(archive, Set.copyOf(NAMES), into);
         } catch (IOException e) {
-            throw unreadable(archive, Optional.ofNullable(e.getMessage()).orElse(""))
+            throw (e instanceof EOFException
+                            ? unreadable(archive, "the file is truncated").help("download it again")
+                            : unreadable(
+                                    archive, Optional.ofNullable(e.getMessage()).orElse("")))
                     .cause(e);
         }
     }

@@ -77,6 +77,9 @@ public record DiscoveredMember(
     /** Synthetic property: the description of its container, for {@link EtcdContainer#parse}. */
     static final String CONTAINER = "container";
 
+    static final String STOPPED_COMMAND = "stopped_command";
+    static final String STOPPED_ENVIRONMENT = "stopped_environment";
+
     /** The purpose of a file for the member. */
     public enum Role {
         UNIT,
@@ -343,7 +346,11 @@ public record DiscoveredMember(
                 files(Role.ENVIRONMENT),
                 byPath(Role.CONFIG),
                 process.map(p -> new ConfigSources.Running(
-                        p.command(), contained ? p.environment() : variables(p), p.workingDirectory(), p.owner())),
+                                p.command(),
+                                contained ? p.environment() : variables(p),
+                                p.workingDirectory(),
+                                p.owner()))
+                        .or(this::stoppedContainer),
                 specifiers(),
                 byPath(Role.LINK),
                 scripts(),
@@ -593,5 +600,16 @@ public record DiscoveredMember(
     /** Returns a copy with other installed and staged binaries, for planning. */
     public DiscoveredMember withBinaries(Map<String, Binary> now, Map<String, Map<String, String>> newStaged) {
         return with(properties, texts, process, now, newStaged);
+    }
+
+    /** Returns how the engine will start a stopped container that no unit runs. */
+    private Optional<ConfigSources.Running> stoppedContainer() {
+        return Optional.of(property(STOPPED_COMMAND))
+                .filter(command -> !command.isEmpty())
+                .map(command -> new ConfigSources.Running(
+                        command.lines().toList(),
+                        property(STOPPED_ENVIRONMENT).lines().toList(),
+                        "/",
+                        ""));
     }
 }

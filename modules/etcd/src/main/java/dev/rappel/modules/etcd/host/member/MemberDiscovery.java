@@ -298,6 +298,10 @@ public final class MemberDiscovery {
             Map<String, String> properties = new HashMap<>();
             properties.putAll(NameValueParser.pairs(value("show").lines().toList()));
             properties.put(DiscoveredMember.SYSTEM, value("system"));
+            if (value("pid").isEmpty() && !value("cmdline").isEmpty()) {
+                properties.put(DiscoveredMember.STOPPED_COMMAND, value("cmdline"));
+                properties.put(DiscoveredMember.STOPPED_ENVIRONMENT, value("environ"));
+            }
             properties.put(DiscoveredMember.DEPENDENTS, value("down"));
             properties.put(DiscoveredMember.ELSEWHERE, value("elsewhere"));
             properties.put(DiscoveredMember.MISSING_ETCDUTL, value("missing_etcdutl"));

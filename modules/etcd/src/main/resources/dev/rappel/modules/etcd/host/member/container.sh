@@ -83,6 +83,29 @@ member_text() {
   [ "$path" = "$2" ] || say link "0 $path $2"
 }
 
+# Reports the options of a stopped container that no unit runs. An entrypoint other than etcd could override them.
+stopped_options() {
+  # shellcheck disable=SC2016 # a Go template
+  created=$(timeout 8 "$(container_field engine)" container inspect --format '{{.Path}}
+{{range .Args}}cmdline {{.}}
+{{end}}{{range .Config.Env}}environ {{.}}
+{{end}}' "$(container_field name)" 2>/dev/null < /dev/null)
+  case /${created%%"$nl"*} in */etcd) say cmdline etcd ;; *) return ;; esac
+  next=
+  while read -r k a; do
+    case $k:$a in
+    cmdline:-*=*) l=${a#-} l=${l#-} next= && given "${l%%=*}" "${l#*=}" ;;
+    cmdline:-*) next=${a#-} next=${next#-} ;;
+    cmdline:*) given "$next" "$a" && next= ;;
+    environ:ETCD_*) given "${a%%=*}" "${a#*=}" ;;
+    *) continue ;;
+    esac
+    say "$k" "$a"
+  done <<X
+$created
+X
+}
+
 # Reports the container, its WAL, and the images that its engine has.
 report_container() {
   printf '%s\n' "$container" | sed 's/^/container /'
@@ -92,7 +115,10 @@ report_container() {
     began "$(cat "/proc/$pid/stat")"
     relabelled=$((${clock%.*} - (now - ticks) / 100))
   fi
-  [ -z "$standalone" ] || return 0
+  if [ -n "$standalone" ]; then
+    [ -n "$pid" ] || stopped_options
+    return
+  fi
   timeout 20 "$(container_field engine)" images --digests --no-trunc \
     --format 'image {{.ID}} {{.Repository}}:{{.Tag}} {{.Repository}}@{{.Digest}}' 2>/dev/null < /dev/null
   sed 's/^/recorded /' /var/lib/rappel/etcd/images 2>/dev/null

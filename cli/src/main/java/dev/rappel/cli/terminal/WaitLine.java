@@ -1,0 +1,92 @@
+package dev.rappel.cli.terminal;
+
+import dev.rappel.engine.platform.Threads;
+import dev.rappel.engine.report.OutputSanitizer;
+import java.io.PrintWriter;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
+
+/** A line that says on a terminal what a command is waiting for. It appears after a second, and closing erases it. */
+public final class WaitLine implements AutoCloseable {
+    private static final Duration DELAY = Duration.ofSeconds(1);
+    private static final Duration TICK = Duration.ofMillis(500);
+    private static final String ERASE = "\r\033[K";
+    private static final int MAX_WIDTH = 60;
+
+    /** How many prompts have the terminal. Every line is drawn under this lock. */
+    private static final AtomicInteger PROMPTS = new AtomicInteger();
+
+    private static boolean drawn;
+
+    private final PrintWriter out;
+    private final Optional<Thread> ticker;
+    private boolean closed;
+
+    /** Ends a {@link #pause}. */
+    public interface Pause extends AutoCloseable {
+        @Override
+        void close();
+    }
+
+    private WaitLine(CommandOutput output, Supplier<String> what, boolean shown) {
+        this.out = output.out();
+        this.ticker = shown ? Optional.of(Threads.start("wait line", () -> run(output, what))) : Optional.empty();
+    }
+
+    /** Shows nothing unless the output is text on a terminal. */
+    public static WaitLine show(CommandOutput output, Supplier<String> what) {
+        return new WaitLine(
+                output,
+                what,
+                !output.json() && TerminalQuestions.terminal().isPresent() && !OutputCapabilities.isDumb());
+    }
+
+    /** Hides the line while something else, such as a prompt, uses the terminal. */
+    public static Pause pause() {
+        synchronized (PROMPTS) {
+            PROMPTS.incrementAndGet();
+            if (drawn) {
+                System.out.print(ERASE);
+                System.out.flush();
+                drawn = false;
+            }
+        }
+        return PROMPTS::decrementAndGet;
+    }
+
+    private void run(CommandOutput output, Supplier<String> what) {
+        long start = System.nanoTime();
+        Threads.repeatUntilInterrupted(TICK, () -> {
+            Duration waited = Duration.ofNanos(System.nanoTime() - start);
+            if (waited.compareTo(DELAY) >= 0) {
+                OutputSanitizer style = OutputCapabilities.out(output.secrets());
+                int width = Math.min(MAX_WIDTH, style.terminal().width() - 12);
+                draw(style.text(" ▸ ") + style.truncate(style.line(what.get()), width) + "  "
+                        + OutputSanitizer.time(waited));
+            }
+        });
+    }
+
+    private void draw(String line) {
+        synchronized (PROMPTS) {
+            if (!closed && PROMPTS.get() == 0) {
+                out.print(ERASE + line);
+                out.flush();
+                drawn = true;
+            }
+        }
+    }
+
+    @Override
+    public void close() {
+        ticker.ifPresent(thread -> {
+            thread.interrupt();
+            synchronized (PROMPTS) {
+                closed = true;
+                pause().close();
+            }
+        });
+    }
+}

@@ -1,0 +1,117 @@
+package dev.rappel.cli.ansible;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** What projects such as Kubespray rely on. */
+@Tag("full")
+final class LargeProjectsTest {
+    @TempDir
+    private Path directory;
+
+    @BeforeEach
+    void writeInventory() throws IOException {
+        write("hosts.ini", "one ansible_connection=local\n");
+    }
+
+    private void write(String file, String text) throws IOException {
+        Files.createDirectories(directory.resolve(file).getParent());
+        Files.writeString(directory.resolve(file), text);
+    }
+
+    private void play(String tasks) throws IOException {
+        write("site.yml", "- hosts: all\n  gather_facts: false\n  tasks:\n" + tasks.indent(4));
+    }
+
+    private static String result(String content) {
+        return "- copy: {dest: '{{ playbook_dir }}/result', content: \"" + content + "\"}\n";
+    }
+
+    private LocalRuns.Outcome rappel(String command, String... options) throws InterruptedException {
+        List<String> arguments = List.of(command, "--ansible", directory + "/site.yml", "-i", directory + "/hosts.ini");
+        return LocalRuns.rappel(
+                directory, Stream.concat(arguments.stream(), Stream.of(options)).toArray(String[]::new));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2.18, list 2 18", "2.19, str 1 19"})
+    void the_version_selects_the_rules_of_templates(String version, String expected) throws Exception {
+        write("group_vars/all.yml", "addresses: \"[{% for i in [1, 2] %}'h{{ i }}',{% endfor %}]\"\nnames: [a]\n");
+        play(result("{% macro add(items) %}{% set _ = items.append('b') %}{% endmacro %}{% set all = names %}"
+                + "{{ 'str' if addresses is string else 'list' }} {% if ansible_version.minor < 19 %}{{ add(all) }}{% endif %}"
+                + "{{ all | length }} {{ ansible_version.minor }}"));
+
+        rappel("plan", "--ansible-version", version, "--out", directory + "/plan.json")
+                .expect(0);
+        LocalRuns.rappel(directory, "run", "-y", directory + "/plan.json").expect(0);
+
+        assertThat(directory.resolve("result")).hasContent(expected);
+    }
+
+    @Test
+    void text_from_a_host_is_no_template_under_the_earlier_rules() throws Exception {
+        write("answer", "{{ 6 * 7 }}");
+        play("- {command: 'cat {{ playbook_dir }}/answer', register: read}\n- set_fact: {kept: '{{ read.stdout }}'}\n"
+                + result("is {{ kept }}"));
+
+        rappel("run", "-y", "--ansible-version", "2.18").expect(0);
+
+        assertThat(directory.resolve("result")).hasContent("is {{ 6 * 7 }}");
+    }
+
+    @Test
+    void a_failed_version_check_names_the_option() throws Exception {
+        play("- assert: {that: \"ansible_version.string is version('2.19.0', '<')\"}\n");
+
+        assertThat(rappel("plan").expect(4).text()).contains("--ansible-version");
+        rappel("plan", "--ansible-version", "2.18").expect(0);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"merge, bob:2", "replace, none:2"})
+    void dictionaries_are_merged_on_request(String behaviour, String expected) throws Exception {
+        write("ansible.cfg", "[defaults]\nhash_behaviour = " + behaviour + "\n");
+        write("group_vars/all.yml", "app: {port: 1, user: bob}\n");
+        write("host_vars/one.yml", "app: {port: 2}\n");
+        play(result("{{ app.user | default('none') }}:{{ app.port }}"));
+
+        rappel("run", "-y", "--ansible-config", directory + "/ansible.cfg").expect(0);
+
+        assertThat(directory.resolve("result")).hasContent(expected);
+    }
+
+    @Test
+    void a_long_include_loop_over_a_result_is_shown_once_and_runs_every_item() throws Exception {
+        write("item.yml", "- {name: Mark, copy: {content: x, dest: '{{ playbook_dir }}/got-{{ item }}'}}\n");
+        play(
+                "- {command: seq 40, register: numbers}\n- {include_tasks: item.yml, loop: '{{ numbers.stdout_lines }}'}\n");
+
+        assertThat(rappel("plan", "--no-save").expect(0).out().lines()).hasSizeLessThan(15);
+        rappel("run", "-y").expect(0);
+
+        assertThat(directory.toFile().list())
+                .filteredOn(name -> name.startsWith("got-"))
+                .hasSize(40);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"no, 0", "yes, 9"})
+    void an_invalid_task_fails_only_if_it_is_reached(String answer, int code) throws Exception {
+        play(
+                "- {command: echo " + answer
+                        + ", register: answer}\n- {template: {src: none.j2, dest: '{{ playbook_dir }}/x'}, when: answer.stdout == 'yes'}\n");
+
+        assertThat(rappel("run", "-y").expect(code).text()).contains("fails if a host reaches it");
+    }
+}

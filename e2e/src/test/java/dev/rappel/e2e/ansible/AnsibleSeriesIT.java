@@ -1,0 +1,67 @@
+package dev.rappel.e2e.ansible;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import dev.rappel.e2e.Launcher;
+import dev.rappel.engine.platform.LocalCommand;
+import java.io.File;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** A module, a filter and a lookup through the latest patch release of each series of ansible-core. */
+@Tag("slow")
+@Tag("modules")
+final class AnsibleSeriesIT {
+    @ParameterizedTest
+    @CsvSource({"2.14, 9", "2.15, 9", "2.16, 10", "2.17, 10", "2.18, 11", "2.19, 11", "2.20, 12"})
+    void tasks_run_through_the_series(String series, int python, @TempDir Path directory) throws Exception {
+        assumeTrue(
+                LocalCommand.of("python3", "-c", "import sys; sys.exit(sys.version_info < (3, " + python + "))")
+                        .run()
+                        .ok(),
+                "ansible-core " + series + " needs Python 3." + python);
+        Path bin = directory.resolve("venv/bin");
+        LocalCommand.of("python3", "-m", "venv", directory + "/venv").expect();
+        LocalCommand.of(bin + "/pip", "install", "--quiet", "--no-compile", "ansible-core~=" + series + ".0")
+                .within(Duration.ofMinutes(10))
+                .expect();
+        Files.writeString(
+                Files.createDirectory(directory.resolve("filter_plugins")).resolve("own.py"), """
+                class FilterModule:
+                    def filters(self):
+                        return {"shout": str.upper}
+                """);
+        Files.writeString(Files.createDirectory(directory.resolve("library")).resolve("echo.py"), """
+                #!/usr/bin/python
+                from ansible.module_utils.basic import AnsibleModule
+                module = AnsibleModule({"text": {}})
+                module.exit_json(changed=True, text=module.params["text"])
+                """);
+        Files.writeString(directory.resolve("site.yml"), """
+                - hosts: localhost
+                  gather_facts: false
+                  vars: {word: one, ansible_python_interpreter: %s/python}
+                  tasks:
+                    - {echo: {text: "{{ word | shout }}", disrupts: none}, register: echoed}
+                    - copy: {dest: "{{ playbook_dir }}/result", content: "{{ echoed.text }} {{ lookup('pipe', 'echo two') }}"}
+                """.formatted(bin));
+
+        LocalCommand.Result result = Launcher.lockingItsHome(
+                        LocalCommand.of(Launcher.commandLine("run", "-y", "--ansible", "site.yml"))
+                                .in(directory)
+                                .with("PATH", bin + File.pathSeparator + System.getenv("PATH"))
+                                .with("HOME", directory.toString())
+                                .with("RAPPEL_STATE", directory + "/state")
+                                .within(Duration.ofMinutes(4)))
+                .run();
+
+        assertThat(result.status()).as(result.out() + result.err()).isZero();
+        assertThat(directory.resolve("result")).hasContent("ONE two");
+    }
+}
