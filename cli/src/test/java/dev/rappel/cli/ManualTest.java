@@ -7,12 +7,16 @@ import dev.rappel.lab.LabFault;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
+import java.util.StringTokenizer;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -39,6 +43,13 @@ final class ManualTest {
     private static final Pattern COMMAND =
             Pattern.compile("(?:^|[`&] ?|\\s)(?:\\./)?rappel ((?:lab |inventory )?[a-z][^`#|&>\\n]*)");
     private static final Pattern SCRIPT = Pattern.compile("(\\./[a-z.]+|bench/[a-z]+\\.sh)(?: ([a-z]+)\\b)?");
+
+    /** A page of the manual, as a message or a comment names it. URLs of other projects' pages do not match. */
+    private static final Pattern NAMED_PAGE = Pattern.compile("(?<![\\w/.-])docs/[\\w-]+\\.md(?:#[\\w-]+)?");
+
+    private static final Set<String> GENERATED_PAGES = Set.of("modules.md", "ansible-modules.md");
+    private static final int MAX_PAGES = 40;
+    private static final int MAX_WORDS = 45_000;
 
     static Stream<Path> pages() throws IOException {
         return Stream.concat(Stream.of(TOP.resolve("README.md")), files("docs", ".md"));
@@ -69,13 +80,65 @@ final class ManualTest {
             if (target.startsWith("http")) {
                 continue;
             }
-            String[] parts = target.split("#", 2);
-            Path file = parts[0].isEmpty() ? page : page.resolveSibling(parts[0]);
-            assertThat(file).as("%s in %s", target, page).exists();
-            if (parts.length == 2) {
-                assertThat(anchors(file)).as("%s in %s", target, page).contains(parts[1]);
+            assertResolves(target.startsWith("#") ? page.getFileName() + target : target, page.getParent(), page);
+        }
+    }
+
+    @Test
+    void every_page_that_the_product_names_exists() throws IOException {
+        int named = 0;
+        for (Path file : productFiles()) {
+            // Some resources are binary, and every byte is valid in this charset.
+            String text = Files.readString(file, StandardCharsets.ISO_8859_1);
+            for (MatchResult link : NAMED_PAGE.matcher(text).results().toList()) {
+                assertResolves(link.group(), TOP, file);
+                named++;
             }
         }
+        assertThat(named).isPositive();
+    }
+
+    /** Returns the bundled playbooks and inventories, and the main sources and resources of every Maven module. */
+    private static List<Path> productFiles() throws IOException {
+        List<Path> found = new ArrayList<>();
+        found.addAll(files("playbooks", "").toList());
+        found.addAll(files("inventories", "").toList());
+        for (String parent : List.of(".", "modules")) {
+            try (Stream<Path> modules = Files.list(TOP.resolve(parent))) {
+                for (Path module : modules.toList()) {
+                    if (Files.isDirectory(module.resolve("src/main"))) {
+                        found.addAll(files(parent + "/" + module.getFileName() + "/src/main", "")
+                                .toList());
+                    }
+                }
+            }
+        }
+        return found;
+    }
+
+    private static void assertResolves(String link, Path directory, Path source) throws IOException {
+        String[] parts = link.split("#", 2);
+        Path file = directory.resolve(parts[0]);
+        assertThat(file).as("%s in %s", link, source).exists();
+        if (parts.length == 2) {
+            assertThat(anchors(file)).as("%s in %s", link, source).contains(parts[1]);
+        }
+    }
+
+    /** Counts words as {@code wc -w} does. The README counts toward the words, but is not a page below docs. */
+    @Test
+    void the_manual_stays_within_its_page_and_word_limits() throws IOException {
+        List<Path> written = pages().filter(
+                        page -> !GENERATED_PAGES.contains(page.getFileName().toString()))
+                .toList();
+        int words = 0;
+        for (Path page : written) {
+            words += new StringTokenizer(Files.readString(page)).countTokens();
+        }
+        assertThat(written)
+                .filteredOn(page -> page.startsWith(TOP.resolve("docs")))
+                .hasSizeLessThanOrEqualTo(MAX_PAGES);
+        assertThat(words).as("words in the manual").isLessThanOrEqualTo(MAX_WORDS);
     }
 
     @Test
@@ -172,9 +235,9 @@ final class ManualTest {
             Path script = TOP.resolve(found.group(1));
             assertThat(script).as("%s in %s", found.group(), page).isExecutable();
             if (found.group(2) != null && script.endsWith("run.sh")) {
-                assertThat(Files.readString(script.resolveSibling("lib.sh")))
+                assertThat(files("bench", ".sh"))
                         .as("%s in %s", found.group(), page)
-                        .contains("scenario_" + found.group(2) + "()");
+                        .anySatisfy(file -> assertThat(file).content().contains("scenario_" + found.group(2) + "()"));
             }
         }
     }
