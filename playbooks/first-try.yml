@@ -21,7 +21,11 @@
     - name: Write the configuration
       copy: {dest: "{{home.stdout}}/rappel-demo/app.conf", content: "port={{port}}\n"}
 
-    - name: Check that the port is a number
-      command:
-        argv: [grep, -qx, "port=[0-9][0-9]*", "{{home.stdout}}/rappel-demo/app.conf"]
-        read_only: true
+    - name: Read it back
+      command: {argv: [cat, "{{home.stdout}}/rappel-demo/app.conf"], read_only: true}
+      register: written
+
+    - name: Check the configuration
+      assert:
+        that: written.stdout.matches('^port=[0-9]+$')
+        fail_msg: the port is not a number

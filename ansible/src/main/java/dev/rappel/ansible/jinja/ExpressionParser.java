@@ -1,5 +1,6 @@
 package dev.rappel.ansible.jinja;
 
+import dev.rappel.ansible.jinja.runtime.Evaluation;
 import dev.rappel.ansible.jinja.runtime.JinjaException;
 import dev.rappel.ansible.jinja.runtime.Members;
 import dev.rappel.ansible.jinja.runtime.Operators;
@@ -196,12 +197,13 @@ final class ExpressionParser {
         if (!(templatedLiterals || isTerm) || !JinjaTemplate.isTemplate(text)) {
             return constant(span, text);
         }
-        return new Expr(
-                span,
-                scope -> scope.evaluation()
-                        .call(() -> new JinjaTemplate(
-                                        JinjaTemplate.Kind.STRING, text, (_, _) -> span, Syntax.DEFAULT, false)
-                                .value(scope.evaluation())));
+        return new Expr(span, scope -> {
+            Evaluation evaluation = scope.evaluation();
+            Object output = evaluation.call(
+                    () -> new JinjaTemplate(JinjaTemplate.Kind.STRING, text, (_, _) -> span, Syntax.DEFAULT, false)
+                            .value(evaluation));
+            return templatedLiterals ? evaluation.context().rules().ofQuoted(output, evaluation) : output;
+        });
     }
 
     private Expr dictionary(SourceSpan span) {

@@ -39,7 +39,7 @@ public final class JinjaTemplate implements TemplateLoader.Template {
         FILE
     }
 
-    private static final Pattern VARIABLE = Pattern.compile("\\{\\{\\s*\\w+\\s*}}\\n?");
+    private static final Pattern VARIABLE = Pattern.compile("\\{\\{\\s*(?![Nn]one\\b|\\d)\\w+\\s*}}\\n?");
 
     private final Kind kind;
     private final SourceSpan span;
@@ -86,7 +86,11 @@ public final class JinjaTemplate implements TemplateLoader.Template {
         try {
             return Optional.of(new JinjaTemplate(kind, text, position, Syntax.DEFAULT, false));
         } catch (JinjaException e) {
-            problems.add(e.toDiagnostic(position.span(0, text.length()), false));
+            Diagnostic error = e.toDiagnostic(position.span(0, text.length()), false);
+            problems.add(
+                    kind == Kind.CONDITION && text.contains("{{")
+                            ? error.help("write a condition without `{{ }}`; `vars[name]` reads a variable by its name")
+                            : error);
             return Optional.empty();
         }
     }

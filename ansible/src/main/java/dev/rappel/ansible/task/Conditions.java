@@ -57,6 +57,10 @@ public final class Conditions {
 
     private static Evaluable compile(YamlNode node) {
         Value value = UntypedDecoder.fromNode(node);
+        if (value instanceof Value.Int || value.equals(new Value.Text(""))) {
+            Value truth = new Value.Bool(!(value instanceof Value.Int number && number.number() == 0));
+            return revealed(scope -> new Binding.Known(scope.rules().acceptsAnyCondition() ? truth : value), node);
+        }
         if (!(node instanceof YamlNode.Scalar scalar) || !(value instanceof Value.Text)) {
             return revealed(Evaluable.of(value), node);
         }

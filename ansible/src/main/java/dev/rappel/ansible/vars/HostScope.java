@@ -52,6 +52,7 @@ public final class HostScope implements NameBindings {
     private final NameBindings learned;
     private final Shared shared;
     private final Map<String, Binding> variables = new HashMap<>();
+    private final Map<String, Binding> asRead = new HashMap<>();
     private final IdentityHashMap<Evaluable, Binding> elements = new IdentityHashMap<>();
     private final Set<JinjaTemplate> inProgress = Collections.newSetFromMap(new IdentityHashMap<>());
 
@@ -75,6 +76,8 @@ public final class HostScope implements NameBindings {
 
         @Nullable
         TemplateRules rules;
+
+        private final Set<Binding> templated = Collections.newSetFromMap(new IdentityHashMap<>());
 
         Shared(NameBindings learned, SecretSink mask, Optional<DeferredLookups> lookups) {
             this.lookups = lookups;
@@ -209,7 +212,9 @@ public final class HostScope implements NameBindings {
 
     /** Applies {@code hash_behaviour} to a definition and to the one that it overrides. */
     Binding merged(Binding stronger, Supplier<Binding> weaker) {
-        return play().playbook().config().mergesMappings() ? MappingMerge.of(stronger, weaker) : stronger;
+        return play().playbook().config().mergesMappings()
+                ? new MappingMerge(shared.templated).of(stronger, weaker)
+                : stronger;
     }
 
     /** Returns a value that a task has set, or empty if none has. */
@@ -249,7 +254,33 @@ public final class HostScope implements NameBindings {
     }
 
     public JinjaContext context() {
-        return new JinjaContext(this::lookup, files(), this::environment, new ScopePlugins(this), rules());
+        return new JinjaContext(this::forTemplate, files(), this::environment, new ScopePlugins(this), rules());
+    }
+
+    private Binding forTemplate(String name) {
+        Binding variable = lookup(name);
+        if (SELF_CONTAINING.contains(name) || name.equals("groups") || name.equals("ansible_facts")) {
+            return variable;
+        }
+        // Noted first, because a part may read another part of the same variable.
+        if (asRead.putIfAbsent(name, variable) == null) {
+            asRead.put(name, rules().ofVariable(variable));
+        }
+        return asRead.getOrDefault(name, variable);
+    }
+
+    /** Notes that a value is a template's. Definitions are merged before they are templated, so it is never merged. */
+    Binding templated(Binding value) {
+        if (!play().playbook().config().mergesMappings()) {
+            return value;
+        }
+        Binding own = switch (value) {
+            case Binding.Mapping mapping -> new Binding.Mapping(mapping.entries(), mapping.keys());
+            case Binding.Known(Value known) -> new Binding.Known(known);
+            default -> value;
+        };
+        shared.templated.add(own);
+        return own;
     }
 
     public TemplateRules rules() {
@@ -270,8 +301,9 @@ public final class HostScope implements NameBindings {
     }
 
     Binding evaluate(InventoryVariable variable) {
-        return InferredSecrets.watch(
-                variable.name(), play().playbook().compile(variable).evaluate(this), shared.mask);
+        Binding value = play().playbook().compile(variable).evaluate(this);
+        Binding watched = InferredSecrets.watch(variable.name(), value, shared.mask);
+        return shared.templated.contains(value) ? templated(watched) : watched;
     }
 
     /** Evaluates an element of a container at most once. */

@@ -34,6 +34,9 @@ public record JinjaExpression(
 
     private static final Pattern NAME = Pattern.compile("(?<![\\w.])[A-Za-z_]\\w*");
 
+    private static final Set<String> KEYWORDS =
+            Set.of("and", "or", "not", "in", "is", "if", "else", "defined", "undefined", "true", "false", "none");
+
     /** Wraps what was compiled from a node. */
     public static JinjaExpression of(Evaluable evaluable, YamlNode node) {
         String text = node instanceof YamlNode.Scalar scalar
@@ -48,6 +51,7 @@ public record JinjaExpression(
         SequencedSet<String> names = NAME.matcher(text)
                 .results()
                 .map(MatchResult::group)
+                .filter(name -> !KEYWORDS.contains(name))
                 .collect(Collectors.toCollection(LinkedHashSet::new));
         return new JinjaExpression(
                 evaluable, text, node.span(), names, name -> names.contains(name) && text.contains("change"));

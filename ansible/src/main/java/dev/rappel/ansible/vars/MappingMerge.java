@@ -4,15 +4,18 @@ import dev.rappel.ansible.jinja.runtime.Binding;
 import dev.rappel.engine.value.Value;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** Ansible's {@code hash_behaviour = merge}: mappings are merged at every depth, and any other value is replaced. */
-final class MappingMerge {
-    private MappingMerge() {}
+/** Ansible's {@code hash_behaviour = merge}: mappings are merged at every depth, and any other value is replaced.
+ *
+ * @param templated the values of templates, which count as strings
+ */
+record MappingMerge(Set<Binding> templated) {
 
     /** @param weaker evaluated only if the stronger value is a mapping */
-    static Binding of(Binding stronger, Supplier<Binding> weaker) {
+    Binding of(Binding stronger, Supplier<Binding> weaker) {
         Optional<Binding.Mapping> top = asMapping(stronger);
         if (top.isEmpty()) {
             return stronger;
@@ -31,8 +34,9 @@ final class MappingMerge {
                 .orElse(other instanceof Binding.Unknown ? other : stronger);
     }
 
-    private static Optional<Binding.Mapping> asMapping(Binding value) {
+    private Optional<Binding.Mapping> asMapping(Binding value) {
         return switch (value) {
+            case Binding _ when templated.contains(value) -> Optional.empty();
             case Binding.Mapping mapping -> Optional.of(mapping);
             case Binding.Known(Value.MapValue(var fields)) ->
                 Optional.of(new Binding.Mapping(

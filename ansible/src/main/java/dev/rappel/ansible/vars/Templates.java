@@ -63,7 +63,7 @@ public final class Templates {
                 yield secret
                         ? text.then((value, scope) ->
                                 constant(new Value.Secret(value)).evaluate(scope))
-                        : text;
+                        : scope -> scope.templated(text.evaluate(scope));
             }
             case YamlNode.Sequence list ->
                 sequence(list.items().stream().map(item -> of(item, secret)).toList());

@@ -41,13 +41,16 @@ record RecordedRunText(OutputSanitizer style, ZoneId zone) {
     private List<String> lines(RunHistory.Entry entry) {
         RecordedRun run = entry.run();
         List<String> lines = new ArrayList<>();
-        lines.add(style.paint(TextStyle.BOLD, "run") + "  " + style.line(run.name() + "   journal " + entry.journal()));
-        lines.add("  " + style.line(run.plan().line()));
-        lines.add("  "
-                + style.line("started "
-                        + RecordedRun.time(run.began(), zone)
-                        + " by "
-                        + run.start().by()));
+        lines.addAll(style.wrap(
+                0,
+                style.paint(TextStyle.BOLD, "run") + "  ",
+                style.line(run.name() + "   journal " + entry.journal())));
+        lines.addAll(style.wrap(0, "  ", style.line(run.plan().line())));
+        lines.addAll(style.wrap(
+                0,
+                "  ",
+                style.line("started " + RecordedRun.time(run.began(), zone) + " by "
+                        + run.start().by())));
         if (run.state() instanceof RecordedRun.State.Running) {
             lines.add("");
             lines.addAll(new RunSummaryText(style).hosts(run.hosts()));

@@ -55,6 +55,16 @@ final class RunReversal {
         RunHistory.Entry latest = chain.getLast();
         latest.requireEnded();
         refuseIfPlaybookIsNeeded();
+        if (latest.run().hasIrreversibleOutage()) {
+            throw Failure.of(
+                            Failure.Kind.REFUSED,
+                            chain.getFirst().run().name() + " cannot be reverted with `rappel undo`")
+                    .why("it has replaced a whole service's state; nothing was touched")
+                    .evidence(latest.run().irreversible().stream()
+                            .map(change -> change.place().host() + "  " + change.line())
+                            .toList())
+                    .help("for a restore, docs/restore.md describes how to return to the previous data");
+        }
         if (!latest.run().isUndoable()) {
             List<String> lines = new ArrayList<>(
                     List.of("Nothing to undo: " + chain.getFirst().run().name() + " has no reversible changes left."));

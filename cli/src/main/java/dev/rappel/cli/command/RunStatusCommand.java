@@ -104,6 +104,10 @@ public final class RunStatusCommand implements Callable<Integer> {
             return ExitCode.DONE.number();
         }
         text.lines(recent.getFirst()).forEach(out::println);
+        successor(history, recent.getFirst())
+                .ifPresent(latest -> text.list(
+                                "\nThat was its state when it ended. It has been continued by:", List.of(latest))
+                        .forEach(out::println));
         List<History.Run> unfinished =
                 name == null ? history.unfinishedBesides(Optional.of(recent.getFirst())) : List.of();
         List<History.Run> others = recent.stream()
@@ -119,5 +123,13 @@ public final class RunStatusCommand implements Callable<Integer> {
             text.list("other runs:", others).forEach(out::println);
         }
         return ExitCode.DONE.number();
+    }
+
+    private static Optional<History.Run> successor(History history, History.Run run) throws Failure {
+        return run instanceof History.Single(RunHistory.Entry entry)
+                ? Optional.<History.Run>of(new History.Single(
+                                history.runs().withSuccessors(entry).getLast()))
+                        .filter(latest -> !latest.isSame(run))
+                : Optional.empty();
     }
 }

@@ -12,6 +12,7 @@ import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Prints descriptions of a lab. */
 final class LabText {
@@ -33,6 +34,21 @@ final class LabText {
             table.row(host.name(), host.address() + port, host.user(), host.container());
         }
         table.text().lines().forEach(out::println);
+    }
+
+    /** Returns those columns of etcdctl's status table that fit into a terminal. */
+    static String members(String table) {
+        List<List<String>> rows = table.lines()
+                .filter(line -> line.startsWith("|"))
+                .map(line -> Stream.of(line.split("\\|", -1)).map(String::strip).toList())
+                .toList();
+        TextColumns shown = new TextColumns();
+        rows.forEach(row -> shown.row(Stream.of("ENDPOINT", "VERSION", "IS LEADER")
+                .map(rows.getFirst()::indexOf)
+                .filter(column -> column >= 0)
+                .map(row::get)
+                .toArray(String[]::new)));
+        return shown.text().stripTrailing() + "\n";
     }
 
     /** Prints follow-up commands, ready to copy. */

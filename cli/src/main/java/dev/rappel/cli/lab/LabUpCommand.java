@@ -130,7 +130,7 @@ final class LabUpCommand implements Callable<Integer> {
         LabText.print(up, out);
         if (up.cluster().isPresent()) {
             LocalCommand.Result status = up.requireCluster().etcdctl("endpoint", "status", "-w", "table");
-            String table = status.ok() ? status.out() : status.err();
+            String table = status.ok() ? LabText.members(status.out()) : status.err();
             out.println();
             out.print(table);
         }

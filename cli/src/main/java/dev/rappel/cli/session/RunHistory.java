@@ -122,7 +122,7 @@ public record RunHistory(Path directory, Optional<Path> former) {
         return Optional.empty();
     }
 
-    /** Returns the recent runs that have left changes half done, and that no later run has continued or repeated. */
+    /** Returns the recent runs that have left changes half done, and that no later run has continued or repeated. An {@code exec} has no later tasks. */
     List<Entry> unfinished() throws Failure {
         List<Entry> unfinished = new ArrayList<>();
         Set<List<Object>> repeated = new HashSet<>();
@@ -133,6 +133,7 @@ public record RunHistory(Path directory, Optional<Path> former) {
             } else if (!run.isDone()
                     && run.hasChanges()
                     && !run.wasRefused()
+                    && run.plan().request().task().isEmpty()
                     && !repeated.contains(work(run))
                     && withSuccessors(entry).size() == 1) {
                 unfinished.add(entry);

@@ -21,6 +21,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -178,7 +179,11 @@ public record SavedPlan(Path file, Plan plan) {
     }
 
     private PlaybookOptions options(PlaybookOptions given, List<String> savedExtra, Optional<AdHocTask> task) {
-        List<String> extra = Stream.concat(savedExtra.stream().map(this::behindAt), given.hosts().extra().stream())
+        List<String> extra = Stream.concat(
+                        savedExtra.stream()
+                                .map(argument -> PlaybookOptions.mapFileArgument(
+                                        argument, path -> moved(resolvePath(path), given))),
+                        given.hosts().extra().stream())
                 .toList();
         PlanRequest request = plan.request();
         return PlaybookOptions.of(
@@ -243,6 +248,33 @@ public record SavedPlan(Path file, Plan plan) {
                 .map(this::resolvePath)
                 .map(Path::of)
                 .toList();
+    }
+
+    /**
+     * Finds a variable file that is no longer at its absolute path, as in another checkout: one of that name that is given
+     * again, or the one that has moved together with the playbook.
+     */
+    private String moved(String saved, PlaybookOptions given) {
+        Path path = Path.of(saved);
+        if (Files.exists(path)) {
+            return saved;
+        }
+        Stream<Path> passed = given.hosts().extra().stream()
+                .filter(argument -> argument.startsWith("@"))
+                .map(argument -> Path.of(argument.substring(1)))
+                .filter(other -> Objects.equals(other.getFileName(), path.getFileName()));
+        Stream<Path> inCheckout = plan.request().playbooks().stream()
+                .map(playbook -> Path.of(playbook).normalize())
+                .filter(playbook -> !playbook.isAbsolute() && Files.exists(playbook))
+                .flatMap(playbook -> plan.files().stream()
+                        .map(input -> Path.of(input.path()))
+                        .filter(input -> input.endsWith(playbook))
+                        .map(input -> input.resolve("../".repeat(playbook.getNameCount()))
+                                .normalize()))
+                .filter(path::startsWith)
+                .map(checkout -> checkout.relativize(path))
+                .filter(Files::isRegularFile);
+        return Stream.concat(passed, inCheckout).map(Path::toString).findFirst().orElse(saved);
     }
 
     private String behindAt(String argument) {

@@ -8,15 +8,18 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 
-/** A line that says on a terminal what a command is waiting for. It appears after a second, and closing erases it. */
+/** A line that says on a terminal what a command is waiting for. A short wait shows none, and closing erases it. */
 public final class WaitLine implements AutoCloseable {
-    private static final Duration DELAY = Duration.ofSeconds(1);
-    private static final Duration TICK = Duration.ofMillis(500);
+    private static final Duration DELAY = Duration.ofMillis(500);
+    private static final Duration TICK = Duration.ofMillis(250);
     private static final String ERASE = "\r\033[K";
     private static final int MAX_WIDTH = 60;
 
     /** How many prompts have the terminal. Every line is drawn under this lock. */
     private static final AtomicInteger PROMPTS = new AtomicInteger();
+
+    /** Several short waits in a row count together. */
+    private static final long FIRST_WAIT = System.nanoTime();
 
     private static boolean drawn;
 
@@ -60,7 +63,7 @@ public final class WaitLine implements AutoCloseable {
         long start = System.nanoTime();
         Threads.repeatUntilInterrupted(TICK, () -> {
             Duration waited = Duration.ofNanos(System.nanoTime() - start);
-            if (waited.compareTo(DELAY) >= 0) {
+            if (waited.compareTo(TICK) >= 0 && System.nanoTime() - FIRST_WAIT >= DELAY.toNanos()) {
                 OutputSanitizer style = OutputCapabilities.out(output.secrets());
                 int width = Math.min(MAX_WIDTH, style.terminal().width() - 12);
                 draw(style.text(" ▸ ") + style.truncate(style.line(what.get()), width) + "  "

@@ -82,9 +82,9 @@ final class LargeProjectsTest {
     @CsvSource({"merge, bob:2", "replace, none:2"})
     void dictionaries_are_merged_on_request(String behaviour, String expected) throws Exception {
         write("ansible.cfg", "[defaults]\nhash_behaviour = " + behaviour + "\n");
-        write("group_vars/all.yml", "app: {port: 1, user: bob}\n");
-        write("host_vars/one.yml", "app: {port: 2}\n");
-        play(result("{{ app.user | default('none') }}:{{ app.port }}"));
+        write("group_vars/all.yml", "app: {port: 1, user: bob}\nother: {a: 1}\n");
+        write("host_vars/one.yml", "app: {port: 2}\nother: '{{ app }}'\n");
+        play(result("{{ app.user | default('none') }}:{{ app.port }}{{ other.a | default('') }}"));
 
         rappel("run", "-y", "--ansible-config", directory + "/ansible.cfg").expect(0);
 
@@ -113,5 +113,29 @@ final class LargeProjectsTest {
                         + ", register: answer}\n- {template: {src: none.j2, dest: '{{ playbook_dir }}/x'}, when: answer.stdout == 'yes'}\n");
 
         assertThat(rappel("run", "-y").expect(code).text()).contains("fails if a host reaches it");
+    }
+
+    @Test
+    void the_earlier_rules_cover_conditions_secrets_and_text_of_several_lines() throws Exception {
+        write("group_vars/all.yml", """
+        major: 15
+        tls: {enabled: true, cert: "{{ missing }}/c.pem"}
+        peers: |
+          [
+          {% for i in [1, 2] %}
+            "h{{ i }}", # a comment
+          {% endfor %}
+          ]
+        text: "[{{ major }}]\\n# a comment\\nmore"
+        """);
+        play("""
+        - {set_fact: {enabled: "no"}, no_log: true}
+        - assert:
+            that: ["'{{ major }}' == '15'", not enabled, tls is undefined, "peers == ['h1', 'h2']", text is string]
+          when: 1
+        """);
+
+        rappel("run", "-y", "--ansible-version", "2.18").expect(0);
+        rappel("run", "-y").expect(65);
     }
 }

@@ -178,8 +178,9 @@ final class OperatorOutputTest {
                 .map(block -> block.group(1))
                 .toList();
         for (String checkout : List.of("plan", "apply", "resume")) {
-            playbook(checkout + "/site.yml", WRITE, CHECK);
+            playbook(checkout + "/site.yml", WRITE.replace("new", "{{text}}"), CHECK);
             Files.copy(directory.resolve("hosts.yml"), directory.resolve(checkout + "/hosts.yml"));
+            write(checkout + "/vars/prod.yml", "text: new\n");
         }
 
         shell(0, "plan", "plan-state", jobs.get(0) + "mv out ../apply; rm -r ../plan");

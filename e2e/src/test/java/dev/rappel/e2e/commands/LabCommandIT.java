@@ -71,7 +71,7 @@ final class LabCommandIT {
     }
 
     @Test
-    void up_shows_hosts_and_etcdctls_own_table_of_three_members() {
+    void up_shows_the_hosts_and_three_members() {
         assertThat(shown)
                 .startsWith("lab it-command: etcd 3.7.1, 3 members, mutual TLS (pkcs8 keys), configured by flags\n")
                 .contains("rappel lab ssh --name it-command etcd1")

@@ -221,6 +221,11 @@ public record RecordedRun(Event.RunStarted start, List<Event> events) {
                 .toList();
     }
 
+    /** Whether a change that cannot be reverted has taken a whole service down, as a restore does. */
+    public boolean hasIrreversibleOutage() {
+        return RunState.after(events).hasIrreversibleOutage();
+    }
+
     /** Returns the hosts that were changed or probed on behalf of others. */
     public List<String> delegates() {
         Ledger ledger = RunState.after(events).ledger();

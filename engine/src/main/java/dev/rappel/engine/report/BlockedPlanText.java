@@ -143,9 +143,13 @@ public final class BlockedPlanText {
                             .lines()
                             .flatMap(line -> style.wrap(10, "", style.line(line)).stream())
                             .toList()));
-            // Not wrapped, so that its commands can be copied.
+
             lines.addAll(OutputSanitizer.withPrefix(
-                    "    help: ", cause.help().lines().map(style::line).toList()));
+                    "    help: ",
+                    cause.help()
+                            .lines()
+                            .flatMap(line -> style.wrapIndented(10, style.line(line)).stream())
+                            .toList()));
         }
         return lines;
     }

@@ -58,7 +58,7 @@ public final class EventText implements RunText {
     /** The host on which each running task runs, if it is delegated. */
     private final Map<Place, String> delegates = new HashMap<>();
 
-    /** The plays in which the plan has nothing to do. */
+    /** The plays in which the plan has nothing to change. */
     private final Set<Integer> idlePlays = new HashSet<>();
 
     /** The heading of such a play, which is printed only if a line follows it. */
@@ -129,7 +129,7 @@ public final class EventText implements RunText {
                         plain("another run is in progress on " + HostNameRanges.brief(hosts) + ": " + holder));
             case Event.StopRequested _ ->
                 List.of(mark(TextStyle.WARNING, "▸")
-                        + "stopping: finishing the current step (press Ctrl-C again to stop immediately)");
+                        + "stopping: finishing the current step (Ctrl-C again stops at once)");
             case Event.HostLost(var _, String host, Failure failure) -> lost(host, failure);
             case Event.BackgroundEnded background -> backgroundEnded(background);
             case Event.RunEnded ended -> new RunSummaryText(style).lines(ended, reported::withoutRepeats);
@@ -152,6 +152,7 @@ public final class EventText implements RunText {
     private List<String> started(Event.RunStarted started) {
         for (PlayPlan planned : started.plan().plays()) {
             if (planned.tasks().stream()
+                    .filter(task -> !task.readOnly())
                     .flatMap(TaskPlan::outcomes)
                     .allMatch(outcome ->
                             outcome instanceof PlannedOutcome.Same || outcome instanceof PlannedOutcome.Skipped)) {
@@ -326,7 +327,9 @@ public final class EventText implements RunText {
                 + where.map(w -> "  (" + plain(w) + ")").orElse(""));
         reported.hostWithSame(place.host(), failure)
                 .map(first -> List.of("the same failure as on " + plain(first)))
-                .orElseGet(() -> failures.lines("", failure))
+                .orElseGet(() -> failures.lines("", failure).stream()
+                        .skip(failure.what().equals(place.title()) ? 1 : 0)
+                        .toList())
                 .forEach(line -> lines.add("     " + line));
         reported.add(place.host(), failure);
         return lines;

@@ -77,13 +77,11 @@ public record FailureText(OutputSanitizer style) {
                 String.valueOf(failure.evidence().size()));
     }
 
-    /** A line that names a command is not wrapped, so that the command can be copied. */
     private void addIndented(String head, String text, List<String> lines) {
-        String lead = head;
-        for (String line : text.lines().toList()) {
-            boolean keeps = !style.terminal().wraps() || line.contains("rappel ") || line.startsWith(" ");
-            lines.addAll(keeps ? List.of(lead + style.text(line)) : style.wrap(INDENT, lead, style.text(line)));
-            lead = " ".repeat(head.length());
-        }
+        lines.addAll(OutputSanitizer.withPrefix(
+                head,
+                text.lines()
+                        .flatMap(line -> style.wrapIndented(INDENT + head.length(), style.text(line)).stream())
+                        .toList()));
     }
 }

@@ -45,7 +45,7 @@ public final class HtmlReport {
         return of(List.of(), run, zone);
     }
 
-    /** @param earlier the runs that this one continues, oldest first; the timeline includes them */
+    /** @param earlier the runs that this one continues, oldest first; the timeline, the changes and the log include them */
     public static String of(List<RecordedRun> earlier, RecordedRun run, ZoneId zone) {
         return new HtmlReport(earlier, run, zone, Optional.empty()).html();
     }
@@ -112,10 +112,14 @@ public final class HtmlReport {
                 run.isDone() ? "good" : "bad");
     }
 
-    private Page page(Optional<Failure> failure) {
-        Map<String, TimeAxis.Row> rows = timeline.rows(Stream.concat(earlier.stream(), Stream.of(run))
+    private List<Event> allEvents() {
+        return Stream.concat(earlier.stream(), Stream.of(run))
                 .flatMap(part -> part.events().stream())
-                .toList());
+                .toList();
+    }
+
+    private Page page(Optional<Failure> failure) {
+        Map<String, TimeAxis.Row> rows = timeline.rows(allEvents());
         return new Page(
                 checks(),
                 failure.map(FailurePanel::of).stream().toList(),
@@ -126,7 +130,7 @@ public final class HtmlReport {
                         .filter(bar -> bar.kind().equals("stop"))
                         .toList(),
                 new SeriesChart(timeline).of(run.events()),
-                new ChangesTable(run.hosts().stream().map(HostSummary::host).toList(), run.events()).rows(timeline),
+                new ChangesTable(run.hosts().stream().map(HostSummary::host).toList(), allEvents()).rows(timeline),
                 nonEmpty(decisions()).map(Decisions::new).stream().toList(),
                 log());
     }
@@ -167,7 +171,7 @@ public final class HtmlReport {
 
     private List<Decision> decisions() {
         List<Decision> decisions = new ArrayList<>();
-        for (Event event : run.events()) {
+        for (Event event : allEvents()) {
             if (event instanceof Event.GuardAsked asked) {
                 boolean allowed = asked.verdict() instanceof GuardVerdict.Allowed;
                 decisions.add(new Decision(
@@ -186,7 +190,7 @@ public final class HtmlReport {
     private List<LogLine> log() {
         EventText text = new EventText(new OutputSanitizer(TerminalCapabilities.PLAIN, new KnownSecrets()), false);
         List<LogLine> log = new ArrayList<>();
-        for (Event event : run.events()) {
+        for (Event event : allEvents()) {
             // Reduce the deep indentation meant for wide terminals.
             String lines = String.join("\n", text.lines(event)).strip().replaceAll("(?m)^ {3,}", "  ");
             boolean elsewhere = event instanceof Event.RunStarted
@@ -199,7 +203,7 @@ public final class HtmlReport {
         return log;
     }
 
-    /** Formats what the guards have seen, as in {@code etcd: voters 3, needed 2}. */
+    /** Formats what the guards have seen, as in {@code db: voters 3, needed 2}. */
     private static String observed(Value seen) {
         return switch (seen) {
             case Value.MapValue(var fields) ->

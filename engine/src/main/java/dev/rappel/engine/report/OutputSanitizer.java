@@ -106,7 +106,19 @@ public record OutputSanitizer(TerminalCapabilities terminal, KnownSecrets secret
     /** Sanitizes a playbook's message and puts it after a prefix. A message of several lines keeps its layout. */
     List<String> message(int margin, String prefix, String message) {
         List<String> lines = text(message).stripTrailing().lines().toList();
-        return lines.size() == 1 ? wrap(margin, prefix, lines.getFirst()) : withPrefix(prefix, lines);
+        return withPrefix(
+                prefix,
+                lines.stream()
+                        .flatMap(line -> wrapIndented(margin + width(prefix), line).stream())
+                        .toList());
+    }
+
+    /** Wraps a line below its own indentation. One that names a command stays whole, so that the command can be copied. */
+    List<String> wrapIndented(int margin, String line) {
+        String text = line.stripLeading();
+        return fits(margin + width(line)) || line.contains("rappel ")
+                ? List.of(line)
+                : wrap(margin, line.substring(0, line.length() - text.length()), text);
     }
 
     /** Truncates text to a width, ending it with an ellipsis. */

@@ -44,7 +44,13 @@ final class NextCommandsTest {
 
     private static Event change(String host) {
         return new Event.ChangeStarted(
-                AT, on(host), host, "file", Optional.empty(), List.of(), new Undo.Impossible(""));
+                AT,
+                on(host),
+                host,
+                "file",
+                Optional.empty(),
+                List.of(Act.quiet(Act.Kind.REMOVE, "file", "")),
+                new Undo.Impossible(""));
     }
 
     private static Event rollback(RollbackRecipe rollback) {

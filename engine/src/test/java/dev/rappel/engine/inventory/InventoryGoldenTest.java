@@ -131,7 +131,7 @@ final class InventoryGoldenTest {
     @Test
     void unsupported_settings_in_ansible_cfg_are_refused(@TempDir Path directory) throws IOException {
         Path file = Files.writeString(
-                directory.resolve("ansible.cfg"), "[defaults]\nhash_behaviour = merge\nhost_key_checking = no\n");
+                directory.resolve("ansible.cfg"), "[defaults]\nhash_behaviour = blend\nhost_key_checking = no\n");
         DiagnosticCollector problems = new DiagnosticCollector();
         new AnsibleConfigReader(Map.of(), directory, problems).read(Optional.of(file));
         Golden.check("inventory/ansible-config-refused.txt", printed(problems).replace(directory.toString(), "inv"));

@@ -334,8 +334,7 @@ final class PlanRunnerTest {
                 - keep: {key: c, value: one, mode: fails}
                   when: inventory_hostname == 'h2'
             """;
-        assertThat(trial.run(playbook).failure().orElseThrow().help())
-                .endsWith("and skip\n  h2  \"Restart\"\n  h3  \"Restart\"");
+        assertThat(trial.run(playbook).failure().orElseThrow().help()).endsWith("and skip\n  h2, h3  \"Restart\"");
 
         // Resumed twice, as the first time it fails in the same way.
         for (String mode : List.of("fails", "plain")) {

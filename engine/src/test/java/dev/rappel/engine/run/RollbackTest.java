@@ -146,7 +146,7 @@ final class RollbackTest {
                 .contains("may be partially applied");
         assertThat(failure.help())
                 .as("there is nothing to look for where all was taken back")
-                .isEqualTo("after fixing the cause, run the playbook again to continue with this host");
+                .isEqualTo("after fixing the cause, resume the run to continue with this host");
         assertThat(trial.hosts.done()).containsExactly("h1 put a=new", "h1 end what runs", "h1 drop b", "h1 drop a");
         assertThat(trial.hosts.of("h1")).isEmpty();
     }

@@ -57,9 +57,12 @@ public final class TemplateRules {
 
     /** Returns the result of a filter, which for some stays text whatever it looks like. */
     public Object ofFilter(String name, Object result) {
-        if (earlier && result instanceof String text && TEXT_FILTERS.contains(name)) {
+        if (earlier && result instanceof String text && (TEXT_FILTERS.contains(name) || name.equals("trim"))) {
             String copy = String.valueOf(text.toCharArray());
-            texts.add(copy);
+            // Python's strip returns a plain string, even if it removes nothing.
+            if (!name.equals("trim")) {
+                texts.add(copy);
+            }
             return copy;
         }
         return result;
@@ -97,7 +100,8 @@ public final class TemplateRules {
 
     /** Returns the value that {@code set_fact} stores. */
     public Value ofFact(Value value) {
-        return !keepsTypes && value instanceof Value.Text(String text) && text.matches("(?i)true|false|yes|no")
+        Value plain = value instanceof Value.Secret secret ? secret.reveal() : value;
+        return !keepsTypes && plain instanceof Value.Text(String text) && text.matches("(?i)true|false|yes|no")
                 ? new Value.Bool(text.matches("(?i)true|yes"))
                 : value;
     }
@@ -105,5 +109,19 @@ public final class TemplateRules {
     /** Whether a condition may have any value, and not only a boolean. */
     public boolean acceptsAnyCondition() {
         return earlier;
+    }
+
+    /** Returns the value of a quoted template in a condition, which was rendered together with its quotes. */
+    public Object ofQuoted(Object output, Evaluation evaluation) {
+        return earlier ? evaluation.print(Py.defined(output)) : output;
+    }
+
+    /** Returns a variable as a template reads it. It was templated as a whole, so one undefined part made it undefined. */
+    public Binding ofVariable(Binding variable) {
+        return earlier
+                        && (variable instanceof Binding.Mapping || variable instanceof Binding.Sequence)
+                        && variable.force() instanceof Binding.Undefined undefined
+                ? undefined
+                : variable;
     }
 }

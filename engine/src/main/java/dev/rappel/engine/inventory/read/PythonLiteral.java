@@ -94,9 +94,10 @@ public final class PythonLiteral {
         return at < text.length() ? text.charAt(at) : '\0';
     }
 
+    /** The output of a template may have several lines, and comments in them. */
     private void skipWhitespace() {
-        while (peek() == ' ' || peek() == '\t' || peek() == '\f') {
-            at++;
+        while (peek() == ' ' || peek() == '\t' || peek() == '\f' || (json && "\r\n#".indexOf(peek()) >= 0)) {
+            at = peek() != '#' ? at + 1 : text.indexOf('\n', at) < 0 ? text.length() : text.indexOf('\n', at);
         }
     }
 

@@ -98,7 +98,7 @@ final class AnsibleConfigReaderTest {
     @Test
     void refuses_what_would_change_a_playbook_and_invalid_lines() throws IOException {
         environment.put("ANSIBLE_BECOME_METHOD", "su");
-        read("[defaults]\nhash_behaviour = merge\nforks = many\nnonsense\ntimeout = 1\ntimeout = 2\n");
+        read("[defaults]\nhash_behaviour = blend\nforks = many\nnonsense\ntimeout = 1\ntimeout = 2\n");
         assertThat(reported())
                 .containsExactlyInAnyOrder(
                         "R0238 hash_behaviour",

@@ -37,7 +37,7 @@ public final class SpaceAlarmModule implements ResultlessModule<SpaceAlarmArgume
                 raises it when the database reaches its quota and never clears it. Free \
                 space first with `etcd.compaction` and `etcd.defrag`, or raise \
                 `quota-backend-bytes`; while a member is at its quota, \
-            the alarm stays and the task fails. A learner cannot be defragmented.\
+                the alarm stays and the task fails. A learner cannot be defragmented.\
                 """, """
                 - name: Disarm the NOSPACE alarm
                   etcd.space_alarm:

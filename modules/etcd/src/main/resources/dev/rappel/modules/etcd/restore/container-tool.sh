@@ -8,6 +8,7 @@ container_tool() (
   case $minor in 3.[45]) names='etcdutl etcdctl' ;; *) names=etcdutl ;; esac
   for name in $names; do
     "$engine" run --rm --network none --entrypoint "$name" "$image" version > /dev/null 2>&1 < /dev/null || continue
+    # shellcheck disable=SC2093 # the first tool that the image has is used
     exec "$engine" run --rm --network none --user 0:0 --security-opt label=disable -e ETCDCTL_API \
       -v "$directory:$directory" --entrypoint "$name" "$image" "$@" < /dev/null
   done
