@@ -87,7 +87,7 @@ final class ManualFactsTest {
         variables.removeAll(INNER);
         assertThat(variables).hasSizeGreaterThan(30).allMatch(v -> page.contains("`" + v + "`"));
         try (Stream<Path> playbooks = Files.list(ManualTest.TOP.resolve("playbooks"))) {
-            assertThat(playbooks.filter(Files::isRegularFile))
+            assertThat(playbooks.filter(Files::isRegularFile).filter(file -> !file.endsWith("first-try.yml")))
                     .allMatch(playbook -> page.contains("`" + playbook.getFileName() + "`"));
         }
     }

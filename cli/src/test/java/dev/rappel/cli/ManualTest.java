@@ -80,7 +80,8 @@ final class ManualTest {
             if (target.startsWith("http")) {
                 continue;
             }
-            assertResolves(target.startsWith("#") ? page.getFileName() + target : target, page.getParent(), page);
+            assertResolves(
+                    target.startsWith("#") ? page.getFileName() + target : target, page.resolveSibling(""), page);
         }
     }
 
@@ -161,7 +162,13 @@ final class ManualTest {
                 int status = Main.commandLine()
                         .setOut(new PrintWriter(output))
                         .setErr(new PrintWriter(output))
-                        .execute("check", file.toString(), "-i", inventory.toString());
+                        .execute(
+                                "check",
+                                file.toString(),
+                                "-i",
+                                inventory.toString(),
+                                "-e",
+                                "etcd_archive=release.tar.gz");
                 assertThat(status)
                         .as("%s in %s: %s", example.group(2), page, output)
                         .isZero();

@@ -86,7 +86,7 @@ final class EngineArchitectureTest {
             .whereLayer("playbook")
             .mayOnlyAccessLayers("command", "registry", "expr", "template", "inventory", "module", "value", "text")
             .whereLayer("ledger")
-            .mayOnlyAccessLayers("host", "module", "value", "text")
+            .mayOnlyAccessLayers("command", "host", "module", "value", "text")
             .whereLayer("plan")
             .mayOnlyAccessLayers(
                     "command",

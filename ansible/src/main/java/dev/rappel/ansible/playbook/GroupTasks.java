@@ -116,7 +116,7 @@ final class GroupTasks {
                     return present;
                 }
                 if (!(present instanceof Binding.Known(Value own)
-                        && (own instanceof Value.Scalar one && value instanceof Value.Scalar other
+                        && ((own instanceof Value.Scalar one && value instanceof Value.Scalar other)
                                 ? one.written().equals(other.written())
                                 : own.equals(value)))) {
                     return new Binding.Failed(AnsibleErrorCode.unsupported(

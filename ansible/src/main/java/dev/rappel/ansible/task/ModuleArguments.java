@@ -191,7 +191,7 @@ final class ModuleArguments {
             case EXPRESSION ->
                 arguments.put(name, JinjaExpression.of(expression(node), node).toValue(ValueType.Simple.ANY));
             case TEMPLATE -> throw Refusal.unsupported("a Mustache template in an Ansible task", node.span());
-            case VALUE, FILE -> {
+            case VALUE, FILE, LOCAL_OR_REMOTE_FILE -> {
                 Evaluable value = Templates.of(node);
                 if (spec.argument(name).isEmpty()) {
                     value = value.orIfOmitted(AnsibleModule.OMITTED);

@@ -260,7 +260,12 @@ public record RunHistory(Path directory, Optional<Path> former) {
         if (former.filter(Files::isReadable).isPresent()) {
             runs.addAll(list(former.get()));
         }
-        runs.sort(Comparator.comparing(RunHistory::name).reversed());
+        // A name has only the second of the start, and then a random ID.
+        runs.sort(Comparator.comparing(
+                        (Path run) -> name(run).substring(0, name(run).lastIndexOf('-') + 1))
+                .thenComparing(run -> run.resolve("journal.jsonl").toFile().lastModified())
+                .thenComparing(RunHistory::name)
+                .reversed());
         return runs;
     }
 

@@ -55,8 +55,8 @@ final class FailedAssertionTest {
                 - {name: Probe, command: "touch {{ playbook_dir }}/probed", check_mode: false, changed_when: false}
                 - {name: Configure, copy: {content: x, dest: "{{ playbook_dir }}/{{ inventory_hostname }}"}}
             """.formatted(task));
-        LocalRuns.Outcome outcome =
-                LocalRuns.rappel(directory, "plan", "--ansible", playbook.toString(), "-i" + inventory, "--no-save");
+        LocalRuns.Outcome outcome = LocalRuns.rappel(
+                directory, "plan", "-v", "--ansible", playbook.toString(), "-i" + inventory, "--no-save");
         outcome.expect(status);
         return outcome.text().replaceAll("\\s+", " ");
     }

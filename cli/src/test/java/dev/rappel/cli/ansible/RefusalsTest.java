@@ -62,7 +62,7 @@ final class RefusalsTest {
         {set_fact: {"{{ item }}": []}, loop: [rappel_guards]}         # setting `rappel_guards`
         {add_host: {name: new, groups: a}}                            # adding the new host `new`
         {add_host: {name: new, groups: a}, when: later.rc == 0}       # adding the new host `new`
-        {add_host: {name: h1, groups: a, port: 1}}                    # the argument `port` of `add_host`
+        {add_host: {name: h1, groups: a, port: 1}}                    # changing `port` with `add_host`
         {add_host: {groups: a}}                                       # needs `name`
         {group_by: {key: a, parents: b}}                              # the argument `parents`
         {group_by: {key: a}, register: r}                             # `register` on `group_by`
@@ -170,10 +170,10 @@ final class RefusalsTest {
     void an_include_has_a_limited_number_of_items_that_are_not_known_in_advance() throws Exception {
         write("other.yml", "- debug: {}\n");
         Path site = play("""
-            set_fact: {count: 17}
+            set_fact: {count: 300}
                 - {include_tasks: other.yml, loop: "{{ range(count) | list }}"}""");
 
-        assertRefused(site, "more than 16 items", "site.yml:6");
+        assertRefused(site, "including this more than", "site.yml:6");
     }
 
     @Test

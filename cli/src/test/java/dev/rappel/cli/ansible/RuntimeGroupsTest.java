@@ -146,20 +146,20 @@ final class RuntimeGroupsTest {
 
     @ParameterizedTest
     @CsvSource({"group_vars/primary.yml, primary", "group_vars/pool/main.yml, spare"})
-    void a_group_with_variables_is_refused_in_the_plan(String file, String group) throws Exception {
-        write(file, "port: 1\n");
+    void a_group_with_connection_variables_is_refused_in_the_plan(String file, String group) throws Exception {
+        write(file, "ansible_port: 1\n");
 
         LocalRuns.Outcome outcome = rappel("run", play("db", log("ran"), ASK, ADD.formatted(group, "==")), "-y");
 
         assertThat(outcome.code()).isIn(REFUSED, INVALID);
-        assertThat(outcome.text()).contains("group `" + group + "` is not supported", "include_vars");
+        assertThat(outcome.text()).contains("group `" + group + "` is not supported", "`ansible_port` cannot change");
         assertThat(directory.resolve("log")).doesNotExist();
     }
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
         new   | add_host: {name: '{{ leader.stdout }}', groups: g} | adding the new host `new`
-        tuned | group_by: {key: '{{ leader.stdout }}'}             | the variables of `tuned`
+        tuned | group_by: {key: '{{ leader.stdout }}'}             | `tuned` has variables
         web   | group_by: {key: '{{ leader.stdout }}'}             | name the group literally
         """)
     void an_unsupported_name_from_a_result_stops_the_run(String result, String task, String message) throws Exception {

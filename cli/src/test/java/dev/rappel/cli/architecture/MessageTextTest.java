@@ -34,14 +34,18 @@ import org.junit.jupiter.api.Test;
 /** Wording may change at any time, so only views look into messages. Everything else uses types. */
 @Tag("full")
 final class MessageTextTest {
-    /** The views, and three classes that only affect how a message is presented. */
+    /** The views, and the classes whose results do not depend on the wording. */
     private static final DescribedPredicate<JavaClass> VIEWS = resideInAnyPackage("dev.rappel.engine.report..")
             // Searches any text for secrets.
             .or(simpleName("SecretMasker"))
             // Writes "and 2 others" for hosts whose failures read the same.
             .or(simpleName("HostFailure"))
             // Puts the caret at the argument that a diagnostic names.
-            .or(simpleName("ArgumentValueCheck"));
+            .or(simpleName("ArgumentValueCheck"))
+            // Turns "a → b" round in the description of an undo.
+            .or(simpleName("ReversedActs"))
+            // Compares two answers of one process, which may be errors, to reuse a result.
+            .or(simpleName("PluginCall"));
 
     @Test
     void only_views_read_message_text() {

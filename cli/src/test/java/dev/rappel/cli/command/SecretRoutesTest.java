@@ -221,10 +221,12 @@ final class SecretRoutesTest {
         assertThat(playbook("plan", "-v", "--out", plan()).expect(0).out())
                 .contains(" password: ••••••", "+port: 2", " client-key-data: ••••••", "(not shown: `diff: false`)");
 
+        rappel("show", "-v", "--files", plan()).expect(0);
+        rappel("show", "--json", plan()).expect(0);
+
         Outcome stopped = rappel("run", "-y", "-v", "--no-rollback", plan()).expect(9);
-        assertThat(stopped.text()).contains("extra_password=•••••• plain=••••••");
         rappel("status").expect(0);
-        rappel("status", "--json").expect(0);
+        assertThat(rappel("status", "--json").expect(0).out()).contains("extra_password=•••••• plain=••••••");
         rappel("report", "--out", home + "/stopped.html").expect(0);
         assertThat(home.resolve("stopped.html")).content().contains("+port: 2").doesNotContain("••••••[");
         rappel("resume", "-y", "-v", "--json", "--no-rollback").expect(9);

@@ -89,7 +89,7 @@ final class RemoteBackupIT {
                     storage.resolve("rclone"),
                     "#!/bin/sh\ncase $* in *copyto*) %s ;; esac\nexec %s \"$@\"\n".formatted(fault, rclone));
             assertThat(wrapper.toFile().setExecutable(true)).isTrue();
-            assertThat(backUp(7)).contains("nothing was pruned").doesNotContain("rolled back");
+            assertThat(backUp(3)).contains("nothing was pruned").doesNotContain("rolled back");
             assertThat(metrics()).containsPattern("uploaded\\{.*} 0").containsPattern("rappel_run_success\\S* 0");
         }
         assertThat(BackupIT.files(roll, ".db")).hasSize(4);

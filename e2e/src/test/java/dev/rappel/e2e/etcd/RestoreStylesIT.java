@@ -39,7 +39,7 @@ final class RestoreStylesIT {
             roll.assertAllOn(TestSite.OLD.toString());
             assertThat(roll.cluster().etcdctl("get", "k").out()).contains("before");
 
-            onEachHost(roll, "systemctl kill -s KILL etcd; systemctl stop etcd; rm -rf /var/lib/etcd/*");
+            onEachHost(roll, "systemctl stop etcd; rm -rf /var/lib/etcd/*");
             expect(0, roll.rappel("run", RESTORE, "-y", "-e", snapshot));
             assertThat(roll.cluster().etcdctl("get", "k").out()).contains("before");
         } finally {

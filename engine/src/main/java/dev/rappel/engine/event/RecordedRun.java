@@ -24,6 +24,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
@@ -275,7 +276,7 @@ public record RecordedRun(Event.RunStarted start, List<Event> events) {
     /** Returns everything that the options of an {@code undo} can name. */
     public SortedSet<String> subjects() {
         Ledger ledger = RunState.after(events).ledger();
-        SortedSet<String> subjects = new TreeSet<>();
+        NavigableSet<String> subjects = new TreeSet<>();
         for (Entry entry : ledger.entries()) {
             subjects.addAll(Subjects.of(entry));
             subjects.addAll(Subjects.units(entry));

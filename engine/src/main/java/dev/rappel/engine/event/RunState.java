@@ -7,7 +7,7 @@ import dev.rappel.engine.ledger.Entry;
 import dev.rappel.engine.ledger.Ledger;
 import dev.rappel.engine.ledger.Place;
 import dev.rappel.engine.ledger.TaskIndex;
-import dev.rappel.engine.module.Disruption;
+import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.RollbackRecipe;
 import dev.rappel.engine.plan.PlannedOutcome;
 import dev.rappel.engine.plan.PlayPlan;
@@ -201,8 +201,7 @@ public final class RunState {
         return ledger.all().stream()
                 .filter(Entry::isIrreversible)
                 .flatMap(entry -> entry.acts().stream())
-                .flatMap(act -> act.effects(Disruption.class))
-                .anyMatch(disruption -> disruption.extent() == Disruption.Extent.OUTAGE);
+                .anyMatch(Act::causesOutage);
     }
 
     /** Whether a failure has deliberately left changes in place that {@code undo} can revert. */

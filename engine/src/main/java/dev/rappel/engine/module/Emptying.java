@@ -37,7 +37,7 @@ public record Emptying(String inode, long size) implements Effect {
             now.keySet().removeAll(Set.of(INODE, SIZE));
             return now.equals(before) && act.difference().equals(planned.difference());
         }
-        boolean appended = text(planned).isPresent() && text(act).isPresent()
+        boolean appended = (text(planned).isPresent() && text(act).isPresent())
                 ? text(act).get().startsWith(text(planned).get())
                 : Long.parseLong(now.getOrDefault(SIZE, "0")) > Long.parseLong(before.getOrDefault(SIZE, "0"));
         Stream.of(before, now).forEach(details -> details.keySet().removeAll(Set.of(SIZE, "sha256_before")));

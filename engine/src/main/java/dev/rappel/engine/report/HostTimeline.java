@@ -3,6 +3,8 @@ package dev.rappel.engine.report;
 import dev.rappel.engine.event.Event;
 import dev.rappel.engine.ledger.Interruption.Member;
 import dev.rappel.engine.ledger.Place;
+import dev.rappel.engine.ledger.Subjects;
+import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Disruption;
 import dev.rappel.engine.report.TimeAxis.Bar;
 import java.time.Duration;
@@ -31,7 +33,7 @@ final class HostTimeline {
     /** The members that no guard has seen serve since they were interrupted. */
     private final Set<Member> members = new HashSet<>();
 
-    /** The subjects of acts that have stopped an unguarded service for longer than they ran. */
+    /** The unguarded units that an act has stopped until a later one starts them. */
     private final Set<String> stopped = new HashSet<>();
 
     private Optional<Interruption> down = Optional.empty();
@@ -51,25 +53,27 @@ final class HostTimeline {
         e.interruptions().stream()
                 .filter(interruption -> !interruption.undeclared())
                 .forEach(interruption -> members.add(interruption.member()));
-        if (e.interruptions().isEmpty()
-                && e.act()
-                        .effects(Disruption.class)
-                        .anyMatch(disruption -> disruption.extent() == Disruption.Extent.LASTING)) {
-            stopped.add(e.act().subject());
+        if (e.interruptions().isEmpty() && stops(e.act())) {
+            stopped.addAll(units(e.act()));
         }
         interrupt(e.at(), e.place(), e.act().line());
     }
 
-    /** Any further act on a stopped service, or a command that starts it by name, is taken for its start. */
     void ended(Event.ActEnded e) {
-        if (e.act().kind().changes()
-                && e.act()
-                        .effects(Disruption.class)
-                        .noneMatch(disruption -> disruption.extent() == Disruption.Extent.LASTING)) {
-            stopped.removeIf(subject -> e.act().subject().equals(subject)
-                    || e.act().line().contains("start " + subject.replaceFirst("\\.service$", "")));
+        if (!stops(e.act())) {
+            stopped.removeAll(units(e.act()));
         }
         settle(e.at());
+    }
+
+    private static boolean stops(Act act) {
+        return act.effects(Disruption.class).anyMatch(disruption -> disruption.extent() == Disruption.Extent.LASTING);
+    }
+
+    private static List<String> units(Act act) {
+        return Subjects.units(act).stream()
+                .map(unit -> unit.replaceFirst("\\.service$", ""))
+                .toList();
     }
 
     void returned(Event.MemberReturned e) {

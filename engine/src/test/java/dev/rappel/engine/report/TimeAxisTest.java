@@ -6,7 +6,10 @@ import dev.rappel.engine.event.Event;
 import dev.rappel.engine.host.RunAs;
 import dev.rappel.engine.ledger.Interruption;
 import dev.rappel.engine.ledger.Place;
+import dev.rappel.engine.module.Act;
+import dev.rappel.engine.module.Disruption;
 import dev.rappel.engine.module.Script;
+import dev.rappel.engine.module.ServiceStart;
 import dev.rappel.engine.module.Step;
 import dev.rappel.engine.text.Failure;
 import java.time.Duration;
@@ -78,5 +81,19 @@ final class TimeAxisTest {
         assertThat(note(stop, stopped)).isEqualTo("interrupted since 10:02:12");
         assertThat(note(stop, stopped, new Event.MemberReturned(at(31), RESTART, member)))
                 .isEqualTo("interrupted for 30.0s");
+    }
+
+    @Test
+    void an_unguarded_unit_is_down_until_a_later_act_starts_it() {
+        Act stop = Act.quiet(Act.Kind.INTERRUPT, "app", "stop")
+                .withAddedEffects(List.of(new Disruption(new Disruption.Unit("app"), Disruption.Extent.LASTING)));
+        Act start = Act.quiet(Act.Kind.CHANGE, "app", "start")
+                .withAddedEffects(List.of(new ServiceStart(new Disruption.Unit("app.service"))));
+
+        assertThat(note(
+                        new Event.ActStarted(at(1), RESTART, 0, stop, false),
+                        new Event.ActEnded(at(2), RESTART, 0, stop, false, Duration.ZERO),
+                        new Event.ActEnded(at(21), RESTART, 0, start, false, Duration.ZERO)))
+                .isEqualTo("interrupted for 20.0s");
     }
 }

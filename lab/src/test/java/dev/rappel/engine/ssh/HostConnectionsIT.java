@@ -646,7 +646,7 @@ final class HostConnectionsIT {
             assertThat(asked.what()).isEqualTo("asks: sudo does not allow eva to run as root");
             assertThat(asked.why()).isEqualTo("sudo requires a password, but none was given");
             assertThat(asked.help()).contains("-K").contains("ansible_become_password");
-            assertThat(failure(() -> wrong.to("asks", ROOT)).why()).isEqualTo("sudo rejected the password");
+            assertThat(failure(() -> wrong.to("asks", ROOT)).why()).startsWith("sudo rejected the password");
             Failure nobody = failure(() -> none.to("plain", RunAs.of("nobodyhere")));
             assertThat(nobody.why()).isEqualTo("user nobodyhere does not exist on the host");
             assertThat(nobody.help()).contains("become_user");

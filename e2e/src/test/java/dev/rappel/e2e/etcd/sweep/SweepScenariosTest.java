@@ -12,12 +12,12 @@ import org.junit.jupiter.api.Test;
 
 final class SweepScenariosTest {
     @Test
-    void every_shipped_playbook_has_a_scenario() throws IOException {
+    void every_shipped_playbook_for_a_cluster_has_a_scenario() throws IOException {
         try (Stream<Path> files = Files.list(Command.PLAYBOOKS)) {
             assertThat(SweepScenarios.ALL.stream().map(SweepScenario::playbook).distinct())
                     .as("playbooks registered in SweepScenarios")
                     .containsExactlyInAnyOrderElementsOf(
-                            files.filter(file -> file.toString().endsWith(".yml"))
+                            files.filter(file -> file.toString().endsWith(".yml") && !file.endsWith("first-try.yml"))
                                     .toList());
         }
     }

@@ -160,7 +160,7 @@ final class SubjectRules {
             } else if (change.undo() instanceof Undo.Steps) {
                 State left = states.at(Moment.AFTER, SubjectQuery.inspection(change));
                 (drifted.contains(change.id()) ? Subjects.of(change).stream() : found(change, Status.MODIFIED))
-                        .filter(subject -> left.isKnown() && subject.endsWith("/") && !states.isReverting()
+                        .filter(subject -> (left.isKnown() && subject.endsWith("/") && !states.isReverting())
                                 ? !left.equals(SubjectQuery.digest(change, states.inspections(change), secrets))
                                 : newer.stream().noneMatch(other -> UndoInspection.alters(other, subject)))
                         .forEach(subject -> modified.add(Subjects.withoutSlash(subject)));
@@ -300,7 +300,9 @@ final class SubjectRules {
             return false;
         }
         Subjects.PackageChange change = packageChange(subject);
-        return !isAt(states.now(subject), new Subjects.PackageChange(change.name(), change.after(), change.before()));
+        return !isAt(
+                states.now(subject),
+                new Subjects.PackageChange(change.name(), /* before= */ change.after(), /* after= */ change.before()));
     }
 
     /** Compares the attributes that reverting a subject would touch with those that the run has left. */

@@ -121,7 +121,7 @@ final class AvailabilityRecorderTest {
                         AvailabilityText.time(Duration.ofMillis(4_300)),
                         AvailabilityText.time(Duration.ofSeconds(12)),
                         AvailabilityText.time(Duration.ofSeconds(185))))
-                .containsExactly("1 240", "38 ms", "4.3 s", "12 s", "3m 5s");
+                .containsExactly("1,240", "38 ms", "4.3 s", "12 s", "3m 5s");
     }
 
     private void served(long millis) {
