@@ -74,9 +74,13 @@ public record Keywords(List<YamlNode.Mapping> sources) {
 
     /** Returns the innermost value of a keyword. */
     public Optional<YamlNode> get(String keyword) {
-        return sources.reversed().stream()
-                .flatMap(source -> Nodes.get(source, keyword).stream())
-                .findFirst();
+        for (int index = sources.size() - 1; index >= 0; index--) {
+            Optional<YamlNode> found = Nodes.get(sources.get(index), keyword);
+            if (found.isPresent()) {
+                return found;
+            }
+        }
+        return Optional.empty();
     }
 
     /**

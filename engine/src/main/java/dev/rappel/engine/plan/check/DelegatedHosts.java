@@ -66,7 +66,7 @@ public record DelegatedHosts(SequencedMap<String, Play> hosts, Optional<Play> op
             for (Play play : playbook.plays()) {
                 assigned.addPlay(play);
                 for (Task task : play.tasks()) {
-                    if (task.delegateTo().isPresent() && selected.test(task)) {
+                    if (task.delegateTo().isPresent() && !task.scope().isCopy() && selected.test(task)) {
                         boolean complete = new DelegatedTask(play, task, inventory, assigned, problems).in(hosts);
                         open = complete ? open : open.or(() -> Optional.of(play));
                     }
