@@ -18,6 +18,11 @@ public final class InstalledModule {
      */
     private static final Set<String> SAFE_CHECK_MODE = Set.of(
             "ansible.builtin.cron",
+            "ansible.builtin.find",
+            "ansible.builtin.getent",
+            "ansible.builtin.package_facts",
+            "ansible.builtin.setup",
+            "ansible.builtin.stat",
             "community.crypto.openssl_csr",
             "community.crypto.openssl_privatekey",
             "community.crypto.x509_certificate",

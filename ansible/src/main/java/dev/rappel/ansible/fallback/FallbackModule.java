@@ -35,7 +35,7 @@ public record FallbackModule(
         InstalledModule installed, Optional<NativePreview<?, ?>> preview, Optional<HostScope> variables)
         implements Remover<FallbackArguments, FallbackState>, VariableReader {
 
-    private static final ModuleSpec<FallbackArguments> SIGNATURE =
+    static final ModuleSpec<FallbackArguments> SIGNATURE =
             ModuleSpec.of("fallback", FallbackArguments.class, "Runs a module of the installed ansible-core.", "");
 
     public FallbackModule(InstalledModule installed, Optional<NativePreview<?, ?>> preview) {

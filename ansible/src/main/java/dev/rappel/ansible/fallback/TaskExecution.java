@@ -47,14 +47,19 @@ record TaskExecution(InstalledModule module, HostAccess host, ModuleCall<Fallbac
     }
 
     Value.MapValue run() throws Failure, InterruptedException {
-        return execute(false);
+        return execute(false, Script.Impact.ANY);
+    }
+
+    /** Runs a module that only reads. */
+    Value.MapValue read() throws Failure, InterruptedException {
+        return execute(false, Script.Impact.NONE);
     }
 
     Value.MapValue check() throws Failure, InterruptedException {
-        return execute(true);
+        return execute(true, Script.Impact.NONE);
     }
 
-    private Value.MapValue execute(boolean checkMode) throws Failure, InterruptedException {
+    private Value.MapValue execute(boolean checkMode, Script.Impact impact) throws Failure, InterruptedException {
         Value arguments = new Value.MapValue(new LinkedHashMap<>(call.args().arguments()));
         ObjectNode request = module.request("rappel_tasks.run")
                 .put("check_mode", checkMode || call.args().checkMode())
@@ -66,7 +71,7 @@ record TaskExecution(InstalledModule module, HostAccess host, ModuleCall<Fallbac
         call.args().synchronize().ifPresent(route -> request.set("synchronize", JsonValues.node(route)));
         JsonNode reply;
         try (AnsibleWorker worker = module.bridge().openWorker()) {
-            reply = worker.call(request, call.args().deadline(), question -> answer(question, checkMode));
+            reply = worker.call(request, call.args().deadline(), question -> answer(question, impact));
         }
         if (reply.hasNonNull("interpreter")) {
             Interpreter found = new Interpreter(reply.path("interpreter").asText());
@@ -94,11 +99,11 @@ record TaskExecution(InstalledModule module, HostAccess host, ModuleCall<Fallbac
                         .map(Interpreter::path);
     }
 
-    private JsonNode answer(JsonNode question, boolean checkMode) throws Failure, InterruptedException {
+    private JsonNode answer(JsonNode question, Script.Impact impact) throws Failure, InterruptedException {
         String kind = question.path("ask").asText();
         return switch (kind) {
             case "exec" ->
-                exec(question.path("command").asText(), question.path("input").asText(), checkMode);
+                exec(question.path("command").asText(), question.path("input").asText(), impact);
             case "put" ->
                 put(
                         Path.of(question.path("source").asText()),
@@ -114,18 +119,14 @@ record TaskExecution(InstalledModule module, HostAccess host, ModuleCall<Fallbac
         };
     }
 
-    private JsonNode exec(String command, String input, boolean checkMode) throws Failure, InterruptedException {
+    private JsonNode exec(String command, String input, Script.Impact impact) throws Failure, InterruptedException {
         List<Value> parameters =
                 new ArrayList<>(List.of(new Value.Text(command), new Value.Secret(new Value.Text(input))));
         call.args()
                 .environment()
                 .forEach((name, value) -> parameters.add(call.text("environment", name + "=" + value)));
         ScriptResult reply = host.run(new Script(
-                SCRIPT,
-                parameters,
-                new LinkedHashMap<>(),
-                call.args().deadline(),
-                checkMode ? Script.Impact.NONE : Script.Impact.ANY));
+                SCRIPT, parameters, new LinkedHashMap<>(), call.args().deadline(), impact));
         return JSON.arrayNode().add(reply.status()).add(reply.out()).add(reply.err());
     }
 

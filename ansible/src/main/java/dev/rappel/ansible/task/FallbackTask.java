@@ -2,7 +2,9 @@ package dev.rappel.ansible.task;
 
 import dev.rappel.ansible.bridge.AnsibleBridge;
 import dev.rappel.ansible.bridge.InstalledModule;
+import dev.rappel.ansible.fallback.FallbackArguments;
 import dev.rappel.ansible.fallback.FallbackModule;
+import dev.rappel.ansible.fallback.FallbackReader;
 import dev.rappel.ansible.fallback.NativePreview;
 import dev.rappel.ansible.fallback.PrivateKeys;
 import dev.rappel.ansible.jinja.runtime.Binding;
@@ -32,6 +34,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** Compiles a task whose module or argument Rappel does not implement, for ansible-core to execute. */
@@ -64,12 +67,12 @@ final class FallbackTask {
 
     /** Compiles a task whose module Rappel lacks. */
     ModuleArguments.Compiled ofUnknownModule(boolean becomeByDefault) throws Refusal {
-        Refusal refusal = Refusal.unsupported("the module `" + action.name() + "`", action.span());
-        Optional<String> guess =
-                DidYouMean.question(action.name(), modules.ansibleModules().keySet());
         requireAnsible(
                 isNever(action.name()),
-                refusal.help(guess.orElse("`rappel modules --ansible` lists the supported modules")));
+                () -> Refusal.unsupported("the module `" + action.name() + "`", action.span())
+                        .help(DidYouMean.question(
+                                        action.name(), modules.ansibleModules().keySet())
+                                .orElse("`rappel modules --ansible` lists the supported modules")));
         Optional<SynchronizeTask> synchronize = Optional.empty();
         if (isSynchronize()) {
             Optional<JinjaExpression> delegate = Connection.delegate(action, keywords);
@@ -92,7 +95,7 @@ final class FallbackTask {
             throw refusal; // It is one of Rappel's native modules.
         }
         // Rappel's own module cannot see such a target, so it has no guard for it to lose.
-        requireAnsible(isNever(module.spec().name()) && otherTargets(own).isEmpty(), refusal);
+        requireAnsible(isNever(module.spec().name()) && otherTargets(own).isEmpty(), () -> refusal);
         return compile(module.names(), Optional.of(own), Optional.empty());
     }
 
@@ -110,12 +113,12 @@ final class FallbackTask {
         return NEVER.contains(Action.shortName(module));
     }
 
-    private void requireAnsible(boolean isNever, Refusal refusal) throws Refusal {
+    private void requireAnsible(boolean isNever, Supplier<Refusal> refusal) throws Refusal {
         AnsibleBridge bridge = playbook.bridge();
         if (isNever) {
-            throw refusal;
+            throw refusal.get();
         } else if (!bridge.isRehearsal() && bridge.remedy().isPresent()) {
-            throw refusal.help(bridge.remedy().get());
+            throw refusal.get().help(bridge.remedy().get());
         }
     }
 
@@ -128,7 +131,9 @@ final class FallbackTask {
         Optional.ofNullable(given.remove(DISRUPTS)).ifPresent(entry -> forRappel.put(DISRUPTS, entry));
         // In check mode, the acts of Rappel's own module would be predicted and guarded without ever happening.
         Optional<NativePreview<?, ?>> preview = own.filter(_ -> !checkMode).flatMap(this::preview);
-        FallbackModule module = new FallbackModule(installed, preview);
+        Module<FallbackArguments, ?> module = own.isPresent() && onlyReads(own.get(), given)
+                ? new FallbackReader(installed, Optional.empty())
+                : new FallbackModule(installed, preview);
         ModuleSpec<?> spec = module.spec();
         ModuleArguments.Compiled common = ModuleArguments.compile(
                 new AnsibleModule(
@@ -162,6 +167,15 @@ final class FallbackTask {
             parts.addAll(own.get().parts());
         }
         return new ModuleArguments.Compiled(spec, arguments, parts, List.of());
+    }
+
+    private boolean onlyReads(ModuleArguments.Compiled own, Map<String, YamlNode.Entry> given) {
+        YamlNode.Entry method = given.get("method");
+        boolean gets = method == null
+                || (method.value() instanceof YamlNode.Scalar name
+                        && name.text().matches("GET|HEAD"));
+        return modules.module(own.spec()).isReadOnly()
+                || (lastPart(own.spec().name()).equals("uri") && gets && !given.containsKey("dest"));
     }
 
     /** A variable that changes during the run must not take a guarded target past Rappel's own module. */

@@ -120,6 +120,23 @@ final class ThroughAnsibleIT {
     }
 
     @Test
+    void a_module_that_only_reads_changes_nothing_through_ansible_either() throws Exception {
+        site.write("read.yml", """
+            - hosts: all
+              gather_facts: false
+              tasks:
+                - {find: {paths: /etc, patterns: passwd, contains: root, read_whole_file: true}, register: found}
+                - {uri: {url: "http://localhost/", unix_socket: /run/none, status_code: -1}, register: reply}
+                - assert: {that: [found.matched == 1, reply.status == -1]}
+            """);
+
+        assertThat(rappel(0, "plan", "read.yml"))
+                .contains("through Ansible", "No changes.")
+                .doesNotContain("rolled back");
+        assertThat(rappel(0, "run", "read.yml")).contains("0 changed");
+    }
+
+    @Test
     @Tag("slow")
     void mistakes_and_safety_refusals_stop_the_plan() throws Exception {
         play("module.yml", "hostnam: {name: x}");
