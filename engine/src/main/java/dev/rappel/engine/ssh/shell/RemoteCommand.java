@@ -32,6 +32,7 @@ public final class RemoteCommand {
     private final PendingBytes out = new PendingBytes();
     private final PendingBytes err = new PendingBytes();
     private volatile boolean broken;
+    private volatile boolean discardsOutput;
 
     /** The part of the remote window that is left unused, in bytes. */
     private volatile long reservedWindow;
@@ -83,7 +84,7 @@ public final class RemoteCommand {
         try {
             if (count < 0) {
                 into.end();
-            } else {
+            } else if (!discardsOutput) {
                 into.add(chunk, count);
             }
             dataArrived.signalAll();
@@ -130,6 +131,11 @@ public final class RemoteCommand {
     /** Makes the command wait whenever its output arrives faster than it is consumed. */
     void limitPendingOutput() {
         maxPendingOutput = MAX_BUFFERED_BYTES;
+    }
+
+    /** Drops all further output, which would otherwise fill the heap until the command has been killed. */
+    void discardOutput() {
+        discardsOutput = true;
     }
 
     /** Limits the data buffered on the host to the amount needed to saturate a fast network. */

@@ -219,6 +219,7 @@ public final class RemoteShell {
             killUninterrupted();
             throw e;
         } catch (ScriptOutputParser.OutputTooLarge e) {
+            exec.discardOutput();
             boolean _ = kill();
             throw Failure.of(
                             Failure.Kind.FAILED,
