@@ -104,7 +104,7 @@ final class DockerSetup {
         if (reason.contains("permission denied")) {
             throw Failure.of(Failure.Kind.REFUSED, "this user does not have permission to use Docker")
                     .why(reason)
-                    .help("add this user to the docker group, or run as root");
+                    .help("run as root, or add this user to the docker group");
         }
     }
 

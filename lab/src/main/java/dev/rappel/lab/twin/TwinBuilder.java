@@ -50,7 +50,14 @@ public record TwinBuilder(CacheDirectory cache, ReleaseStore releases, Duration 
 
     /** Checks what needs no bundle: that Docker is usable and the lab's name is free. */
     public void checkMachine(String lab, ProgressListener progress) throws Failure, InterruptedException {
-        DockerCli docker = DockerCli.ready(cache, progress);
+        DockerCli docker;
+        try {
+            docker = DockerCli.ready(cache, progress);
+        } catch (Failure unusable) {
+            throw unusable.help(
+                    unusable.help()
+                            + ". `rappel rehearse --capture FILE` needs no Docker: rehearse with `--from FILE` on another machine");
+        }
         try {
             LabHosts.checkNewName(docker, lab);
         } finally {
