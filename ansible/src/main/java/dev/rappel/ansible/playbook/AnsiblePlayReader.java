@@ -155,7 +155,9 @@ final class AnsiblePlayReader {
     }
 
     private void expandTasks(TaskExpander expander, List<RoleUse> roles, ExpansionPoint place) throws Refusal {
-        hostDependentFiles.forEach(name -> expander.variableIncludes().includeVarsFile(name, place));
+        for (YamlNode name : hostDependentFiles) {
+            expander.variableIncludes().includeVarsFile(name, place);
+        }
         roles.forEach(role -> expander.roles().addHandlers(role, place));
         expander.roles().handlers().add(section("handlers"), place);
         expander.expand(section("pre_tasks"), place);

@@ -12,6 +12,7 @@ import dev.rappel.ansible.vars.Layer;
 import dev.rappel.ansible.vars.VariableStack;
 import dev.rappel.engine.text.Diagnostic;
 import dev.rappel.engine.text.SourceSpan;
+import dev.rappel.engine.value.NameBindings;
 import dev.rappel.engine.value.Value;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -49,6 +50,9 @@ final class Selection {
     private static final int SPARE_TASKS = 256;
 
     private static final int SMALL_PLAYBOOK = 2000;
+
+    /** The setting that makes room for more items, in every such loop. */
+    private static final String MIN_ROOM = "rappel_include_items";
 
     private static final String TARGET = "target";
     private static final String VARIABLES = "variables";
@@ -112,12 +116,19 @@ final class Selection {
      * @param predictsEntries whether later templates may rely on the entries, regardless of the include's conditions
      */
     Choices choices(
-            StaticValues statics, VariableStack variables, Supplier<List<String>> guesses, boolean predictsEntries) {
+            StaticValues statics, VariableStack variables, Supplier<List<String>> guesses, boolean predictsEntries)
+            throws Refusal {
         Set<Choice> known = new LinkedHashSet<>();
         Set<Integer> open = new TreeSet<>();
         List<HostScope> scopes = statics.scopes(variables);
         room = scopes.stream().anyMatch(this::hasUnknownList)
-                ? SPARE_ITEMS + scopes.stream().mapToInt(this::knownItems).max().orElse(0)
+                ? Math.max(
+                        minRoom(scopes.getFirst()),
+                        SPARE_ITEMS
+                                + scopes.stream()
+                                        .mapToInt(this::knownItems)
+                                        .max()
+                                        .orElse(0))
                 : 0;
         for (HostScope scope : scopes) {
             List<Binding> entries = predict(scope);
@@ -144,6 +155,14 @@ final class Selection {
                         .sorted(Comparator.comparingInt(Choice::item))
                         .collect(Collectors.toCollection(LinkedHashSet::new)),
                 guessed);
+    }
+
+    private int minRoom(HostScope scope) throws Refusal {
+        String count = scope.find(MIN_ROOM) instanceof NameBindings.Known(Value.Scalar value) ? value.written() : "0";
+        if (!count.matches("[0-9]{1,5}")) {
+            throw Refusal.malformed("`" + MIN_ROOM + "` must be a number below 100000", span);
+        }
+        return Integer.parseInt(count);
     }
 
     private boolean hasUnknownList(HostScope scope) {
@@ -209,20 +228,20 @@ final class Selection {
             for (int item = 0; item < all.size(); item++) {
                 Optional<String> chosen = targetOf(all.get(item));
                 if (chosen.isPresent() && !expanded.contains(new Choice(item, chosen.get()))) {
-                    return new Binding.Failed(notExpanded(item, chosen.get()));
+                    return new Binding.Failed(notExpanded(item, all.size(), chosen.get()));
                 }
             }
             return new Binding.Known(room == 0 ? entries : new Value.ListValue(all));
         });
     }
 
-    private Diagnostic notExpanded(int item, String chosen) {
+    private Diagnostic notExpanded(int item, int items, String chosen) {
         return room > 0 && item >= room
                 ? AnsibleErrorCode.unsupported(
                                 "including this more than " + item
                                         + " times, for a list that depends on facts or results,",
                                 span)
-                        .help("loop inside the included file, or split the list")
+                        .help("run the playbook again with -e " + MIN_ROOM + "=" + items)
                 : AnsibleErrorCode.unsupported(
                                 "including `" + chosen.lines().findFirst().orElse("") + "` here", span)
                         .help(

@@ -110,7 +110,7 @@ record VariableIncludes(TaskExpander expander) {
     }
 
     /** Adds one of a play's {@code vars_files} that each host chooses once its facts are gathered. */
-    void includeVarsFile(YamlNode name, ExpansionPoint place) {
+    void includeVarsFile(YamlNode name, ExpansionPoint place) throws Refusal {
         Selection selection = new Selection(
                 expander.playbook().newKey(name.span()),
                 name.span(),
@@ -206,7 +206,8 @@ record VariableIncludes(TaskExpander expander) {
     }
 
     private List<String> possibleTargets(
-            Selection selection, YamlNode name, boolean checksSpelling, ExpansionPoint place, boolean unconditional) {
+            Selection selection, YamlNode name, boolean checksSpelling, ExpansionPoint place, boolean unconditional)
+            throws Refusal {
         List<Path> directories = place.role().isPresent()
                 ? List.of(
                         place.role().get().role().path().resolve("vars"),

@@ -105,6 +105,20 @@ final class LargeProjectsTest {
                 .hasSize(40);
     }
 
+    @Test
+    void a_longer_include_loop_names_the_setting_that_lets_it_run() throws Exception {
+        write("item.yml", "- set_fact: {last: '{{ item }}'}\n");
+        play(
+                "- {command: seq 300, register: numbers}\n- {include_tasks: item.yml, loop: '{{ numbers.stdout_lines }}'}\n"
+                        + result("{{ last }}"));
+
+        assertThat(rappel("run", "-y").expect(9).text()).contains("-e rappel_include_items=300");
+        assertThat(directory.resolve("result")).doesNotExist();
+        rappel("run", "-y", "-e", "rappel_include_items=300").expect(0);
+
+        assertThat(directory.resolve("result")).hasContent("300");
+    }
+
     @ParameterizedTest
     @CsvSource({"no, 0", "yes, 9"})
     void an_invalid_task_fails_only_if_it_is_reached(String answer, int code) throws Exception {

@@ -61,6 +61,7 @@ public final class ConnectionVariables {
     private static final Set<String> SETTINGS = Set.of(
             "rappel_command_turns",
             "rappel_guards",
+            "rappel_include_items",
             "rappel_plugin_timeout",
             "rappel_reservation_timeout",
             "rappel_restart_watch",
