@@ -263,7 +263,7 @@ public record RunHistory(Path directory, Optional<Path> former) {
         // A name has only the second of the start, and then a random ID.
         runs.sort(Comparator.comparing(
                         (Path run) -> name(run).substring(0, name(run).lastIndexOf('-') + 1))
-                .thenComparing(run -> run.resolve("journal.jsonl").toFile().lastModified())
+                .thenComparingLong(run -> run.resolve("journal.jsonl").toFile().lastModified())
                 .thenComparing(RunHistory::name)
                 .reversed());
         return runs;
