@@ -1,5 +1,8 @@
 package dev.rappel.cli.lab;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.text.TextColumns;
 import dev.rappel.lab.LabSpec;
 import dev.rappel.lab.RunningLab;
@@ -8,11 +11,11 @@ import dev.rappel.lab.cluster.KeyFormat;
 import dev.rappel.lab.cluster.TlsMode;
 import dev.rappel.lab.host.LabHost;
 import dev.rappel.lab.twin.Twin;
+import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 
 /** Prints descriptions of a lab. */
 final class LabText {
@@ -36,19 +39,25 @@ final class LabText {
         table.text().lines().forEach(out::println);
     }
 
-    /** Returns those columns of etcdctl's status table that fit into a terminal. */
-    static String members(String table) {
-        List<List<String>> rows = table.lines()
-                .filter(line -> line.startsWith("|"))
-                .map(line -> Stream.of(line.split("\\|", -1)).map(String::strip).toList())
-                .toList();
-        TextColumns shown = new TextColumns();
-        rows.forEach(row -> shown.row(Stream.of("ENDPOINT", "VERSION", "IS LEADER")
-                .map(rows.getFirst()::indexOf)
-                .filter(column -> column >= 0)
-                .map(row::get)
-                .toArray(String[]::new)));
-        return shown.text().stripTrailing() + "\n";
+    /** Returns a table of etcdctl's endpoint status, given as JSON. Its own table is wider than a terminal. */
+    static String members(String json) throws Failure {
+        TextColumns table = new TextColumns();
+        table.row("endpoint", "version", "role");
+        try {
+            for (JsonNode member : new ObjectMapper().readTree(json)) {
+                JsonNode status = member.path("Status");
+                boolean leads =
+                        status.path("leader").equals(status.path("header").path("member_id"));
+                table.row(
+                        member.path("Endpoint").asText(),
+                        status.path("version").asText(),
+                        leads ? "leader" : status.path("isLearner").asBoolean() ? "learner" : "follower");
+            }
+        } catch (IOException e) {
+            throw Failure.of(Failure.Kind.FAILED, "cannot parse etcdctl's endpoint status")
+                    .because(e);
+        }
+        return table.text().stripTrailing() + "\n";
     }
 
     /** Prints follow-up commands, ready to copy. */

@@ -129,7 +129,7 @@ final class LabUpCommand implements Callable<Integer> {
         PrintWriter out = spec.commandLine().getOut();
         LabText.print(up, out);
         if (up.cluster().isPresent()) {
-            LocalCommand.Result status = up.requireCluster().etcdctl("endpoint", "status", "-w", "table");
+            LocalCommand.Result status = up.requireCluster().etcdctl("endpoint", "status", "-w", "json");
             String table = status.ok() ? LabText.members(status.out()) : status.err();
             out.println();
             out.print(table);
