@@ -27,7 +27,8 @@ final class SecretBackups {
         for (Act act : acts) {
             Optional<String> secret = Optional.empty();
             if (UndoInspection.deletesSecret(undo)) {
-                secret = Optional.of("it").filter(_ -> act.kind() == Act.Kind.CHANGE || act.kind() == Act.Kind.REMOVE);
+                boolean replaces = act.kind() == Act.Kind.CHANGE || act.kind() == Act.Kind.REMOVE;
+                secret = Optional.of("it").filter(_ -> replaces && act.place().matches("(/|user ).*"));
             } else if (act.kind() == Act.Kind.REMOVE && act.place().startsWith("/")) {
                 secret = SubjectQuery.findKey(host.get(), act.place())
                         .map(key -> key.equals(act.place()) ? "it" : "private keys such as " + key);
