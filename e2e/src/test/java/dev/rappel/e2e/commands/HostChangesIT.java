@@ -158,11 +158,13 @@ final class HostChangesIT {
             """);
 
         assertThat(failed.status()).as(failed.out()).isEqualTo(8);
-        assertThat(failed.out()).contains("kept /opt/writer/");
+        assertThat(failed.out())
+                .contains("stays: /opt/writer", "stays: user writer")
+                .containsOnlyOnce("cannot restore it without");
         assertThat(site.on(
                         "host1",
-                        "cat /opt/writer/db " + dropIn + "; systemctl is-enabled idle; getent passwd writer; :"))
-                .isEqualTo("data\n[Service]\nEnvironment=KEY=before\ndisabled\n");
+                        "cat /opt/writer/db " + dropIn + "; systemctl is-enabled idle; id -u writer; userdel writer"))
+                .isEqualTo("data\n[Service]\nEnvironment=KEY=before\ndisabled\n1700\n");
     }
 
     @Test

@@ -75,7 +75,7 @@ final class LabCommandIT {
         assertThat(shown)
                 .startsWith("lab it-command: etcd 3.7.1, 3 members, mutual TLS (pkcs8 keys), configured by flags\n")
                 .contains("rappel lab ssh --name it-command etcd1")
-                .contains("IS LEADER")
+                .containsOnlyOnce("leader")
                 .containsPattern("Up in [0-9.]+ s");
         assertThat(shown.lines().filter(line -> line.contains("https://") && line.contains("3.7.1")))
                 .hasSize(3);

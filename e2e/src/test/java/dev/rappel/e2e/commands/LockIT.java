@@ -213,7 +213,7 @@ final class LockIT {
         assertThat(resumed.out()).contains("2 changed, 1 unchanged");
         assertThat(site.on("host1", "cat /srv/last")).isEqualTo("said\n");
 
-        assertThat(site.rappel("status").run().out()).contains("Done. 1 host", "earlier runs:");
+        assertThat(site.rappel("status").run().out()).contains("Done. 1 host", "other runs:");
         LocalCommand.Result late = site.rappel("resume", "-y").run();
         assertThat(late.err()).contains("no run to resume");
         assertThat(late.status()).isEqualTo(4);

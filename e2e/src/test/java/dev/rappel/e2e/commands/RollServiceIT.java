@@ -245,7 +245,7 @@ final class RollServiceIT {
                 .contains("✓ host2  rolled back")
                 .contains("< host2  rolled back")
                 .contains("- host3  untouched")
-                .contains("journalctl -u hello.service", "run the playbook again")
+                .contains("journalctl -u hello.service", "rappel resume")
                 .doesNotContain("\tat ");
 
         // After the fix, the same command continues: one host has nothing left to do.

@@ -33,7 +33,7 @@ record FaultAdvice(String text) {
             }
         }
         // Earlier runs are listed below the newest.
-        return new FaultAdvice(all + status.split("\nearlier runs:", 2)[0]);
+        return new FaultAdvice(all + status.split("\nother (unfinished )?runs:", 2)[0]);
     }
 
     /**
