@@ -51,8 +51,8 @@ public final class NextCommands {
             return commands;
         }
         // A new run would skip the tasks that react to a change which this one has made.
-        // It would also repeat an outage that only a resume knows to be over, such as a restore, and lose the writes
-        // since.
+        // It would also repeat an outage that only a resume knows to be over, such as a restore, and lose
+        // the writes since.
         if (state.missedFollowUps().tasks().isEmpty() && !state.hasIrreversibleOutage()) {
             commands.add(repeat(NextCommand.Purpose.RUN_AGAIN, "run"));
         }

@@ -43,7 +43,7 @@ public final class SecretNames {
 
     /** Whether this is the name of a password, secret or token. */
     public static boolean matches(String name) {
-        if (HINTS.stream().noneMatch(name.toLowerCase(Locale.ROOT)::contains)) {
+        if (!mayOccurIn(name)) {
             return false;
         }
         String words = String.join("_", WORD_BREAK.split(name)).toLowerCase(Locale.ROOT);

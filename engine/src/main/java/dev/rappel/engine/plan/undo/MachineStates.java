@@ -12,7 +12,7 @@ import java.util.Optional;
 
 /**
  * The states of one machine's subjects: before the changes that are to be reverted, after them, and now. The first two
- * come from the ledger, and are unknown if an older version or a kill has left no taken.
+ * come from the ledger, and are unknown if an older version or a kill has left no record.
  */
 final class MachineStates {
     private final List<Entry> changes;

@@ -93,10 +93,7 @@ final class ReversalBuilder {
                 .filter(secret -> states.changes().stream()
                         .flatMap(change -> Subjects.of(change).stream())
                         .anyMatch(subject -> secret.startsWith(subject + "/")))
-                .forEach(secret -> keep(
-                        first,
-                        secret,
-                        "cannot be restored: its backup held a secret, and was deleted at the end of the run"));
+                .forEach(secret -> keep(first, secret, SubjectRules.SECRET_DELETED));
         if (undo && states.initial().isEmpty()) {
             note(
                     first,

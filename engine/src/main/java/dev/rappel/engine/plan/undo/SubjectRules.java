@@ -59,6 +59,9 @@ final class SubjectRules {
         static final Decision REVERT = new Decision(Action.REVERT, "");
     }
 
+    static final String SECRET_DELETED =
+            "cannot be restored: its backup held a secret, and was deleted at the end of the run";
+
     private static final List<String> PERMISSIONS = List.of("mode", "owner");
     private static final List<String> ATTRIBUTES =
             List.of("type", "mode", "owner", "content", "target", "account", "password", "version");
@@ -102,6 +105,12 @@ final class SubjectRules {
 
     Decision decision(String subject) {
         return decisions.getOrDefault(subject, Decision.REVERT);
+    }
+
+    /** A conflict counts, because {@code --overwrite} reverts it. */
+    private boolean mayBeReverted(String subject) {
+        return Set.of(Action.REVERT, Action.OVERWRITE, Action.CONFLICT)
+                .contains(decision(subject).action());
     }
 
     /** Whether this is the newest change of a subject. */
@@ -192,9 +201,7 @@ final class SubjectRules {
         } else if (pending.stream().anyMatch(change -> has(change, subject, Status.NO_BACKUP))) {
             return states.at(Moment.PRUNED, subject).isKnown()
                             || chain(subject).stream().anyMatch(change -> UndoInspection.deletesSecret(change.undo()))
-                    ? new Decision(
-                            Action.GIVE_UP,
-                            "cannot be restored: its backup held a secret, and was deleted at the end of the run")
+                    ? new Decision(Action.GIVE_UP, SECRET_DELETED)
                     : new Decision(Action.OBSTACLE, "cannot be restored: its backup is missing");
         }
         Entry last = pending.getLast();
@@ -355,8 +362,7 @@ final class SubjectRules {
     private boolean hasOtherContent(String directory) {
         return children(directory)
                 .anyMatch(child -> chains.containsKey(child)
-                        ? !Set.of(Action.REVERT, Action.OVERWRITE, Action.CONFLICT)
-                                .contains(decision(child).action())
+                        ? !mayBeReverted(child)
                         : chains.keySet().stream().noneMatch(other -> other.startsWith(child + "/")));
     }
 
@@ -381,8 +387,7 @@ final class SubjectRules {
     List<Subjects.PackageChange> pendingPackages() {
         return chains.keySet().stream()
                 .filter(subject -> isPackage(subject) && states.now(subject).isKnown() && !isAsBefore(subject))
-                .filter(subject -> Set.of(Action.REVERT, Action.OVERWRITE, Action.CONFLICT)
-                        .contains(decision(subject).action()))
+                .filter(this::mayBeReverted)
                 .map(this::packageChange)
                 .toList();
     }

@@ -152,8 +152,7 @@ final class RollbackVerification {
         List<Entry> earlier = new ArrayList<>();
         for (Entry entry : changes) {
             // A successful restart verifies its own change, packages and units are checked by their states, and a
-            // change
-            // without steps had nothing to revert.
+            // change without steps had nothing to revert.
             if (entry.inspections().isEmpty()
                     && entry.restartSteps().isEmpty()
                     && !entry.undoSteps().isEmpty()
