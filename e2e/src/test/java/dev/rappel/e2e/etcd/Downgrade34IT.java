@@ -110,8 +110,7 @@ final class Downgrade34IT {
                 .contains("3 hosts to change, 3 restarts, 0 blocked");
 
         LoadSpec load = roll.load("roll/").perSecond(RATE);
-        long cost = LeadershipTransferCost.cost(roll, load);
-        roll.lead("etcd2");
+
         LocalCommand.Result run;
         LoadReport report;
         try (LoadClient clients = LoadClient.start(load)) {
@@ -123,8 +122,7 @@ final class Downgrade34IT {
         assertThat(run.out()).contains("3 hosts, 3 changed");
         assertThat(roll.rolled(1)).containsExactly("etcd1", "etcd3", "etcd2");
         assertThat(report.verdict()).as(report.text()).isEqualTo(LoadReport.Verdict.KEPT);
-        assertThat(report.leadership().changes()).isEqualTo(1);
-        assertThat(report.writes().failed() + report.reads().failed()).isLessThanOrEqualTo(cost);
+        LeadershipTransferCost.assertIsAll(load, report);
         roll.assertAllOn(LAST);
         assertNoChanges(roll);
 

@@ -14,6 +14,7 @@ import dev.rappel.lab.cluster.TlsMode;
 import dev.rappel.lab.host.LabHost;
 import dev.rappel.lab.load.LoadClient;
 import dev.rappel.lab.load.LoadReport;
+import dev.rappel.lab.load.LoadSpec;
 import dev.rappel.testkit.LabTest;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -56,29 +57,20 @@ final class Downgrade37IT {
         assertThat(plan.out()).contains("3.7.1 → 3.6.14", "a verified snapshot", "3 restarts");
         assertThat(roll.versions().values()).containsOnly("3.7.1");
 
-        // Baseline: the requests that a leadership transfer alone fails under this load.
-        long baseline = LeadershipTransferCost.cost(
-                roll, roll.load("").threads(WRITERS, READERS).perSecond(RATE));
-        roll.lead("etcd2");
-
+        LoadSpec load = roll.load("roll/").threads(WRITERS, READERS).perSecond(RATE);
         LoadReport report;
         LocalCommand.Result run;
-        long began = System.nanoTime();
-        try (LoadClient clients =
-                LoadClient.start(roll.load("roll/").threads(WRITERS, READERS).perSecond(RATE))) {
+
+        try (LoadClient clients = LoadClient.start(load)) {
             run = roll.runSaved("plan.json");
             report = clients.stop();
         }
         System.out.println(report.text());
-        System.out.printf(
-                "total %.1f s; a leadership transfer fails at most %d requests%n",
-                (System.nanoTime() - began) / 1e9, baseline);
 
         assertThat(run.status()).as(run.out() + run.err()).isZero();
         roll.assertAllOn(NEW.toString());
         assertThat(report.verdict()).isEqualTo(LoadReport.Verdict.KEPT);
-        assertThat(report.writes().failed() + report.reads().failed()).isLessThanOrEqualTo(baseline);
-        assertThat(report.leadership().changes()).isEqualTo(1);
+        LeadershipTransferCost.assertIsAll(load, report);
         assertOneAtATime(roll);
         assertThat(roll.rolled(1)).containsExactly("etcd1", "etcd3", "etcd2");
         assertThat(roll.keys("seed/")).isEqualTo(KEYS);

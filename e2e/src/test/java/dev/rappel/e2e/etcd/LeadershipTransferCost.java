@@ -1,42 +1,28 @@
 package dev.rappel.e2e.etcd;
 
-import dev.rappel.engine.text.Failure;
-import dev.rappel.lab.cluster.LabMemberStatus;
-import dev.rappel.lab.load.LoadClient;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.rappel.lab.load.CallFigures;
 import dev.rappel.lab.load.LoadReport;
 import dev.rappel.lab.load.LoadSpec;
-import java.time.Duration;
-import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
 
-/** Measures how many requests a leadership transfer alone fails. */
+/** What one leadership transfer costs the clients. */
 final class LeadershipTransferCost {
-    private static final int TIMES = 3;
-    private static final Duration BEFORE = Duration.ofMillis(700);
-    private static final Duration AFTER = Duration.ofMillis(1500);
+    /** etcd refuses calls at once for as long as the transfer takes, so their number only measures the machine. */
+    private static final Set<String> REFUSALS = Set.of("raft proposal dropped", "leader changed");
 
     private LeadershipTransferCost() {}
 
-    /**
-     * Returns the maximum number of failed requests over several transfers, and at least the number
-     * of client threads, each of which always has a request in flight.
-     */
-    static long cost(TestRoll roll, LoadSpec load) throws Failure, InterruptedException {
-        long max = (long) load.writers() + load.readers();
-        for (int i = 0; i < TIMES; i++) {
-            try (LoadClient client = LoadClient.start(load.prefix("hand-over-" + i + "/"))) {
-                Thread.sleep(BEFORE);
-                String from = roll.leader();
-                List<String> others = roll.cluster().status().members().stream()
-                        .map(LabMemberStatus::member)
-                        .map(m -> m.name())
-                        .filter(name -> !name.equals(from))
-                        .toList();
-                roll.lead(others.get(i % others.size()));
-                Thread.sleep(AFTER);
-                LoadReport report = client.stop();
-                max = Math.max(max, report.writes().failed() + report.reads().failed());
-            }
-        }
-        return max;
+    /** Asserts one transfer, and that besides its refusals no more calls failed than were in flight at one moment. */
+    static void assertIsAll(LoadSpec load, LoadReport report) {
+        assertThat(report.leadership().changes()).as(report.text()).isEqualTo(1);
+        long lost = Stream.of(report.writes(), report.reads())
+                .flatMap(calls -> calls.errors().stream())
+                .filter(error -> !REFUSALS.contains(error.kind().reason()))
+                .mapToLong(CallFigures.ErrorCount::count)
+                .sum();
+        assertThat(lost).as(report.text()).isLessThanOrEqualTo((long) load.writers() + load.readers());
     }
 }
