@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.rappel.engine.platform.DirectoryDeleter;
 import dev.rappel.engine.platform.LocalCommand;
 import dev.rappel.lab.cluster.ClusterSpec;
+import dev.rappel.lab.process.ProgressListener;
 import dev.rappel.testkit.LabTest;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -53,9 +54,7 @@ final class RemoteBackupIT {
         for (String host : roll.hosts()) {
             roll.host(host).exec("systemctl stop etcd; rm -rf /var/lib/etcd/member");
         }
-        for (String host : roll.hosts()) {
-            roll.host(host).exec("systemctl start --no-block etcd");
-        }
+        roll.cluster().startAgain(ProgressListener.NO_OP);
         put("empty", 1);
 
         assertThat(backUp(0)).contains("has lost data", "vault:prod/" + good);
