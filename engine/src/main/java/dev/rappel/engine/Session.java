@@ -6,6 +6,7 @@ import dev.rappel.engine.host.Hosts;
 import dev.rappel.engine.inventory.Inventory;
 import dev.rappel.engine.ledger.Place;
 import dev.rappel.engine.plan.PlayPlan;
+import dev.rappel.engine.plan.observe.RestartingMembers;
 import dev.rappel.engine.plan.order.HostSorter;
 import dev.rappel.engine.plan.order.StrategyHostSorter;
 import dev.rappel.engine.plan.planner.ObservedResult;
@@ -63,16 +64,17 @@ public record Session(Inventory inventory, CallResolver calls, Hosts hosts, int 
     /** @param progress receives the title of each task before it is planned */
     public Planned plan(List<Playbook> playbooks, HostSorter order, List<String> unreachable, Consumer<String> progress)
             throws Failure, InterruptedException {
+        List<Play> written = playbooks.stream()
+                .flatMap(playbook -> playbook.plays().stream())
+                .toList();
         if (calls.isReverting()) {
-            List<Play> plays = playbooks.stream()
-                    .flatMap(playbook -> playbook.plays().stream())
-                    .toList();
             return new Planned(
-                    new RollbackPlanner(plays, inventory, calls, hosts, forks).plan(),
+                    new RollbackPlanner(written, inventory, calls, hosts, forks).plan(),
                     new LearnedValues(),
                     false,
                     List.of());
         }
+        RestartingMembers.await(written, calls, hosts, progress);
         Planner planner = new Planner(inventory, calls, hosts, order, forks, unreachable);
         List<PlayPlan> plays = planner.plan(playbooks, progress);
         // Whether a resumed run may skip a call can depend on the work after it, which only a plan shows.

@@ -13,7 +13,6 @@ public final class WaitLine implements AutoCloseable {
     private static final Duration DELAY = Duration.ofMillis(500);
     private static final Duration TICK = Duration.ofMillis(250);
     private static final String ERASE = "\r\033[K";
-    private static final int MAX_WIDTH = 60;
 
     /** How many prompts have the terminal. Every line is drawn under this lock. */
     private static final AtomicInteger PROMPTS = new AtomicInteger();
@@ -65,7 +64,7 @@ public final class WaitLine implements AutoCloseable {
             Duration waited = Duration.ofNanos(System.nanoTime() - start);
             if (waited.compareTo(TICK) >= 0 && System.nanoTime() - FIRST_WAIT >= DELAY.toNanos()) {
                 OutputSanitizer style = OutputCapabilities.out(output.secrets());
-                int width = Math.min(MAX_WIDTH, style.terminal().width() - 12);
+                int width = style.terminal().width() - 12;
                 draw(style.text(" ▸ ") + style.truncate(style.line(what.get()), width) + "  "
                         + OutputSanitizer.time(waited));
             }

@@ -25,6 +25,7 @@ final class ResumeIT {
             TestRoll roll = site.cluster(ClusterSpec.of(3, TestSite.NEW));
             resumeMaintenance(roll);
             resumeMigration(roll);
+            resumeDuringRestart(roll);
         } finally {
             site.down();
         }
@@ -81,6 +82,35 @@ final class ResumeIT {
         assertThat(lines(roll, "/srv/migrated")).containsExactly("etcd2");
         assertThat(roll.processes()).containsEntry("etcd2", finished);
         roll.assertAllOn(TestSite.NEW.toString());
+    }
+
+    /** The health check at the start of the playbook would see the member down. */
+    private static void resumeDuringRestart(TestRoll roll) throws Exception {
+        roll.host("etcd1").exec("""
+            mkdir -p /etc/systemd/system/etcd.service.d
+            printf '[Service]\\nExecStartPre=/bin/sleep 15\\n' > /etc/systemd/system/etcd.service.d/slow.conf
+            systemctl daemon-reload
+            """);
+        Path playbook = roll.written("restart.yml", """
+            - hosts: etcd
+              become: true
+              tasks:
+                - etcd.health:
+                  run_once: true
+            - hosts: etcd1
+              become: true
+              tasks:
+                - systemd: {name: etcd, state: restarted}
+            """);
+        String before = roll.processes().get("etcd1");
+        roll.killAt("act_started.*etcd1", playbook);
+        // In case the kill came before the host had the command.
+        roll.host("etcd1").exec("systemctl restart --no-block etcd");
+
+        resume(roll);
+
+        assertThat(roll.processes().get("etcd1")).isNotEqualTo(before);
+        assertThat(roll.cluster().status().isHealthy()).isTrue();
     }
 
     private static void resume(TestRoll roll) throws Exception {

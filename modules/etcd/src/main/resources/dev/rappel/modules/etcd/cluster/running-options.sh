@@ -1,12 +1,13 @@
 # How the member runs
 # $1 is its unit. RunningMemberOptions parses the output and explains each exit status.
 show() {
-  unit=${1%.service}.service main='' group='' began=0 state=''
+  unit=${1%.service}.service main='' group='' began=0 state='' active=''
   while IFS= read -r l; do # systemd 219 knows no --value
     case $l in MainPID=*) main=${l#*=} ;; ControlGroup=*) group=${l#*=} ;; Id=*) unit=${l#*=} ;;
-      LoadState=*) state=${l#*=} ;; ExecMainStartTimestampMonotonic=*) began=${l#*=} ;; esac
+      LoadState=*) state=${l#*=} ;; ActiveState=*) active=${l#*=} ;;
+      ExecMainStartTimestampMonotonic=*) began=${l#*=} ;; esac
   done <<X
-$(systemctl show -p Id -p MainPID -p ControlGroup -p LoadState -p ExecMainStartTimestampMonotonic "$1" 2>/dev/null)
+$(systemctl show -p Id -p MainPID -p ControlGroup -p LoadState -p ActiveState -p ExecMainStartTimestampMonotonic "$1" 2>/dev/null)
 X
 }
 pid='' container=''
@@ -43,7 +44,7 @@ fi
 [ -n "$main" ] || exit 7
 if [ "$main" = 0 ]; then
   pid=
-  find_unit_container "$unit" || case $(systemctl is-active "$unit" 2>/dev/null) in
+  find_unit_container "$unit" || case $active in # of the same moment as the PID
     active) exit 8 ;;
     inactive) echo "$unit"; exit 3 ;; # A unit that was merely stopped has no error in its journal.
     *) echo "$unit"; journalctl -q -o cat --no-pager -n 200 -u "$unit" 2>/dev/null; exit 3 ;;

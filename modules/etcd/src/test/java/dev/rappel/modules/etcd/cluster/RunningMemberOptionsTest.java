@@ -92,7 +92,7 @@ final class RunningMemberOptionsTest {
         assertThat(MemberReason.of(down("inactive"))).isEqualTo(MemberReason.NOT_RUNNING);
         assertThat(MemberReason.of(down("activating"))).isEqualTo(MemberReason.NOT_RUNNING);
         assertThat(MemberReason.of(down("active"))).isEqualTo(MemberReason.PROCESS_NOT_FOUND);
-        assertThat(MemberReason.of(query("false", "", ""))).isEqualTo(MemberReason.UNKNOWN);
+        assertThat(MemberReason.of(query("false", ""))).isEqualTo(MemberReason.UNKNOWN);
     }
 
     private static Failure down(String state) {
@@ -100,19 +100,19 @@ final class RunningMemberOptionsTest {
     }
 
     private static Failure down(String state, String log) {
-        return query("echo MainPID=0", state, log);
+        return query("printf 'MainPID=0\\nActiveState=%s\\n' " + state, log);
     }
 
-    private static Failure query(String show, String state, String log) {
+    private static Failure query(String show, String log) {
         LocalHost host = new LocalHost() {
             @Override
             public ScriptResult run(Script script) throws InterruptedException {
                 String before = """
-                    systemctl() { case $1 in show) %s ;; *) echo %s ;; esac; }
+                    systemctl() { case $1 in show) %s ;; *) echo active ;; esac; } # It has started since.
                     journalctl() { cat <<'X'
                     %sX
                     }
-                    """.formatted(show, state, log);
+                    """.formatted(show, log);
                 return super.run(new Script(
                         before + script.text(), script.parameters(), script.environment(), script.deadline()));
             }

@@ -1,0 +1,58 @@
+package dev.rappel.engine.plan.observe;
+
+import dev.rappel.engine.host.Hosts;
+import dev.rappel.engine.ledger.Entry;
+import dev.rappel.engine.ledger.Interruption;
+import dev.rappel.engine.module.HostAccess;
+import dev.rappel.engine.plan.resolve.CallResolver;
+import dev.rappel.engine.plan.resolve.LearnedValues;
+import dev.rappel.engine.playbook.model.Play;
+import dev.rappel.engine.text.Failure;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+
+/**
+ * Lets the restarts that a killed run has left to the hosts end before the resumed run is planned. Until then, any
+ * check of the cluster would see a member down, and block the plan.
+ */
+public final class RestartingMembers {
+    private RestartingMembers() {}
+
+    /** Waits for each member up to its guard's deadline. The plan reports one that does not come back. */
+    public static void await(List<Play> plays, CallResolver calls, Hosts hosts, Consumer<String> progress)
+            throws InterruptedException {
+        Set<Interruption.Member> pending = new HashSet<>(calls.ledger().restartingMembers(_ -> true));
+        for (Entry change : calls.ledger().entries().reversed()) {
+            for (Interruption interruption : change.interruptions()) {
+                if (!interruption.down() || !pending.remove(interruption.member())) {
+                    continue;
+                }
+                MemberFinder finder =
+                        new MemberFinder(calls, plays.get(change.place().play()), new LearnedValues());
+                HostAccess host = reporting(hosts, interruption, progress);
+                try {
+                    Optional<AffectedMember> found =
+                            finder.findRecorded(interruption, host, finder.settings(change, Optional.empty()));
+                    boolean _ = found.isPresent() && found.get().member().awaitBack(host);
+                } catch (Failure notBack) {
+                    // The resumed run may be what repairs it.
+                }
+            }
+        }
+    }
+
+    private static HostAccess reporting(Hosts hosts, Interruption interruption, Consumer<String> progress) {
+        String name = interruption.member().host();
+        HostAccess host = HostAccessWithPeers.partitionHosts(hosts, List.of(name), interruption.user())
+                .getFirst();
+        return new HostAccessWithPeers(host, () -> List.of(host)) {
+            @Override
+            public void reportProgress(String text) {
+                progress.accept(name + ": " + text);
+            }
+        };
+    }
+}
