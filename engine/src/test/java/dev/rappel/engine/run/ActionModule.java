@@ -15,6 +15,7 @@ import dev.rappel.engine.module.OnlyModule;
 import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.ServiceClient;
 import dev.rappel.engine.module.ServiceIdentity;
+import dev.rappel.engine.module.ServiceStart;
 import dev.rappel.engine.module.Step;
 import dev.rappel.engine.module.StepRunner;
 import dev.rappel.engine.module.Undo;
@@ -44,7 +45,7 @@ final class ActionModule implements Module<ActionModule.Arguments, Boolean> {
     }
 
     /**
-     * @param kind {@code command}, {@code restart}, {@code stop}, {@code start}, {@code edit}, {@code outage} or
+     * @param kind {@code command}, {@code restart}, {@code revive} (the restart of a stopped unit), {@code stop}, {@code start}, {@code edit}, {@code outage} or
      *     {@code role}; the last acts only where the key {@code leader} is set
      */
     public record Arguments(
@@ -86,6 +87,7 @@ final class ActionModule implements Module<ActionModule.Arguments, Boolean> {
                 put(args, args.value()));
         List<Effect> effects = switch (args.kind()) {
             case "role" -> List.of(Approval.FOLLOWS_ROLE);
+            case "revive" -> List.of(new ServiceStart(new Disruption.Unit(args.key())));
             case "outage" -> List.of(new Disruption(new Disruption.WholeHost(), Disruption.Extent.OUTAGE));
             case "stop" -> List.of(new Disruption(new Disruption.Unit(args.key()), Disruption.Extent.LASTING));
             default -> List.of();

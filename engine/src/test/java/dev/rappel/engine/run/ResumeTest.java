@@ -156,11 +156,12 @@ final class ResumeTest {
         assertThat(times("h1 put other=done")).isEqualTo(1);
     }
 
-    @Test
-    void a_restart_is_repeated_if_the_host_is_modified_before_it_again() throws Exception {
-        assertThat(trial.run(roll("action: {key: conf, value: one}", RESTART)).failure())
+    @ParameterizedTest
+    @ValueSource(strings = {RESTART, "action: {key: restarted, kind: revive}"})
+    void a_restart_is_repeated_if_the_host_is_modified_before_it_again(String restart) throws Exception {
+        assertThat(trial.run(roll("action: {key: conf, value: one}", restart)).failure())
                 .isEmpty();
-        resume(roll("action: {key: conf, value: two}", RESTART));
+        resume(roll("action: {key: conf, value: two}", restart));
         assertThat(times("h1 put restarted=done")).isEqualTo(2);
     }
 

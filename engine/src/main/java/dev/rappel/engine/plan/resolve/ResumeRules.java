@@ -185,7 +185,7 @@ public final class ResumeRules {
                 .map(Entry::place)
                 .orElseGet(() -> history.outcome().orElseThrow().place());
         boolean ranCommand = history.finished()
-                .filter(entry -> call.changesAnything(entry.acts()) && !entry.interrupts())
+                .filter(entry -> call.changesAnything(entry.acts()) && !entry.controlsService())
                 .isPresent();
         return preceding.stream()
                 .filter(act -> Entry.requiresRestart(act.act()))
