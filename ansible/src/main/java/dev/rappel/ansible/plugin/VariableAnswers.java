@@ -40,12 +40,7 @@ public final class VariableAnswers {
             }
             return answer.put("large", true);
         }
-        // Facts that are still to be gathered have no keys, but every entry is unknown.
-        if (path.getLast().equals("ansible_facts")
-                && found instanceof Binding.Mapping facts
-                && facts.entries().apply("system") instanceof Binding.Unknown later) {
-            found = later;
-        }
+
         Binding forced = found.force();
         onRead.accept(forced);
         return switch (forced) {

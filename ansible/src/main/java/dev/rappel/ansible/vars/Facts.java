@@ -115,14 +115,18 @@ public final class Facts {
                                         .or(() -> gathered(key.equals("ansible_local") ? "local" : key, scope)))
                         .or(() -> pending(scope))
                         .orElseGet(() -> new Binding.Undefined("ansible_facts." + key)),
-                () -> Stream.concat(
-                                gatheredNames(scope).stream()
-                                        .map(name -> name.equals("ansible_local")
-                                                ? name
-                                                : name.replaceFirst("^" + PREFIX, "")),
-                                OTHER_FACTS.stream()
-                                        .filter(name -> other(name, scope).isPresent()))
-                        .toList());
+                () -> keys(scope));
+    }
+
+    private static List<String> keys(HostScope scope) {
+        if (scope.learned(SETUP).orElse(null) instanceof Binding.Unknown) {
+            return List.of("system"); // One fact that is known later makes the whole mapping so.
+        }
+        return Stream.concat(
+                        gatheredNames(scope).stream()
+                                .map(name -> name.equals("ansible_local") ? name : name.replaceFirst("^" + PREFIX, "")),
+                        OTHER_FACTS.stream().filter(name -> other(name, scope).isPresent()))
+                .toList();
     }
 
     private static boolean isOtherFact(String name) {

@@ -152,4 +152,17 @@ final class LargeProjectsTest {
         rappel("run", "-y", "--ansible-version", "2.18").expect(0);
         rappel("run", "-y").expect(65);
     }
+
+    @Test
+    void facts_that_are_still_to_be_gathered_are_not_taken_for_empty() throws Exception {
+        play("""
+        - {setup: {gather_subset: min}}
+        - copy: {dest: "{{ playbook_dir }}/result", content: "{{ 1 // ansible_facts | length }}"}
+        """);
+
+        rappel("check").expect(0);
+        rappel("run", "-y").expect(0);
+
+        assertThat(directory.resolve("result")).hasContent("0");
+    }
 }
