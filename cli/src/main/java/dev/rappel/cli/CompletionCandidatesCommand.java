@@ -9,6 +9,7 @@ import dev.rappel.engine.inventory.Host;
 import dev.rappel.engine.inventory.HostGroup;
 import dev.rappel.engine.inventory.Inventory;
 import dev.rappel.engine.inventory.read.InventoryReader;
+import dev.rappel.engine.platform.HomeDirectory;
 import dev.rappel.engine.text.DiagnosticCollector;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.lab.LabFault;
@@ -67,8 +68,7 @@ final class CompletionCandidatesCommand implements Callable<Integer> {
 
     /** Strips quotes and expands a leading tilde, since shells pass words exactly as typed. */
     private static String unquote(String word) {
-        String text = word.replaceAll("['\"\\\\]", "");
-        return text.startsWith("~/") ? System.getProperty("user.home") + text.substring(1) : text;
+        return HomeDirectory.expand(word.replaceAll("['\"\\\\]", ""));
     }
 
     /**

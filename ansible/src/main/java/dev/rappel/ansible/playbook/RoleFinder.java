@@ -3,6 +3,7 @@ package dev.rappel.ansible.playbook;
 import dev.rappel.ansible.task.Nodes;
 import dev.rappel.ansible.task.Refusal;
 import dev.rappel.ansible.vars.AnsibleErrorCode;
+import dev.rappel.engine.platform.HomeDirectory;
 import dev.rappel.engine.playbook.read.AnsibleSettings;
 import dev.rappel.engine.text.Diagnostic;
 import dev.rappel.engine.text.SourceSpan;
@@ -13,7 +14,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Matcher;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -34,7 +34,7 @@ record RoleFinder(AnsibleSettings settings, Path playbookDirectory, YamlFiles fi
             Optional<Role> found = Stream.concat(Stream.of(name), prefixes.map(prefix -> prefix + "." + name))
                     .flatMap(qualified -> inCollection(qualified, user).stream())
                     .findFirst();
-            String expanded = name.replaceFirst("^~(?=/)", Matcher.quoteReplacement(System.getProperty("user.home")));
+            String expanded = HomeDirectory.expand(name);
             return found.or(() -> directories.stream()
                             .map(directory -> directory.resolve(expanded).normalize())
                             .filter(Files::isDirectory)

@@ -6,6 +6,7 @@ import dev.rappel.engine.inventory.InventoryVariable;
 import dev.rappel.engine.inventory.config.AnsibleConfig;
 import dev.rappel.engine.inventory.config.AnsibleSetting;
 import dev.rappel.engine.plan.AccessSettings;
+import dev.rappel.engine.platform.HomeDirectory;
 import dev.rappel.engine.text.SourceText;
 import dev.rappel.engine.value.Value;
 import java.nio.file.Path;
@@ -83,7 +84,7 @@ public final class AccessOptions {
 
     /** Expands {@code ~/} and makes the path absolute, since a saved plan may be run from another directory. */
     static String absolutePath(String file) {
-        String expanded = file.startsWith("~/") ? System.getProperty("user.home") + file.substring(1) : file;
+        String expanded = HomeDirectory.expand(file);
         return Path.of(expanded).toAbsolutePath().toString();
     }
 }

@@ -1,5 +1,6 @@
 package dev.rappel.engine.registry;
 
+import dev.rappel.engine.platform.HomeDirectory;
 import dev.rappel.engine.text.Diagnostic;
 import dev.rappel.engine.text.DiagnosticCollector;
 import dev.rappel.engine.text.DidYouMean;
@@ -98,10 +99,7 @@ public final class GuardFileLoader {
         try {
             List<Path> candidates = directories.stream()
                     .map(directory -> directory
-                            .resolve(
-                                    entry.startsWith("~/")
-                                            ? System.getProperty("user.home") + entry.substring(1)
-                                            : entry)
+                            .resolve(HomeDirectory.expand(entry))
                             .toAbsolutePath()
                             .normalize())
                     .distinct()

@@ -1,5 +1,6 @@
 package dev.rappel.modules.file.ansible;
 
+import dev.rappel.engine.platform.HomeDirectory;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.DefaultValue;
 import dev.rappel.engine.value.Doc;
@@ -50,7 +51,7 @@ public record FetchArguments(
 
     /** Returns {@code dest} as an absolute path; empty if it is relative and there is no playbook directory. */
     private Optional<Path> base() {
-        Path path = Path.of(dest.startsWith("~") ? System.getProperty("user.home") + dest.substring(1) : dest);
+        Path path = Path.of(HomeDirectory.expand(dest));
         return (path.isAbsolute()
                         ? Optional.of(path)
                         : playbookDir.map(directory -> Path.of(directory).resolve(path)))
