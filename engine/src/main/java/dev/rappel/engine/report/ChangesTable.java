@@ -6,6 +6,7 @@ import dev.rappel.engine.module.Act;
 import dev.rappel.engine.text.KnownSecrets;
 import dev.rappel.engine.text.UnifiedDiff;
 import dev.rappel.engine.value.Value;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -13,6 +14,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -35,8 +37,12 @@ final class ChangesTable {
      */
     record Row(String task, String hosts, String time, List<Change> changes, List<String> rolledBack) {}
 
-    private final SequencedMap<Change, List<Event.ActEnded>> changes = new LinkedHashMap<>();
+    /** When and where a change was made. */
+    private record Made(Place place, Instant at) {}
+
+    private final SequencedMap<Change, List<Made>> changes = new LinkedHashMap<>();
     private final Map<Place, List<Act>> planned = new HashMap<>();
+    private final SequencedMap<Place, Event.ActStarted> unended = new LinkedHashMap<>();
     private final Set<Place> undoing = new HashSet<>();
     private final Set<Place> undone = new HashSet<>();
     private final List<String> hosts;
@@ -47,6 +53,16 @@ final class ChangesTable {
     ChangesTable(List<String> hosts, List<Event> events) {
         this.hosts = List.copyOf(hosts);
         events.forEach(this::apply);
+        unended.values().forEach(e -> addUnended(e, "started; no end was recorded"));
+    }
+
+    private void addUnended(Event.ActStarted e, String why) {
+        String text = e.act().description() + " (" + why + ")";
+        add(new Change(e.place().title(), e.act().subject(), text, List.of()), e.place(), e.at());
+    }
+
+    private void add(Change change, Place place, Instant at) {
+        changes.computeIfAbsent(change, _ -> new ArrayList<>()).add(new Made(place, at));
     }
 
     List<Row> rows(TimeAxis timeline) {
@@ -60,9 +76,15 @@ final class ChangesTable {
     private void apply(Event event) {
         switch (event) {
             case Event.ChangeStarted e -> planned.put(e.place(), e.acts());
+            case Event.ActStarted e when e.act().kind().changes() -> unended.put(e.place(), e);
+            case Event.ActRefused e -> unended.remove(e.place());
+            case Event.TaskFailed e ->
+                Optional.ofNullable(unended.remove(e.place())).ifPresent(act -> addUnended(act, "failed"));
             case Event.ActEnded e
-            when e.act().kind().changes() ->
-                changes.computeIfAbsent(change(e), _ -> new ArrayList<>()).add(e);
+            when e.act().kind().changes() -> {
+                unended.remove(e.place());
+                add(change(e), e.place(), e.at());
+            }
             case Event.UndoStepStarted e -> undoing.add(e.place());
             case Event.UndoEnded e
             when e.stuck().isEmpty() ->
@@ -99,9 +121,9 @@ final class ChangesTable {
     }
 
     private Row row(List<Change> same, TimeAxis timeline) {
-        List<Event.ActEnded> ended = same.stream()
+        List<Made> ended = same.stream()
                 .flatMap(change -> changes.getOrDefault(change, List.of()).stream())
-                .sorted(Comparator.comparing(Event.ActEnded::at))
+                .sorted(Comparator.comparing(Made::at))
                 .toList();
         String first = timeline.clock(ended.getFirst().at());
         String last = timeline.clock(ended.getLast().at());
@@ -115,7 +137,7 @@ final class ChangesTable {
                 back.isEmpty() ? List.of() : List.of(back));
     }
 
-    private String names(List<Event.ActEnded> ended) {
+    private String names(List<Made> ended) {
         Set<String> theirs = ended.stream().map(e -> e.place().host()).collect(Collectors.toSet());
         return HostNameRanges.brief(hosts.stream().filter(theirs::contains).toList());
     }
