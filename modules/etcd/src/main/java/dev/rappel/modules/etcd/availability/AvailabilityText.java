@@ -35,7 +35,7 @@ final class AvailabilityText {
                 + " probes)";
     }
 
-    /** Returns a table with one row per phase, and one for the whole run. */
+    /** Returns a table with a row for each phase of a roll, for any other in which something happened, and for the run. */
     static SummaryTable table(PhaseStatistics total, List<PhaseResult> phases, boolean writes) {
         List<SummaryTable.Column> columns = new ArrayList<>();
         columns.add(new SummaryTable.Column("phase", false));
@@ -47,11 +47,16 @@ final class AvailabilityText {
         List<List<String>> rows = new ArrayList<>();
         for (PhaseResult result : phases) {
             PhaseStatistics statistics = result.statistics();
-            rows.add(row(
-                    result.phase().label(),
-                    statistics,
-                    writes,
-                    Stream.concat(outages(statistics), elections(statistics))));
+            List<String> events =
+                    Stream.concat(outages(statistics), elections(statistics)).toList();
+            boolean hasLongestGap =
+                    statistics.gap.equals(total.gap) || (writes && statistics.writeGap.equals(total.writeGap));
+            if (result.phase().isRolling()
+                    || !events.isEmpty()
+                    || statistics.errors + statistics.writeErrors > 0
+                    || hasLongestGap) {
+                rows.add(row(result.phase().label(), statistics, writes, events.stream()));
+            }
         }
         rows.add(row("all", total, writes, elections(total)));
         return new SummaryTable(columns, rows, LEGEND);

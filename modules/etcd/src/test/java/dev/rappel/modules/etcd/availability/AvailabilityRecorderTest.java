@@ -58,6 +58,23 @@ final class AvailabilityRecorderTest {
     }
 
     @Test
+    void the_table_leaves_out_tasks_in_which_nothing_happened() {
+        served(10);
+        recorder.phase(new Phase(Phase.Kind.TASK, "slow"), 20 * MILLI);
+        recorder.served(30 * MILLI, 60 * MILLI, 1);
+        host("h1", 70);
+        served(80);
+        recorder.phase(new Phase(Phase.Kind.TASK, "quiet"), 90 * MILLI);
+        served(100);
+        recorder.end(110 * MILLI);
+
+        assertThat(AvailabilityText.table(recorder.total(), recorder.byPhase(), false)
+                        .rows())
+                .map(List::getFirst)
+                .containsExactly("slow", "h1", "all");
+    }
+
+    @Test
     void reports_a_final_gap_even_without_any_success() {
         recorder.failed(0);
         recorder.writeBlocked(0);
