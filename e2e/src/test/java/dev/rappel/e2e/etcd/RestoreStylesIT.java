@@ -9,6 +9,7 @@ import dev.rappel.lab.cluster.ConfigStyle;
 import dev.rappel.lab.host.HostOptions;
 import dev.rappel.testkit.LabTest;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -22,7 +23,7 @@ final class RestoreStylesIT {
 
     @ParameterizedTest
     @EnumSource(names = {"ENV", "DOCKER", "PODMAN"})
-    void the_kept_version_is_put_back_on_request(ConfigStyle style) throws Exception {
+    void the_kept_version_is_put_back_on_request_however_often_the_run_is_killed(ConfigStyle style) throws Exception {
         ClusterSpec cluster = ClusterSpec.of(3, TestSite.OLD).style(style);
         TestRoll roll = TestSite.up(LabSpec.of("it-restore-" + style.word(), HostOptions.standard(), cluster)
                 .next(TestSite.NEW));
@@ -35,7 +36,22 @@ final class RestoreStylesIT {
 
             assertThat(expect(4, roll.rappel("plan", RESTORE, "-e", snapshot)))
                     .contains("-e etcd_restore_binaries=true");
-            expect(0, roll.rappel("run", RESTORE, "-y", "-e", snapshot, "-e", "etcd_restore_binaries=true"));
+            roll.killAt(
+                    event("act_ended", "Stage the restored data"),
+                    RESTORE,
+                    "-e",
+                    snapshot,
+                    "-e",
+                    "etcd_restore_binaries=true");
+            for (String event : List.of(
+                    event("act_started", "Replace the binary"),
+                    event("act_ended", "Replace the binary"),
+                    event("act_started", "Restart with the restored data"),
+                    event("act_ended", "Restart with the restored data"),
+                    event("task_ended", "Restart with the restored data"))) {
+                new Command(roll.directory()).killAt(event, List.of("resume", "-y"));
+            }
+            expect(0, roll.resume());
             roll.assertAllOn(TestSite.OLD.toString());
             assertThat(roll.cluster().etcdctl("get", "k").out()).contains("before");
 
@@ -45,6 +61,10 @@ final class RestoreStylesIT {
         } finally {
             roll.site().down();
         }
+    }
+
+    private static String event(String name, String task) {
+        return "(?m)^(?=.*\"" + name + "\")(?=.*" + task + ")";
     }
 
     private static void onEachHost(TestRoll roll, String script) throws Exception {
