@@ -64,13 +64,19 @@ final class ReversedActs {
                         + (change.after().isEmpty()
                                 ? change.before() + " (installed again)"
                                 : change.after() + " → " + (change.before().isEmpty() ? "removed" : change.before())));
+        Stream<String> remains = Subjects.packages(act).stream()
+                .filter(change ->
+                        reverted.test(change.subject()) && change.before().isEmpty())
+                .limit(1)
+                .map(_ -> "nothing is purged, so configuration files and data may stay");
         Act.Kind kind = act.kind() == Act.Kind.CREATE
                 ? Act.Kind.REMOVE
                 : act.kind() == Act.Kind.REMOVE ? Act.Kind.CREATE : Act.Kind.CHANGE;
         return Act.quiet(
                 kind,
                 act.subject(),
-                Stream.concat(versions, Subjects.units(act).stream().map(unit -> "may restart " + unit))
+                Stream.of(versions, remains, Subjects.units(act).stream().map(unit -> "may restart " + unit))
+                        .flatMap(lines -> lines)
                         .collect(Collectors.joining("\n")));
     }
 }
