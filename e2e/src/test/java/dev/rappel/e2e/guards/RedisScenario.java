@@ -273,7 +273,6 @@ abstract class RedisScenario extends GuardScenario {
     }
 
     @Test
-    @Tag("slow")
     void one_play_changes_servers_and_sentinels_and_undo_refuses_to_restore_their_old_roles() throws Exception {
         long value = nextValue();
 

@@ -2,7 +2,6 @@ package dev.rappel.engine.plan.disruption;
 
 import dev.rappel.engine.ledger.Interruption;
 import dev.rappel.engine.ledger.Place;
-import dev.rappel.engine.module.ServiceGuard;
 import dev.rappel.engine.plan.PlannedOutcome;
 import dev.rappel.engine.plan.RewritingMember;
 import dev.rappel.engine.plan.allowance.Operation;
@@ -88,7 +87,7 @@ record HandoverPlanner(
     }
 
     private List<Interrupted> interruptions(List<PlannedStep> steps) throws Failure, InterruptedException {
-        if (finder.guardsOn(steps.getFirst().on()).stream().noneMatch(ServiceGuard::mayRewriteConfig)) {
+        if (!finder.mayRewriteConfig(steps.getFirst().on())) {
             return List.of();
         }
         List<Interrupted> found = new ArrayList<>();

@@ -106,6 +106,11 @@ public final class MemberFinder {
         return calls.guards(play, host);
     }
 
+    /** Whether a service that is guarded on a host may rewrite its configuration when its leader changes. */
+    public boolean mayRewriteConfig(String host) {
+        return guardsOn(host).stream().anyMatch(ServiceGuard::mayRewriteConfig);
+    }
+
     /** Returns the services that are guarded on any host of the play. */
     public List<String> services() {
         return Stream.concat(calls.modules().guards().stream(), play.guards().all().stream())

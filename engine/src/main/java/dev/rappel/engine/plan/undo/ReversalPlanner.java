@@ -22,12 +22,20 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Plans the reversal of one host's changes, for a rollback and an {@code undo} alike. It observes, and changes nothing. */
+/**
+ * Plans the reversal of one host's changes, for a rollback and an {@code undo} alike. It observes, and changes nothing.
+ *
+ * @param rewritten whether a service on a change's machine may rewrite its own configuration
+ */
 public record ReversalPlanner(
-        SubjectQuery.Access access, Function<Entry, Optional<CallResolution.Ready<?, ?>>> calls, KnownSecrets secrets) {
+        SubjectQuery.Access access,
+        Function<Entry, Optional<CallResolution.Ready<?, ?>>> calls,
+        Predicate<Entry> rewritten,
+        KnownSecrets secrets) {
     private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(2);
 
     /** @param entries all changes of the host */
@@ -65,7 +73,7 @@ public record ReversalPlanner(
             }
             SubjectRules subjects = new SubjectRules(states, options);
             if (undo.isPresent()) {
-                subjects.decide(drifted(states, reversal), secrets);
+                subjects.decide(drifted(states, reversal), changes.stream().anyMatch(rewritten), secrets);
                 requireSameMachine(states, options, reversal);
             }
             keepNeededPackages(states, subjects, undo.isPresent());

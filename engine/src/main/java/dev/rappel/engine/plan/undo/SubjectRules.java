@@ -126,14 +126,19 @@ final class SubjectRules {
         return Objects.requireNonNull(chains.get(subject));
     }
 
-    /** Applies the rules of an {@code undo}. A rollback has none for these subjects: it saves what it replaces. */
-    void decide(Set<Long> drifted, KnownSecrets secrets) {
+    /**
+     * Applies the rules of an {@code undo}. A rollback has none for these subjects: it saves what it replaces.
+     *
+     * @param rewritten whether a service writes its role into its files. A difference is then not the run's own work,
+     *     and a backup from before it could bring back an old leader
+     */
+    void decide(Set<Long> drifted, boolean rewritten, KnownSecrets secrets) {
         Set<String> modified = modified(drifted, secrets);
         List<String> skipped = chains.keySet().stream().filter(options::skips).toList();
         for (String subject : chains.keySet()) {
             Decision decision = skipped.stream().anyMatch(other -> isTiedTo(subject, other))
                     ? new Decision(Action.SKIP, "is skipped")
-                    : decide(subject, modified.contains(subject));
+                    : decide(subject, modified.contains(subject), rewritten);
             boolean forced = options.overwrites(subject)
                     && (decision.action() == Action.CONFLICT
                             || (decision.action() == Action.KEEP && !isDirectory(subject)));
@@ -190,7 +195,7 @@ final class SubjectRules {
         return found(change, status).map(Subjects::withoutSlash).anyMatch(subject::equals);
     }
 
-    private Decision decide(String subject, boolean modified) {
+    private Decision decide(String subject, boolean modified, boolean rewritten) {
         List<Entry> pending = chain(subject).stream()
                 .filter(change -> !change.state().hasReached(Entry.State.RESTORED))
                 .toList();
@@ -209,13 +214,15 @@ final class SubjectRules {
         boolean touched = chain(subject).stream().anyMatch(Entry::isReverting);
         List<String> differences = touched || (kept && isNew(subject)) ? List.of() : differences(subject, modified);
         boolean own = !touched
+                && !rewritten
                 && states.at(Moment.AFTER, subject).isKnown()
                 && !trees.contains(subject)
                 && states.changes().stream().anyMatch(other -> other.id() > last.id() && other.hasSideEffects());
         if (!differences.isEmpty() || ((modified || hasOtherVersion(subject, touched)) && !own)) {
             return conflict(
                     subject,
-                    "has changed since the run" + (differences.isEmpty() ? "" : ": " + String.join(", ", differences)));
+                    "has changed since the run" + (differences.isEmpty() ? "" : ": " + String.join(", ", differences))
+                            + (rewritten ? "; if its service has rewritten it, the backup holds old roles" : ""));
         } else if (!isNew(subject) && holdsLiveData(subject, kept)) {
             return conflict(
                     subject, "holds data that was written since the run, and its old version would take its place");

@@ -104,7 +104,10 @@ record UndoCheck(List<Play> plays, Inventory inventory, CallResolver calls, Host
 
     ReversalPlanner planner() {
         return new ReversalPlanner(
-                (on, user) -> HostAccessWithPeers.alone(hosts.to(on, user), hosts, user), this::call, calls.secrets());
+                (on, user) -> HostAccessWithPeers.alone(hosts.to(on, user), hosts, user),
+                this::call,
+                entry -> finder(entry).mayRewriteConfig(entry.on()),
+                calls.secrets());
     }
 
     private HostFindings examine(String host, List<Entry> entries, Map<String, List<HostRecord>> records)

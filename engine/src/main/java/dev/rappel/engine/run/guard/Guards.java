@@ -126,6 +126,11 @@ public final class Guards {
         return members;
     }
 
+    /** See {@link MemberFinder#mayRewriteConfig}. */
+    public boolean mayRewriteConfig(Entry change) {
+        return finder(change.place().play()).mayRewriteConfig(change.on());
+    }
+
     /** Returns the members that reverting a change would take down now. */
     public List<AffectedMember> affectedByUndo(Entry change) throws Failure, InterruptedException {
         return change.undoTargets().isEmpty()

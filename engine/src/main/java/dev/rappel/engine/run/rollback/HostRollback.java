@@ -263,7 +263,8 @@ public final class HostRollback {
                 .map(Entry::place)
                 .findFirst()
                 .orElse(new Place(0, 0, 0, host, ""));
-        return new ReversalPlanner((on, user) -> hosts.open(place, on, user), guards::callOf, log.secrets());
+        return new ReversalPlanner(
+                (on, user) -> hosts.open(place, on, user), guards::callOf, guards::mayRewriteConfig, log.secrets());
     }
 
     private Reversal plan(String host, RollbackScope scope) throws Failure, InterruptedException {
