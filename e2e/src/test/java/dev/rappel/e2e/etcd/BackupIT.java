@@ -60,7 +60,7 @@ public final class BackupIT {
             }
             acknowledged = client.snapshot().writes();
             assertThat(succeeds(roll.rappel("run", BACKUP, "-y", "-e", TEST_RESTORE)))
-                    .contains("from etcd3", "test restore passed");
+                    .contains("from etcd3", "test restore passed", "warning: etcd1 did not answer");
             assertThat(client.snapshot().writes()).isGreaterThan(acknowledged);
         }
         Path snapshot = RecoveryIT.snapshot(roll.directory());

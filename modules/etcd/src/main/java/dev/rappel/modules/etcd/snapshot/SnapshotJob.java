@@ -29,6 +29,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /** One run of a job: compares the members, saves and verifies a snapshot, tests and uploads it, and only then prunes older ones. */
 final class SnapshotJob {
@@ -102,7 +103,7 @@ final class SnapshotJob {
         MemberReport.Answered source = SnapshotSource.choose(cluster, host.name(), args.preferFollower());
         Object request =
                 List.of(directory, remote, name, retention, args.preferFollower(), args.compare(), args.testRestore());
-        return shared.take(clusterId(source), request, starting -> {
+        SnapshotResult result = shared.take(clusterId(source), request, starting -> {
             if (args.compare()) {
                 new DataComparator(host, connections)
                         .hashesOncePerRun(args.hashTimeout())
@@ -111,6 +112,11 @@ final class SnapshotJob {
             starting.run();
             return take(source, testRestore);
         });
+        host.reportOutcome(result.describe()
+                + cluster.unresponsive().stream()
+                        .map(down -> "; warning: " + down.host() + " did not answer")
+                        .collect(Collectors.joining()));
+        return result;
     }
 
     private SnapshotResult take(MemberReport.Answered source, TestRestore testRestore)

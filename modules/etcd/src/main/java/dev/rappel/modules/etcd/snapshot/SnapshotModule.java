@@ -167,9 +167,7 @@ public final class SnapshotModule implements LocalFileWriter<SnapshotArguments, 
     @Override
     public Value.MapValue act(HostAccess host, ModuleCall<SnapshotArguments> call, Act act)
             throws Failure, InterruptedException {
-        SnapshotResult result = new SnapshotJob(host, call).run(shared, testRestore);
-        host.reportOutcome(result.describe());
-        return result.fields();
+        return new SnapshotJob(host, call).run(shared, testRestore).fields();
     }
 
     @Override
