@@ -239,6 +239,9 @@ final class PlanAndRun {
         Event.RunEnded ended;
         try (RunFiles files =
                 RunFiles.create(StateDirectory.ofThisUser(), lockedAt.orElseGet(Instant::now), made, resumed)) {
+            if (plan.hasPendingWork()) {
+                interruption().resumeWith(new NextCommands(plan, secrets()).resume(files.name()));
+            }
             ended = resultsOnly ? execution.runForResults(made, files) : execution.run(made, files);
         }
         if (resultsOnly && !plan.isReadOnly() && ended.failure().isEmpty()) {

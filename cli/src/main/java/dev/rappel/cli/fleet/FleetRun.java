@@ -13,6 +13,7 @@ import dev.rappel.cli.terminal.CommandOutput;
 import dev.rappel.cli.terminal.DebugLog;
 import dev.rappel.cli.terminal.ExitCode;
 import dev.rappel.cli.terminal.SignalHandling;
+import dev.rappel.engine.event.NextCommands;
 import dev.rappel.engine.event.RecordedRun;
 import dev.rappel.engine.fleet.ClusterPlans;
 import dev.rappel.engine.fleet.ClusterRecord;
@@ -199,11 +200,13 @@ public final class FleetRun {
                 return exitCode(plan.records());
             }
 
-            FleetLog opened = log(job.name()
+            String name = job.name()
                     .orElse(StateDirectory.name(
-                            start.at(), start.request().plan().id())));
+                            start.at(), start.request().plan().id()));
+            FleetLog opened = log(name);
             // Another shard may have started the run in the meantime.
             requireSameRun(opened.start(start), start, checks);
+            signals.resumeWith(new NextCommands(start.request().plan(), output.secrets()).resume(name));
             if (job.retriesFailed()) {
                 opened.resume(new FleetEntry.Resumed(Instant.now(), policy, start.revision()));
             }

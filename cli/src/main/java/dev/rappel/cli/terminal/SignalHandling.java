@@ -1,7 +1,9 @@
 package dev.rappel.cli.terminal;
 
+import dev.rappel.engine.event.NextCommand;
 import dev.rappel.engine.platform.Threads;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -24,6 +26,7 @@ public final class SignalHandling {
     private volatile CompletableFuture<Void> listening = CompletableFuture.completedFuture(null);
     private volatile boolean terminated;
     private volatile Supplier<List<String>> unfinished = List::of;
+    private volatile Optional<NextCommand> resume = Optional.empty();
 
     /**
      * Creates a handler that interrupts the given command thread.
@@ -67,6 +70,11 @@ public final class SignalHandling {
         this.unfinished = unfinished;
     }
 
+    /** Sets the command that an abort prints from now on. */
+    public void resumeWith(NextCommand command) {
+        resume = Optional.of(command);
+    }
+
     /** Returns the command's exit code, with 143 instead of 130 if it was stopped by SIGTERM. */
     public int code(int code) {
         return terminated && code == ExitCode.INTERRUPTED.number() ? TERMINATED : code;
@@ -108,9 +116,10 @@ public final class SignalHandling {
         if (!changes.isEmpty()) {
             text.append("  why:  started but neither finished nor rolled back:\n");
             changes.forEach(line -> text.append("        ").append(line).append('\n'));
-            text.append("  help: commands may still be running on these hosts; check them, then run again:")
-                    .append(" rappel observes each host before changing it\n");
+            text.append("        commands may still be running on these hosts\n");
         }
+        resume.ifPresent(command ->
+                text.append("  help: resume: ").append(command.line()).append('\n'));
         TimedWrite.attempt(() -> {
             System.err.print(text);
             System.err.flush();

@@ -153,6 +153,7 @@ final class TerminalIT {
         assertThat(person.end()).as(person.screen()).isEqualTo(9);
         assertThat(person.screen())
                 .contains("rappel: aborted")
+                .containsPattern("help: resume: rappel resume [0-9]+-[0-9]+-\\w{3}")
                 .contains("host1  \"Long work\": sleep  runs sleep 60")
                 .doesNotContain("host1  \"A mark\"")
                 .doesNotContain("host2  \"");
