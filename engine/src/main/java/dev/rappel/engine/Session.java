@@ -20,6 +20,7 @@ import dev.rappel.engine.run.PlanRunner;
 import dev.rappel.engine.run.control.RunSettings;
 import dev.rappel.engine.text.Failure;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 
@@ -74,7 +75,7 @@ public record Session(Inventory inventory, CallResolver calls, Hosts hosts, int 
                     false,
                     List.of());
         }
-        RestartingMembers.await(written, calls, hosts, progress);
+        Map<Integer, List<String>> notBack = RestartingMembers.await(written, calls, hosts, progress);
         Planner planner = new Planner(inventory, calls, hosts, order, forks, unreachable);
         List<PlayPlan> plays = planner.plan(playbooks, progress);
         // Whether a resumed run may skip a call can depend on the work after it, which only a plan shows.
@@ -85,6 +86,9 @@ public record Session(Inventory inventory, CallResolver calls, Hosts hosts, int 
                     .map(play -> play.needing(needed))
                     .toList();
         }
+        plays = plays.stream()
+                .map(play -> play.withAddedWarnings(notBack.getOrDefault(play.number(), List.of())))
+                .toList();
         return new Planned(plays, planner.learnedValues(), planner.printsMessages(), planner.observedResults());
     }
 

@@ -88,8 +88,10 @@ final class ResumeIT {
     private static void resumeDuringRestart(TestRoll roll) throws Exception {
         roll.host("etcd1").exec("""
             mkdir -p /etc/systemd/system/etcd.service.d
-            printf '[Service]\\nExecStartPre=/bin/sleep 15\\n' > /etc/systemd/system/etcd.service.d/slow.conf
+            printf '[Service]\\nExecStartPre=/bin/sh -c "while test -e /run/hold; do sleep 0.2; done"\\n' \
+              > /etc/systemd/system/etcd.service.d/hold.conf
             systemctl daemon-reload
+            touch /run/hold
             """);
         Path playbook = roll.written("restart.yml", """
             - hosts: etcd
@@ -106,6 +108,10 @@ final class ResumeIT {
         roll.killAt("act_started.*etcd1", playbook);
         // In case the kill came before the host had the command.
         roll.host("etcd1").exec("systemctl restart --no-block etcd");
+        LocalCommand.Result impatient = roll.resume("-e", "etcd_start_deadline=1s");
+        assertThat(impatient.status()).as(impatient.out()).isEqualTo(4);
+        assertThat(impatient.out()).contains("has not recovered after 1s");
+        roll.host("etcd1").exec("systemd-run /bin/sh -c 'sleep 15; rm /run/hold'");
 
         resume(roll);
 

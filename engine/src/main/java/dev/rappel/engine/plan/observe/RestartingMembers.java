@@ -8,8 +8,11 @@ import dev.rappel.engine.plan.resolve.CallResolver;
 import dev.rappel.engine.plan.resolve.LearnedValues;
 import dev.rappel.engine.playbook.model.Play;
 import dev.rappel.engine.text.Failure;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -21,9 +24,10 @@ import java.util.function.Consumer;
 public final class RestartingMembers {
     private RestartingMembers() {}
 
-    /** Waits for each member up to its guard's deadline. The plan reports one that does not come back. */
-    public static void await(List<Play> plays, CallResolver calls, Hosts hosts, Consumer<String> progress)
-            throws InterruptedException {
+    /** Waits for each member up to its guard's deadline. Returns a warning for each that has not come back, by play. */
+    public static Map<Integer, List<String>> await(
+            List<Play> plays, CallResolver calls, Hosts hosts, Consumer<String> progress) throws InterruptedException {
+        Map<Integer, List<String>> warnings = new HashMap<>();
         Set<Interruption.Member> pending = new HashSet<>(calls.ledger().restartingMembers(_ -> true));
         for (Entry change : calls.ledger().entries().reversed()) {
             for (Interruption interruption : change.interruptions()) {
@@ -39,9 +43,12 @@ public final class RestartingMembers {
                     boolean _ = found.isPresent() && found.get().member().awaitBack(host);
                 } catch (Failure notBack) {
                     // The resumed run may be what repairs it.
+                    warnings.computeIfAbsent(change.place().play(), _ -> new ArrayList<>())
+                            .add(notBack.getMessage());
                 }
             }
         }
+        return warnings;
     }
 
     private static HostAccess reporting(Hosts hosts, Interruption interruption, Consumer<String> progress) {
