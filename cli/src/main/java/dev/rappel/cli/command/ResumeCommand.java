@@ -110,7 +110,10 @@ public final class ResumeCommand implements Callable<Integer> {
         if (named.run().isUndo()) {
             throw Failure.of(Failure.Kind.REFUSED, "no run to resume").why("the undo has finished");
         }
-        run.announce(text -> "resuming " + text.line(previous.run()));
+        run.announce(text -> previous.run().isUndo()
+                ? "applying " + text.title(named.run()) + " again; it was undone by "
+                        + previous.run().name()
+                : "resuming " + text.line(previous.run()));
         return run.execute(
                 plan.playbooks(),
                 plan.options(extraOptions, run.secrets()),

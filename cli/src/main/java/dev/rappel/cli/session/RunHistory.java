@@ -1,5 +1,6 @@
 package dev.rappel.cli.session;
 
+import dev.rappel.engine.event.NextCommand;
 import dev.rappel.engine.event.RecordedRun;
 import dev.rappel.engine.plan.PlanRequest;
 import dev.rappel.engine.plan.resolve.WriteScope;
@@ -122,19 +123,22 @@ public record RunHistory(Path directory, Optional<Path> former) {
         return Optional.empty();
     }
 
-    /** Returns the recent runs that have left changes half done, and that no later run has continued or repeated. An {@code exec} has no later tasks. */
+    /** Returns the recent runs that have left changes half done, and that no later run has continued, repeated or rolled back. An {@code exec} has no later tasks. */
     List<Entry> unfinished() throws Failure {
         List<Entry> unfinished = new ArrayList<>();
         Set<List<Object>> repeated = new HashSet<>();
+        Set<List<String>> finished = new HashSet<>();
         for (Entry entry : recent(onHosts(), MAX_SEARCHED)) {
             RecordedRun run = entry.run();
             if (run.isDone() && !run.isUndo()) {
                 repeated.add(work(run));
+                finished.add(run.plan().request().arguments());
             } else if (!run.isDone()
                     && run.hasChanges()
                     && !run.wasRefused()
                     && run.plan().request().task().isEmpty()
                     && !repeated.contains(work(run))
+                    && rollbacks(run).noneMatch(finished::contains)
                     && withSuccessors(entry).size() == 1) {
                 unfinished.add(entry);
             }
@@ -285,5 +289,13 @@ public record RunHistory(Path directory, Optional<Path> former) {
     private static List<Object> work(RecordedRun run) {
         PlanRequest request = run.plan().request();
         return List.of(request.line(), request.task(), request.limit(), request.tags(), request.skipTags());
+    }
+
+    /** Returns the arguments of {@code run} with which a stopped run offers to roll it back. */
+    private static Stream<List<String>> rollbacks(RecordedRun run) {
+        return run.next().stream()
+                .filter(command -> command.purpose() == NextCommand.Purpose.ROLLBACK)
+                .map(command ->
+                        command.arguments().subList(1, command.arguments().size()));
     }
 }

@@ -170,6 +170,7 @@ final class UndoCommandTest {
         follow(failed, "undo").expect(0);
 
         assertThat(read("one.conf")).isEqualTo("old\n");
+        assertThat(follow(failed, "resume").expect(8).out()).containsSubsequence("applying", "again", "undone by");
     }
 
     @Test

@@ -75,6 +75,8 @@ final class SmokeIT {
                 "etcd_archive=" + roll.site().release(NEW).archive());
         assertThat(roll.versions()).containsEntry("etcd2", NEW.toString()).containsEntry("etcd1", OLD.toString());
         String finished = roll.processes().get("etcd2");
+        assertThat(new Command(roll.directory()).run(List.of("status")).out())
+                .contains("etcd on etcd3 was interrupted");
 
         LocalCommand.Result resumed = roll.resume();
 

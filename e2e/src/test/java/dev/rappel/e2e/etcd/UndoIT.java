@@ -101,6 +101,23 @@ final class UndoIT {
         }
     }
 
+    @Tag("slow")
+    @Test
+    void a_killed_run_is_no_longer_unfinished_after_its_printed_rollback(TestSite site) throws Exception {
+        TestRoll roll = site.cluster(ClusterSpec.of(3, TestSite.OLD));
+        String archive = "etcd_archive=" + site.release(TestSite.NEW).archive();
+        roll.killAt("act_ended.*Restart the member", Command.PLAYBOOKS.resolve(TestRoll.DOWN), "-e", archive);
+        Command command = new Command(roll.directory());
+        String rollback =
+                command.run(List.of("status")).out().replaceFirst("(?s).*roll back: +rappel ([^\\n]*).*", "$1 -y");
+
+        assertThat(command.run(List.of(rollback.split(" "))).status())
+                .as(rollback)
+                .isZero();
+
+        assertThat(command.run(List.of("status")).out()).contains("interrupted").doesNotContain("unfinished runs");
+    }
+
     private static void killAtRestartOfSecondHost(TestRoll roll) throws Exception {
         FaultedRun undo = startUndo(roll);
         String first = undo.await(event -> FaultMoment.is(event, "undo_ended"), 1)

@@ -19,6 +19,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -374,17 +375,19 @@ public record RecordedRun(Event.RunStarted start, List<Event> events) {
 
     private Failure killedFailure(ZoneId zone) {
 
-        List<String> unfinished = unfinished();
+        RunState state = RunState.after(events);
+        List<String> help = new ArrayList<>();
+        if (!state.unfinished().isEmpty()) {
+            help.add("these changes were started and may be incomplete:");
+            state.unfinished().forEach(line -> help.add("  " + line));
+        }
+        help.addAll(state.ledger().membersLeftDown());
         return Failure.of(Failure.Kind.INTERRUPTED, "the run was interrupted")
                 .why((events.stream().anyMatch(Event.StopRequested.class::isInstance)
                                 ? "the process was killed during shutdown; last event at "
                                 : "the process was killed, or the control machine went down; last event at ")
                         + time(last(), zone))
-                .help(
-                        unfinished.isEmpty()
-                                ? ""
-                                : "these changes were started and may be incomplete:\n  "
-                                        + String.join("\n  ", unfinished));
+                .help(String.join("\n", help));
     }
 
     /**

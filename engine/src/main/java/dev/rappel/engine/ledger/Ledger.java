@@ -234,4 +234,17 @@ public record Ledger(
                 due,
                 undoOptions);
     }
+
+    /** Returns a line for each member that an open change has declared to take down, and that is not known to be back. */
+    public List<String> membersLeftDown() {
+        return entries.stream()
+                .filter(entry -> entry.isOpen() && !entry.isReverting())
+                .flatMap(entry -> entry.interruptions().stream())
+                .filter(interruption -> interruption.down() && !interruption.undeclared())
+                .map(Interruption::member)
+                .map(member -> "%s on %s was interrupted and has not been seen to serve again; check %s there"
+                        .formatted(member.service(), member.host(), member.unit()))
+                .distinct()
+                .toList();
+    }
 }

@@ -2,7 +2,6 @@ package dev.rappel.engine.run;
 
 import dev.rappel.engine.event.Event;
 import dev.rappel.engine.event.RunState;
-import dev.rappel.engine.ledger.Interruption;
 import dev.rappel.engine.playbook.model.Play;
 import dev.rappel.engine.run.rollback.HostFailure;
 import dev.rappel.engine.run.state.RunLog;
@@ -55,23 +54,12 @@ record RunFailure(RunLog log, RunState state) {
                         ? HostFailure.withRerunAdvice(failure.help())
                         : failure.help());
         advice.ifPresent(help::add);
-        help.addAll(membersLeftDown(failure));
+        // A rollback reports the members itself, whether or not it has brought them back.
+        if (failure.kind() != Failure.Kind.STUCK && failure.kind() != Failure.Kind.PUT_BACK) {
+            help.addAll(log.ledger().ledger().membersLeftDown());
+        }
         help.addAll(reserved);
         help.add(state.missedFollowUps().help(log.secrets()::mask));
         return failure.help(help.stream().filter(line -> !line.isEmpty()).collect(Collectors.joining("\n")));
-    }
-
-    /** A rollback reports the members itself, whether or not it has brought them back. */
-    private List<String> membersLeftDown(Failure failure) {
-        return log.ledger().all().stream()
-                .filter(entry -> failure.kind() != Failure.Kind.STUCK && failure.kind() != Failure.Kind.PUT_BACK)
-                .filter(entry -> entry.isOpen() && !entry.isReverting())
-                .flatMap(entry -> entry.interruptions().stream())
-                .filter(interruption -> interruption.down() && !interruption.undeclared())
-                .map(Interruption::member)
-                .map(member -> "%s on %s was interrupted and has not been seen to serve again; check %s there"
-                        .formatted(member.service(), member.host(), member.unit()))
-                .distinct()
-                .toList();
     }
 }
