@@ -1,6 +1,5 @@
 package dev.rappel.engine.registry;
 
-import dev.rappel.engine.platform.HomeDirectory;
 import dev.rappel.engine.text.Diagnostic;
 import dev.rappel.engine.text.DiagnosticCollector;
 import dev.rappel.engine.text.DidYouMean;
@@ -99,7 +98,10 @@ public final class GuardFileLoader {
         try {
             List<Path> candidates = directories.stream()
                     .map(directory -> directory
-                            .resolve(HomeDirectory.expand(entry))
+                            .resolve(
+                                    entry.startsWith("~/")
+                                            ? System.getProperty("user.home") + entry.substring(1)
+                                            : entry)
                             .toAbsolutePath()
                             .normalize())
                     .distinct()
