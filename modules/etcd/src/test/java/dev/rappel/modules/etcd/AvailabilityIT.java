@@ -102,7 +102,7 @@ final class AvailabilityIT {
         summary.forEach(System.out::println);
 
         assertThat(number(result, "probes")).isGreaterThan(100);
-        assertThat(summary).anyMatch(line -> line.startsWith("Quiet "));
+        assertThat(result.fields().get("phases")).asString().contains("Quiet");
         assertThat(number(result, "errors")).isLessThan(5); // the leader is restarted too
         assertThat(number(result, "elections")).isBetween(1L, 3L); // the leader was stopped too
         Value.MapValue members =
