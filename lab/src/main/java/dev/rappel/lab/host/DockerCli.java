@@ -8,6 +8,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
 
 /**
  * Drives Docker through its CLI, so that each step can be repeated by hand and contexts and {@code
@@ -16,6 +18,8 @@ import java.util.Optional;
 public record DockerCli(CacheDirectory cache) {
     /** The timeout for docker commands, chosen to tolerate a busy daemon but still detect a hung one. */
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
+
+    private static final Lock REMOVAL = new ReentrantLock();
 
     /** Ensures that Docker is running, using the current user's cache. */
     public static DockerCli ready(ProgressListener progress) throws Failure, InterruptedException {
@@ -48,6 +52,37 @@ public record DockerCli(CacheDirectory cache) {
     public void stopIfOurs(ProgressListener progress) throws Failure, InterruptedException {
         new DockerSetup(LocalMachine.real(), cache, progress)
                 .stopIfOurs(() -> lines("ps", "-aq").isEmpty());
+    }
+
+    /**
+     * Kills and removes containers, one at a time in this process. Docker before 20.10.27 can deadlock for good when
+     * two containers leave a network at once (moby/moby#46661), and {@code docker rm} works on its arguments in parallel.
+     */
+    void removeContainers(List<String> containers) throws Failure, InterruptedException {
+        REMOVAL.lockInterruptibly();
+        try {
+            for (String container : containers) {
+                remove("container", "rm", "--force", "--volumes", container);
+            }
+        } finally {
+            REMOVAL.unlock();
+        }
+    }
+
+    void removeNetworks(List<String> networks) throws Failure, InterruptedException {
+        for (String network : networks) {
+            remove("network", "rm", network);
+        }
+    }
+
+    private void remove(String... args) throws Failure, InterruptedException {
+        LocalCommand.Result result = command(args).run();
+        // Another process may have removed it concurrently, which is fine.
+        if (!result.ok() && !result.err().contains("No such") && !result.err().contains("not found")) {
+            throw Failure.of(Failure.Kind.STUCK, "cannot remove the lab completely")
+                    .why(result.lastLine())
+                    .help("fix the cause, then run rappel lab down again");
+        }
     }
 
     /** Builds a {@code docker} command without running it. */

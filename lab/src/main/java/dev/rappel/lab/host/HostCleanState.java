@@ -174,7 +174,7 @@ final class HostCleanState {
     private void recreate() throws Failure, InterruptedException {
         Path words = host.directory().seed(host.name()).resolveSibling(host.name() + ".docker");
         List<String> create = host.directory().read(words).lines().toList();
-        host.docker().command("rm", "-f", "-v", host.container()).expect();
+        host.docker().removeContainers(List.of(host.container()));
         HostContainer.create(host, create);
         HostContainer.start(host);
         host.awaitBoot(BOOT_TIMEOUT);

@@ -1,6 +1,5 @@
 package dev.rappel.lab.host;
 
-import dev.rappel.engine.platform.LocalCommand;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.lab.process.CacheDirectory;
 import dev.rappel.lab.process.ProgressListener;
@@ -131,27 +130,11 @@ public record LabHosts(DockerCli docker, LabDirectory directory, List<LabHost> a
         try (var step = progress.start("removing lab " + lab)) {
             String filter = "label=" + DockerLabels.LAB + "=" + lab;
             List<String> containers = docker.lines("ps", "-aq", "--filter", filter);
-            remove(docker, List.of("rm", "-f", "-v"), containers);
-            remove(docker, List.of("network", "rm"), docker.lines("network", "ls", "-q", "--filter", filter));
+            docker.removeContainers(containers);
+            docker.removeNetworks(docker.lines("network", "ls", "-q", "--filter", filter));
             LabDirectory.of(cache, lab).delete();
             step.done(containers.size() + " hosts");
             return containers.size();
-        }
-    }
-
-    private static void remove(DockerCli docker, List<String> command, List<String> what)
-            throws Failure, InterruptedException {
-        if (what.isEmpty()) {
-            return;
-        }
-        List<String> words = new ArrayList<>(command);
-        words.addAll(what);
-        LocalCommand.Result result = docker.command(words).run();
-        // Another process may have removed it concurrently, which is fine.
-        if (!result.ok() && !result.err().contains("No such") && !result.err().contains("not found")) {
-            throw Failure.of(Failure.Kind.STUCK, "cannot remove the lab completely")
-                    .why(result.lastLine())
-                    .help("fix the cause, then run rappel lab down again");
         }
     }
 
