@@ -195,16 +195,17 @@ public final class LedgerFold {
         task.change = Optional.of(started);
         task.entry = Optional.empty();
         if (firstOwnId > 0 && started.acts().stream().anyMatch(Entry::requiresRestart)) {
-            // An earlier run's restart has not picked up this change, even if this run is killed before it repeats it.
+            // An earlier run's start has not picked up this change, even if this run is killed before it repeats it.
             // Nor has a handler, or another task that runs because this one changes.
             Place place = started.place();
             boolean onOwnHost = started.on().equals(place.host());
             entries.updateHost(
                     place.host(),
-                    entry -> (onOwnHost && entry.interrupts() && place.isBefore(entry.place()))
-                                    || follows(entry.place(), place)
-                            ? entry.with(Mark.OUTDATED)
-                            : entry);
+                    entry ->
+                            (onOwnHost && (entry.interrupts() || entry.loadsService()) && place.isBefore(entry.place()))
+                                            || follows(entry.place(), place)
+                                    ? entry.with(Mark.OUTDATED)
+                                    : entry);
         }
     }
 

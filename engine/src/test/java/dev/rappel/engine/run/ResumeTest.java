@@ -372,11 +372,12 @@ final class ResumeTest {
                 .containsSequence("h1 put maintenance=enabled", "h1 put conf=two", "h1 put maintenance=disabled");
     }
 
-    @Test
-    void a_restart_is_still_due_if_the_resume_that_modified_the_host_was_killed() throws Exception {
-        assertThat(trial.run(roll("action: {key: conf, value: one}", RESTART)).failure())
+    @ParameterizedTest
+    @ValueSource(strings = {RESTART, "action: {key: restarted, kind: revive}"})
+    void a_restart_is_still_due_if_the_resume_that_modified_the_host_was_killed(String restart) throws Exception {
+        assertThat(trial.run(roll("action: {key: conf, value: one}", restart)).failure())
                 .isEmpty();
-        String edited = roll("action: {key: conf, value: two}", RESTART);
+        String edited = roll("action: {key: conf, value: two}", restart);
         resume(edited);
         killedAfter("act_ended");
 
