@@ -1,6 +1,8 @@
 package dev.rappel.engine.simulation;
 
 import dev.rappel.engine.event.Event;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 
 /** Checks that no run succeeds after a change of leader has reverted an edit which a member was then to load. */
@@ -13,8 +15,12 @@ record EditChecks(Scenario scenario, Trace trace, Invariant.Reporter reporter) {
 
     private void checkStarts(String host) {
         Optional<Operation> edit = Optional.empty();
+        List<String> missed = new ArrayList<>();
+        boolean isNewRun = false;
         for (Trace.Entry entry : trace.entries()) {
-            if (entry instanceof Trace.Logged(Event.UndoStepStarted undo)
+            if (entry instanceof Trace.Logged(Event event) && event instanceof Event.RunStarted) {
+                isNewRun = true;
+            } else if (entry instanceof Trace.Logged(Event.UndoStepStarted undo)
                     && undo.place().host().equals(host)) {
                 edit = edit.filter(write -> !write.task().equals(undo.place().title()));
             } else if (entry instanceof Operation operation && operation.host().equals(host)) {
@@ -22,19 +28,24 @@ record EditChecks(Scenario scenario, Trace trace, Invariant.Reporter reporter) {
                     edit = Optional.of(operation).filter(write -> write.kind().isChange() && write.succeeded());
                 } else if (operation.kind().isChange()
                         && operation.after().invocation() != operation.before().invocation()) {
-                    edit.ifPresent(write -> checkStart(operation, write));
+                    if (isNewRun) {
+                        // This start makes up for those of a run that failed or was killed.
+                        missed.clear();
+                        isNewRun = false;
+                    }
+                    edit.filter(write -> misses(operation, write))
+                            .ifPresent(write -> missed.add(operation + " after " + write));
                 }
             }
         }
+        missed.forEach(start -> reporter.report(Invariant.RESTART_LOADS_EDITS, start));
     }
 
-    private void checkStart(Operation start, Operation edit) {
+    private boolean misses(Operation start, Operation edit) {
         // A documented limit: what a command of an earlier play has written is not checked.
         boolean isUnchecked = edit.kind() == Operation.Kind.COMMAND && playOf(edit) < playOf(start);
-        if (!isUnchecked
-                && !start.after().file(HostState.CONFIG).equals(edit.after().file(HostState.CONFIG))) {
-            reporter.report(Invariant.RESTART_LOADS_EDITS, start + " after " + edit);
-        }
+        return !isUnchecked
+                && !start.after().file(HostState.CONFIG).equals(edit.after().file(HostState.CONFIG));
     }
 
     private long playOf(Operation operation) {

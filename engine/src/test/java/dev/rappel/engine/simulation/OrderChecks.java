@@ -1,11 +1,15 @@
 package dev.rappel.engine.simulation;
 
 import dev.rappel.engine.event.Event;
+import dev.rappel.engine.module.Act;
 import dev.rappel.engine.plan.GuardedCluster;
 import dev.rappel.engine.plan.PlayPlan;
+import dev.rappel.engine.plan.TaskPlan;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 
 /** Compares the order in which one run takes its hosts with the order in its plan. */
 record OrderChecks(Trace run, Invariant.Reporter reporter) {
@@ -20,7 +24,7 @@ record OrderChecks(Trace run, Invariant.Reporter reporter) {
                 checkBatches(play, trace);
             }
             // The rollback and the `always` tasks after a failure have no planned order.
-            play.clusters().forEach(cluster -> checkInterruptions(cluster, trace.beforeFailure()));
+            play.clusters().forEach(cluster -> checkInterruptions(play, cluster, trace.beforeFailure()));
         }
     }
 
@@ -43,11 +47,12 @@ record OrderChecks(Trace run, Invariant.Reporter reporter) {
         }
     }
 
-    private void checkInterruptions(GuardedCluster cluster, Trace trace) {
+    private void checkInterruptions(PlayPlan play, GuardedCluster cluster, Trace trace) {
+        Set<String> seen = new HashSet<>();
         List<String> actual = trace.operations()
-                .filter(OrderChecks::isDeclaredInterruption)
+                .filter(operation -> isDeclaredInterruption(operation) && seen.add(operation.host()))
+                .filter(first -> !wasSparedEarlier(play, first))
                 .map(Operation::host)
-                .distinct()
                 .toList();
         // A task that the plan could not evaluate may interrupt further members, and a failure may spare some.
         List<String> remaining = new ArrayList<>(cluster.hosts());
@@ -59,6 +64,15 @@ record OrderChecks(Trace run, Invariant.Reporter reporter) {
             }
             remaining.remove(host);
         }
+    }
+
+    /** Whether the member has its place in the planned order from an earlier task, which had nothing to do after all. */
+    private static boolean wasSparedEarlier(PlayPlan play, Operation first) {
+        return play.tasks().stream()
+                .takeWhile(task -> !task.title().equals(first.task()))
+                .flatMap(task -> task.on(first.host()).stream())
+                .flatMap(TaskPlan.HostPlan::changingActs)
+                .anyMatch(act -> act.kind() == Act.Kind.INTERRUPT);
     }
 
     /** Returns what precedes both the first interruption of a member and its own transfer of leadership. */
