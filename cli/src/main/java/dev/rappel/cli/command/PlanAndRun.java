@@ -227,6 +227,7 @@ final class PlanAndRun {
         if (plan.blocked()) {
             throw made.classify(refusal(made, resultsOnly, style));
         }
+        UnfinishedRunWarning.print(plan, output);
         if (noOp && !printsResults && !output.json()) {
             return ExitCode.DONE; // a run would only repeat the same checks
         }

@@ -127,6 +127,7 @@ public final class PlanCommand implements Callable<Integer> {
                 case PlanCreation.Result.Created made -> {
                     Optional<Path> saved = save(made.plan(), secrets);
                     show(made, saved, output);
+                    UnfinishedRunWarning.print(made.plan(), output);
                     yield (made.isBlockedByUnreachableHost() ? ExitCode.UNREACHABLE : code(made.plan(), detailed))
                             .number();
                 }

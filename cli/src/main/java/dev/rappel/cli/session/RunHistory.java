@@ -1,7 +1,9 @@
 package dev.rappel.cli.session;
 
+import dev.rappel.engine.event.JournalReader;
 import dev.rappel.engine.event.NextCommand;
 import dev.rappel.engine.event.RecordedRun;
+import dev.rappel.engine.plan.Plan;
 import dev.rappel.engine.plan.PlanRequest;
 import dev.rappel.engine.plan.resolve.WriteScope;
 import dev.rappel.engine.text.Failure;
@@ -123,7 +125,10 @@ public record RunHistory(Path directory, Optional<Path> former) {
         return Optional.empty();
     }
 
-    /** Returns the recent runs that have left changes half done, and that no later run has continued, repeated or rolled back. An {@code exec} has no later tasks. */
+    /**
+     * Returns the recent runs that have left changes half done, and that no later run has continued, repeated or rolled
+     * back. An {@code exec} has no later tasks.
+     */
     List<Entry> unfinished() throws Failure {
         List<Entry> unfinished = new ArrayList<>();
         Set<List<Object>> repeated = new HashSet<>();
@@ -144,6 +149,20 @@ public record RunHistory(Path directory, Optional<Path> former) {
             }
         }
         return unfinished;
+    }
+
+    /** Returns the latest {@link #unfinished} run of the same playbooks, if a new run would skip tasks that it has left. */
+    public Optional<RecordedRun> withFollowUpsMissedBy(Plan plan) throws Failure {
+        // Every plan asks, so the journals are read only if one of them has not succeeded.
+        if (onHosts().stream().limit(MAX_SEARCHED).allMatch(run -> JournalReader.endsInSuccess(journalOf(run)))) {
+            return Optional.empty();
+        }
+        return unfinished().stream()
+                .map(Entry::run)
+                .filter(run -> !(run.state() instanceof RecordedRun.State.Running)
+                        && inputs(run.plan()).equals(inputs(plan))
+                        && !run.missedFollowUps().tasks().isEmpty())
+                .findFirst();
     }
 
     /** Returns those of the named runs that have begun. */
@@ -249,10 +268,14 @@ public record RunHistory(Path directory, Optional<Path> former) {
     }
 
     static Optional<Entry> readEntry(Path run) throws Failure {
-        Path journal = run.resolve("journal.jsonl");
+        Path journal = journalOf(run);
         return Files.exists(journal)
                 ? RecordedRun.read(journal).map(read -> new Entry(journal, read))
                 : Optional.empty();
+    }
+
+    private static Path journalOf(Path run) {
+        return run.resolve("journal.jsonl");
     }
 
     private static String name(Path run) {
@@ -267,7 +290,7 @@ public record RunHistory(Path directory, Optional<Path> former) {
         // A name has only the second of the start, and then a random ID.
         runs.sort(Comparator.comparing(
                         (Path run) -> name(run).substring(0, name(run).lastIndexOf('-') + 1))
-                .thenComparingLong(run -> run.resolve("journal.jsonl").toFile().lastModified())
+                .thenComparingLong(run -> journalOf(run).toFile().lastModified())
                 .thenComparing(RunHistory::name)
                 .reversed());
         return runs;
@@ -289,6 +312,13 @@ public record RunHistory(Path directory, Optional<Path> former) {
     private static List<Object> work(RecordedRun run) {
         PlanRequest request = run.plan().request();
         return List.of(request.line(), request.task(), request.limit(), request.tags(), request.skipTags());
+    }
+
+    /** Identifies the playbooks and the inventory of a plan, whatever the working directory. */
+    private static List<Object> inputs(Plan plan) {
+        return List.of(
+                plan.files().stream().map(Plan.FileHash::path).collect(Collectors.toSet()),
+                plan.request().cluster());
     }
 
     /** Returns the arguments of {@code run} with which a stopped run offers to roll it back. */

@@ -84,6 +84,38 @@ final class OperatorOutputTest {
     }
 
     @Test
+    void a_new_plan_warns_of_the_handler_that_a_killed_run_still_owes() throws Exception {
+        write("site.yml", """
+                - hosts: all
+                  tasks:
+                    - {name: Write, copy: {dest: '@/conf', content: new}, notify: Load}
+                    - {name: Wait, wait_for: {path: '@/repaired'}}
+                  handlers:
+                    - {name: Load, shell: 'cp @/conf @/loaded'}
+                """);
+        playbook("other.yml", "copy: {dest: '@/other', content: new}");
+        shell(0, ".", "state", """
+                rappel run -y site.yml -i hosts.yml --lock-timeout 10s >/dev/null &
+                until grep -qs '"task_ended"' state/runs/*/journal.jsonl; do sleep 0.1; done
+                kill -9 "$(grep -ohm1 '"process":[0-9]*' state/runs/*/journal.jsonl | cut -d: -f2)"
+                wait
+                touch repaired
+                """);
+
+        assertThat(shell(0, ".", "state", "rappel status")).contains("one  \"Load\"");
+        assertThat(shell(0, ".", "state", "rappel plan --no-save other.yml -i hosts.yml"))
+                .doesNotContain("warning");
+        String plan = "rappel plan ./site.yml -i hosts.yml";
+        assertThat(shell(0, ".", "state", plan)).containsSubsequence("warning: run", "one  \"Load\"");
+        String run = shell(0, ".", "state", "rappel run -y site.yml -i hosts.yml");
+        assertThat(directory.resolve("loaded")).doesNotExist();
+
+        shell(0, ".", "state", run.substring(run.indexOf("rappel resume")).strip() + " -y");
+        assertThat(directory.resolve("loaded")).hasContent("new");
+        assertThat(shell(0, ".", "state", plan)).doesNotContain("warning");
+    }
+
+    @Test
     void a_blocked_plan_shows_its_cause_and_position_and_is_not_saved() throws Exception {
         playbook("site.yml", WRITE, "name: Require, assert: {that: 1 > 2}");
 

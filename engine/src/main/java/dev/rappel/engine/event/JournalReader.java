@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.DateTimeException;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -33,6 +34,18 @@ public final class JournalReader {
         return new JournalReader(file).events();
     }
 
+    /** Whether a journal ends with the success of its run. Parses only the last line, and is false if in doubt. */
+    public static boolean endsInSuccess(Path file) {
+        try {
+            String text = Files.readString(file);
+            String last = text.substring(text.lastIndexOf('\n', text.length() - 2) + 1);
+            return EventJson.read(JSON.readTree(last)) instanceof Event.RunEnded ended
+                    && ended.failure().isEmpty();
+        } catch (IOException | IllegalArgumentException | DateTimeException e) {
+            return false;
+        }
+    }
+
     private List<Event> events() throws Failure {
         List<JsonNode> lines = lines();
         if (lines.isEmpty()) {
@@ -48,7 +61,7 @@ public final class JournalReader {
             return format == 1
                     ? FirstJournalFormat.events(lines, file)
                     : lines.stream().map(EventJson::read).toList();
-        } catch (IllegalArgumentException | java.time.DateTimeException e) {
+        } catch (IllegalArgumentException | DateTimeException e) {
             throw unreadable()
                     .why(String.valueOf(e.getMessage()))
                     .help("run the playbook again instead; a new run checks the state of each host first")

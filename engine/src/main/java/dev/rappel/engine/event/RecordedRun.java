@@ -31,6 +31,7 @@ import java.util.SequencedMap;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -374,14 +375,15 @@ public record RecordedRun(Event.RunStarted start, List<Event> events) {
     }
 
     private Failure killedFailure(ZoneId zone) {
-
         RunState state = RunState.after(events);
+        List<String> unfinished = state.unfinished();
         List<String> help = new ArrayList<>();
-        if (!state.unfinished().isEmpty()) {
+        if (!unfinished.isEmpty()) {
             help.add("these changes were started and may be incomplete:");
-            state.unfinished().forEach(line -> help.add("  " + line));
+            unfinished.forEach(line -> help.add("  " + line));
         }
         help.addAll(state.ledger().membersLeftDown());
+        state.missedFollowUps().help(UnaryOperator.identity()).lines().forEach(help::add);
         return Failure.of(Failure.Kind.INTERRUPTED, "the run was interrupted")
                 .why((events.stream().anyMatch(Event.StopRequested.class::isInstance)
                                 ? "the process was killed during shutdown; last event at "
