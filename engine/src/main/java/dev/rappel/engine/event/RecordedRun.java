@@ -1,5 +1,6 @@
 package dev.rappel.engine.event;
 
+import org.jspecify.annotations.Nullable;
 import dev.rappel.engine.event.Event.HostSummary;
 import dev.rappel.engine.ledger.Entry;
 import dev.rappel.engine.ledger.HostRecord;
@@ -35,17 +36,17 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/**
- * A run as recorded in its journal; it may still be running or may have been killed.
- *
- * @param start the first event, with the plan and who ran it
- * @param events all events, in order
- */
-public record RecordedRun(Event.RunStarted start, List<Event> events) {
+/** A run as recorded in its journal; it may still be running or may have been killed. */
+public final class RecordedRun {
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss", Locale.ROOT);
 
-    public RecordedRun {
-        events = List.copyOf(events);
+    private final Event.RunStarted start;
+    private final List<Event> events;
+    private @Nullable RunState folded;
+
+    public RecordedRun(Event.RunStarted start, List<Event> events) {
+        this.start = start;
+        this.events = List.copyOf(events);
     }
 
     /** The progress of a run. */
@@ -85,6 +86,22 @@ public record RecordedRun(Event.RunStarted start, List<Event> events) {
                         .isPresent();
     }
 
+    /** Returns the first event, with the plan and who ran it. */
+    public Event.RunStarted start() {
+        return start;
+    }
+
+    public List<Event> events() {
+        return events;
+    }
+
+    private synchronized RunState folded() {
+        if (folded == null) {
+            folded = RunState.after(events);
+        }
+        return folded;
+    }
+
     public String name() {
         return start.run();
     }
@@ -105,7 +122,7 @@ public record RecordedRun(Event.RunStarted start, List<Event> events) {
 
     /** Returns the latest state of each host, in plan order. */
     public List<HostSummary> hosts() {
-        return RunState.after(events).hosts();
+        return folded().hosts();
     }
 
     /**
@@ -113,12 +130,12 @@ public record RecordedRun(Event.RunStarted start, List<Event> events) {
      * rolled back.
      */
     public List<String> unfinished() {
-        return RunState.after(events).unfinished();
+        return folded().unfinished();
     }
 
     /** Returns the tasks that this run did not reach and a new run would skip. */
     public MissedFollowUps missedFollowUps() {
-        return RunState.after(events).missedFollowUps();
+        return folded().missedFollowUps();
     }
 
     /** Returns the run's final event, synthesizing one if the journal has none. */
@@ -134,7 +151,7 @@ public record RecordedRun(Event.RunStarted start, List<Event> events) {
         // The journal's secrets are masked already.
         return isDone() || state() instanceof State.Running
                 ? List.of()
-                : new NextCommands(plan(), new KnownSecrets()).afterStop(name(), RunState.after(events));
+                : new NextCommands(plan(), new KnownSecrets()).afterStop(name(), folded());
     }
 
     /**
@@ -143,7 +160,7 @@ public record RecordedRun(Event.RunStarted start, List<Event> events) {
      * @throws Failure of kind REFUSED if its digests were computed with another key
      */
     public Ledger ledger(KnownSecrets secrets) throws Failure {
-        Ledger ledger = RunState.after(events).ledger();
+        Ledger ledger = folded().ledger();
         if (ledger.outline().equals(Outline.NONE)) {
             return OldJournals.restoreHostNames(ledger, plan(), secrets).with(Outlines.of(plan(), secrets.key()));
         }
@@ -179,7 +196,7 @@ public record RecordedRun(Event.RunStarted start, List<Event> events) {
 
     /** Returns the attempts to change a host, including those of the runs that it continues. */
     public List<Entry> entries() {
-        return RunState.after(events).ledger().entries();
+        return folded().ledger().entries();
     }
 
     /** Whether the run was going to change a host, has changed one, or continues a run that has. */
@@ -210,7 +227,7 @@ public record RecordedRun(Event.RunStarted start, List<Event> events) {
 
     /** Whether an {@code undo} would do anything: revert a change that is still in place, or finish a block. */
     public boolean isUndoable() {
-        Ledger ledger = RunState.after(events).ledger();
+        Ledger ledger = folded().ledger();
         Map<String, List<Entry>> changes = ledger.undoable();
         return changes.values().stream().flatMap(List::stream).anyMatch(entry -> !entry.isIrreversible())
                 || ledger.due().stream().anyMatch(due -> changes.containsKey(due.host()));
@@ -218,7 +235,7 @@ public record RecordedRun(Event.RunStarted start, List<Event> events) {
 
     /** Returns the changes that are in place and cannot be reverted. */
     public List<Entry> irreversible() {
-        return RunState.after(events).ledger().undoable().values().stream()
+        return folded().ledger().undoable().values().stream()
                 .flatMap(List::stream)
                 .filter(Entry::isIrreversible)
                 .toList();
@@ -226,12 +243,12 @@ public record RecordedRun(Event.RunStarted start, List<Event> events) {
 
     /** Whether a change that cannot be reverted has taken a whole service down, as a restore does. */
     public boolean hasIrreversibleOutage() {
-        return RunState.after(events).hasIrreversibleOutage();
+        return folded().hasIrreversibleOutage();
     }
 
     /** Returns the hosts that were changed or probed on behalf of others. */
     public List<String> delegates() {
-        Ledger ledger = RunState.after(events).ledger();
+        Ledger ledger = folded().ledger();
         return Stream.concat(
                         ledger.entries().stream()
                                 .filter(entry ->
@@ -247,7 +264,7 @@ public record RecordedRun(Event.RunStarted start, List<Event> events) {
 
     /** Returns the hosts whose changes {@code undo} would consider. */
     public List<String> undoableHosts() {
-        return List.copyOf(RunState.after(events).ledger().undoable().keySet());
+        return List.copyOf(folded().ledger().undoable().keySet());
     }
 
     /** Returns the command that takes back the last changes for which a module has named a rollback playbook. */
@@ -277,7 +294,7 @@ public record RecordedRun(Event.RunStarted start, List<Event> events) {
 
     /** Returns everything that the options of an {@code undo} can name. */
     public SortedSet<String> subjects() {
-        Ledger ledger = RunState.after(events).ledger();
+        Ledger ledger = folded().ledger();
         NavigableSet<String> subjects = new TreeSet<>();
         for (Entry entry : ledger.entries()) {
             subjects.addAll(Subjects.of(entry));
@@ -375,7 +392,7 @@ public record RecordedRun(Event.RunStarted start, List<Event> events) {
     }
 
     private Failure killedFailure(ZoneId zone) {
-        RunState state = RunState.after(events);
+        RunState state = folded();
         List<String> unfinished = state.unfinished();
         List<String> help = new ArrayList<>();
         if (!unfinished.isEmpty()) {
