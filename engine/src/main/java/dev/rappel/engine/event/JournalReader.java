@@ -60,7 +60,7 @@ public final class JournalReader {
         try {
             return format == 1
                     ? FirstJournalFormat.events(lines, file)
-                    : lines.stream().map(EventJson::read).toList();
+                    : ActEffects.restore(lines.stream().map(EventJson::read).toList());
         } catch (IllegalArgumentException | DateTimeException e) {
             throw unreadable()
                     .why(String.valueOf(e.getMessage()))

@@ -1,6 +1,5 @@
 package dev.rappel.engine.event;
 
-import org.jspecify.annotations.Nullable;
 import dev.rappel.engine.event.Event.HostSummary;
 import dev.rappel.engine.ledger.Entry;
 import dev.rappel.engine.ledger.HostRecord;
@@ -35,6 +34,7 @@ import java.util.TreeSet;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** A run as recorded in its journal; it may still be running or may have been killed. */
 public final class RecordedRun {

@@ -274,7 +274,8 @@ public final class RunState {
     /** Whether the plan has foreseen the changes that a task follows, so that it skips the task for another reason. */
     private boolean expectedChanges(TaskPlan task, String host) {
         return task.follows().stream()
-                .allMatch(followed -> plays.get(followed.play()).tasks().get(followed.task()).iterations(host).stream()
-                        .anyMatch(PlannedOutcome::changes));
+                .map(followed -> plays.get(followed.play()).tasks().get(followed.task()))
+                .allMatch(followed -> followed.changedEarlier().contains(host)
+                        || followed.iterations(host).stream().anyMatch(PlannedOutcome::changes));
     }
 }

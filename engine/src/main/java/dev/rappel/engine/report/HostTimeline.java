@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 
 /**
  * The timeline of one host. A member counts as interrupted until a guard has seen it serve. Any other service does
- * until it has been restarted, started or rolled back.
+ * until it has been restarted, started or rolled back. A deliberate outage lasts until its task has succeeded.
  */
 final class HostTimeline {
     /** An ongoing interruption. */
@@ -36,6 +36,9 @@ final class HostTimeline {
     /** The unguarded units that an act has stopped until a later one starts them. */
     private final Set<String> stopped = new HashSet<>();
 
+    /** The titles of the tasks whose outage is not over. A resumed run may number them differently. */
+    private final Set<String> outages = new HashSet<>();
+
     private Optional<Interruption> down = Optional.empty();
     private Duration interrupted = Duration.ZERO;
     private Instant undoing;
@@ -47,6 +50,9 @@ final class HostTimeline {
 
     void ended(Event.TaskEnded e) {
         tasks.add(axis.bar("task", e.at().minus(e.took()), e.at(), e.place().title()));
+        if (e.end() != Event.TaskEnd.FAILED && outages.remove(e.place().title())) {
+            settle(e.at());
+        }
     }
 
     void started(Event.ActStarted e) {
@@ -55,6 +61,9 @@ final class HostTimeline {
                 .forEach(interruption -> members.add(interruption.member()));
         if (e.interruptions().isEmpty() && stops(e.act())) {
             stopped.addAll(units(e.act()));
+        }
+        if (e.act().causesOutage()) {
+            outages.add(e.place().title());
         }
         interrupt(e.at(), e.place(), e.act().line());
     }
@@ -83,7 +92,7 @@ final class HostTimeline {
     }
 
     private void settle(Instant at) {
-        if (members.isEmpty() && stopped.isEmpty()) {
+        if (members.isEmpty() && stopped.isEmpty() && outages.isEmpty()) {
             back(at);
         }
     }
@@ -97,6 +106,7 @@ final class HostTimeline {
         down = Optional.empty();
         members.clear();
         stopped.clear();
+        outages.clear();
     }
 
     private void back(Instant at) {

@@ -84,6 +84,19 @@ final class TimeAxisTest {
     }
 
     @Test
+    void an_outage_lasts_until_its_task_succeeds() {
+        Act stop = Act.quiet(Act.Kind.INTERRUPT, "app", "stop")
+                .withAddedEffects(List.of(new Disruption(new Disruption.WholeHost(), Disruption.Extent.OUTAGE)));
+
+        assertThat(note(
+                        new Event.ActStarted(at(1), RESTART, 0, stop, false),
+                        new Event.ActEnded(at(2), RESTART, 0, stop, false, Duration.ZERO),
+                        new Event.TaskEnded(at(9), RESTART, Event.TaskEnd.FAILED, "", Duration.ZERO),
+                        new Event.TaskEnded(at(41), RESTART, Event.TaskEnd.CHANGED, "", Duration.ZERO)))
+                .isEqualTo("interrupted for 40.0s");
+    }
+
+    @Test
     void an_unguarded_unit_is_down_until_a_later_act_starts_it() {
         Act stop = Act.quiet(Act.Kind.INTERRUPT, "app", "stop")
                 .withAddedEffects(List.of(new Disruption(new Disruption.Unit("app"), Disruption.Extent.LASTING)));

@@ -166,6 +166,34 @@ final class ResumeTest {
     }
 
     @Test
+    void the_journal_keeps_what_an_act_does_to_a_service() throws Exception {
+        trial.run(roll("action: {key: unit, value: down, kind: outage}"));
+
+        assertThat(RecordedRun.read(trial.journal).orElseThrow().events())
+                .filteredOn(Event.ActStarted.class::isInstance)
+                .isNotEmpty()
+                .allMatch(event -> ((Event.ActStarted) event).act().causesOutage());
+    }
+
+    @Test
+    void a_resumed_run_does_not_miss_a_task_that_it_skips_for_another_reason() throws Exception {
+        String playbook = roll(
+                "action: {key: conf, value: one}, register: conf",
+                COMMAND,
+                "action: {key: loaded}, when: 'conf.changed && 1 > 2'");
+        trial.run(playbook);
+        killedAfter("task_ended");
+        resume(playbook);
+        killedAfter("run_started");
+
+        assertThat(RecordedRun.read(trial.journal)
+                        .orElseThrow()
+                        .missedFollowUps()
+                        .tasks())
+                .isEmpty();
+    }
+
+    @Test
     void a_stop_that_a_later_task_reversed_is_not_repeated() throws Exception {
         String playbook = roll(
                 "action: {key: unit, value: down, kind: stop}", COMMAND, "action: {key: unit, value: up, kind: start}");
