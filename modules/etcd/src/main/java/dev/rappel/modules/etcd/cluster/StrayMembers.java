@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * Recognizes a member that has lost its data and bootstrapped a cluster of its own, because its {@code
@@ -50,17 +51,35 @@ final class StrayMembers {
         return new ClusterState(
                 state.reports().stream()
                         .map(report -> Optional.ofNullable(strays.get(report.host()))
-                                .map(entry -> unresponsive(report.host(), entry))
+                                .map(entry -> unresponsive(report.host(), entry, isAhead(report.host(), state)))
                                 .orElse(report))
                         .toList(),
                 state.units());
     }
 
-    private static MemberReport unresponsive(String host, ListedMember entry) {
+    /** A member that has lost its data starts at revision 1, whereas a restore bumps the revision. */
+    private static boolean isAhead(String host, ClusterState state) {
+        return newestRevision(state, host::equals) > newestRevision(state, other -> !other.equals(host));
+    }
+
+    private static long newestRevision(ClusterState state, Predicate<String> hosts) {
+        return state.answered().stream()
+                .filter(report -> hosts.test(report.host()))
+                .mapToLong(report -> report.status().revision())
+                .max()
+                .orElse(0);
+    }
+
+    private static MemberReport unresponsive(String host, ListedMember entry, boolean isAhead) {
+        String replace = "replace it: etcd-replace-member.yml -e etcd_remove=" + entry.name();
         return new MemberReport.Unresponsive(
                 host,
                 MemberReason.UNKNOWN,
                 "runs a single-member cluster of its own, whose clients do not see this cluster's data",
-                "replace it: etcd-replace-member.yml -e etcd_remove=" + entry.name());
+                isAhead
+                        ? "its revision is higher than the others', as after a restore. If so, the others run the"
+                                + " abandoned cluster: stop and disable etcd on them. Only if its data is not needed, "
+                                + replace
+                        : replace);
     }
 }
