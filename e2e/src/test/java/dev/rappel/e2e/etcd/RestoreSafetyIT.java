@@ -70,7 +70,10 @@ final class RestoreSafetyIT {
                 metadata, Files.readString(metadata).replaceFirst("\"cluster\" : \"\\w+\"", "\"cluster\" : \"f00\""));
         String accept = "etcd_restore_from_cluster=f00";
         assertThat(restore(roll, 4, "plan", snapshot, "-e", WHILE_SERVING)).contains(accept);
-        restore(roll, 0, "run", snapshot, "-y", "-e", WHILE_SERVING, "-e", accept);
+        assertThat(restore(roll, 0, "run", snapshot, "-y", "-e", WHILE_SERVING, "-e", accept))
+                .contains("all of the hosts' data is replaced")
+                .doesNotContain("already restored");
+        assertThat(restore(roll, 0, "run", snapshot, "-y")).contains("already restored");
         assertThat(restore(roll, 0, "plan", snapshot, "-e", WHILE_SERVING)).contains("one that it was restored from");
 
         assertThat(roll.cluster().etcdctl("put", "k", "second").ok()).isTrue();

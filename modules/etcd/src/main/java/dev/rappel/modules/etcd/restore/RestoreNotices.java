@@ -48,14 +48,7 @@ final class RestoreNotices {
                 "outage",
                 "the members on these hosts are stopped, and the cluster is unavailable until they run with the"
                         + " restored data");
-        add(
-                "data loss",
-                snapshot.time()
-                        .map(time -> "every write since %s is lost: the snapshot ends at revision %d"
-                                .formatted(TIME.format(time), snapshot.revision()))
-                        .orElseGet(() ->
-                                "warning: every write since revision %d is lost, and the snapshot's time is unknown: it may be much older than its file, which was modified at %s"
-                                        .formatted(snapshot.revision(), TIME.format(snapshot.modified()))));
+        add("data loss", dataLoss());
         add("new cluster", join(cluster.members().stream().map(MemberToRestore::host)));
         cluster.members().stream()
                 .filter(member -> cluster.members().size() > 1 && member.listensElsewhere())
@@ -66,6 +59,27 @@ final class RestoreNotices {
         add(
                 "restore tool",
                 join(cluster.members().stream().map(MemberToRestore::tool).distinct()));
+    }
+
+    private String dataLoss() {
+        if (new ClusterLineage(cluster.members()).originOf(snapshot) == ClusterLineage.Origin.FOREIGN) {
+            return "all of the hosts' data is replaced with that of another cluster"
+                    + snapshot.time()
+                            .map(time -> ", as of " + TIME.format(time))
+                            .orElse("");
+        }
+        return snapshot.time()
+                .map(time -> "every write since %s is lost: the snapshot ends at revision %d"
+                        .formatted(TIME.format(time), snapshot.revision()))
+                .orElseGet(() ->
+                        "warning: every write since revision %d is lost, and the snapshot's time is unknown: it may be much older than its file, which was modified at %s"
+                                .formatted(snapshot.revision(), TIME.format(snapshot.modified())));
+    }
+
+    /** Says why a new run has nothing to do. */
+    static String alreadyRestored(RestoredCluster cluster) {
+        return "nothing is restored: these hosts were already restored from this snapshot at %s, and keep the writes made since. docs/restore.md says how to restore it again"
+                .formatted(TIME.format(cluster.token().time()));
     }
 
     private void origin() {

@@ -209,7 +209,9 @@ public record RestorePreflightModule(MemberDiscovery discovery, SnapshotReader s
     @Override
     public Optional<Message> message(State state, ModuleCall<RestorePreflightArguments> call) {
         if (state.cluster.isDone()) {
-            return Optional.empty();
+            return call.resumed().isPresent()
+                    ? Optional.empty()
+                    : Optional.of(new Message(new Value.Text(RestoreNotices.alreadyRestored(state.cluster)), 0));
         }
         SnapshotSummary snapshot = state.cluster.snapshot();
         String age = snapshot.time()

@@ -83,16 +83,17 @@ record RestoredCluster(
         List<ClusterProblem> found = new ArrayList<>();
         for (MemberToRestore member : members) {
             if (member.token().filter(other -> other.isNewerThan(token)).isPresent()) {
-                found.add(new ClusterProblem(
-                        member.host(),
-                        "its data is from a later restore",
-                        "resume that run instead; rappel status lists the runs"));
+                found.add(
+                        new ClusterProblem(
+                                member.host(),
+                                "its data is from a later restore",
+                                "do not resume this run; if the later one is unfinished, resume that: rappel status lists the runs"));
             } else if (started && !member.hasDataOf(token)) {
                 found.add(new ClusterProblem(
                         member.host(),
                         "the restored cluster has started, and this member has lost its copy of the data",
-                        "if the cluster is serving, replace the member with etcd-replace-member.yml; otherwise run"
-                                + " etcd-restore.yml again"));
+                        "if the cluster is serving, replace the member with etcd-replace-member.yml, after which this"
+                                + " run needs no resume; otherwise run etcd-restore.yml again"));
             }
         }
         return found;
