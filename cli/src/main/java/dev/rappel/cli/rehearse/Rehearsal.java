@@ -40,6 +40,7 @@ import java.util.stream.Stream;
  * @param inputs the playbooks, with the twin's inventory
  * @param keep whether the twin will stay. It is then left as the playbook leaves it: the playbook runs again after the
  *     rollback, and a failed run is not rolled back.
+ * @param rate the load client's writes per second, and its reads
  */
 record Rehearsal(
         Bundle bundle,
@@ -48,14 +49,12 @@ record Rehearsal(
         PlaybookInputs inputs,
         TwinRuns runs,
         RehearsalView view,
-        boolean keep) {
-    /** Enough to notice a gap of a few milliseconds, without taking the twin's CPU. */
-    private static final int REQUESTS_PER_SECOND = 100;
-
+        boolean keep,
+        int rate) {
     RehearsalResult run() throws Failure, InterruptedException {
         SequencedMap<Stage, RunOutcome> outcomes = new LinkedHashMap<>();
         LoadReport clients;
-        try (LoadClient load = LoadClient.start(twin.loadSpec().perSecond(REQUESTS_PER_SECOND))) {
+        try (LoadClient load = LoadClient.start(twin.loadSpec().perSecond(rate))) {
             load.warmUp();
             RunOutcome playbook = run(Stage.PLAYBOOK, new Request(inputs.playbooks(), inputs.options()), load);
             outcomes.put(Stage.PLAYBOOK, playbook);

@@ -56,6 +56,9 @@ import picocli.CommandLine.Spec;
 public final class RehearseCommand implements Callable<Integer> {
     private static final String DEFAULT_MEMBERS = "etcd";
 
+    /** Enough to notice a gap of 10 ms. */
+    private static final int DEFAULT_RATE = 100;
+
     @Spec
     private CommandSpec spec = CommandSpec.create();
 
@@ -89,6 +92,12 @@ public final class RehearseCommand implements Callable<Integer> {
             names = "--keep",
             description = "Leave the twin running as the playbook leaves it, and print its endpoints.")
     private boolean keep;
+
+    @Option(
+            names = "--rate",
+            paramLabel = "N",
+            description = "Writes per second on the twin, and as many reads (default: " + DEFAULT_RATE + ").")
+    private int rate = DEFAULT_RATE;
 
     @Option(names = "--name", paramLabel = "LAB", description = "Name of the twin's lab (default: rehearsal).")
     private String name = "rehearsal";
@@ -130,6 +139,8 @@ public final class RehearseCommand implements Callable<Integer> {
             throw usage("no playbook was given");
         } else if (from != null && (options.hasInventory() || members != null)) {
             throw usage("--from takes the hosts from the bundle, so it cannot be combined with -i or --members");
+        } else if (rate < 1) {
+            throw usage("--rate must be at least 1");
         }
     }
 
@@ -169,7 +180,7 @@ public final class RehearseCommand implements Callable<Integer> {
                     ? root.signals()
                     : SignalHandling.none();
             TwinRehearsal rehearsal =
-                    new TwinRehearsal(builder, name, keep, workspace, connectionOptions, signals, output);
+                    new TwinRehearsal(builder, name, keep, rate, workspace, connectionOptions, signals, output);
             if (from != null) {
                 return rehearsal.run(Bundle.open(from), inputs(output), Map.of(), new ProductionPlan.Unknown());
             }

@@ -32,11 +32,13 @@ import java.util.Optional;
  *
  * @param labName the name of the twin's lab
  * @param keep whether the twin stays once the rehearsal has ended, whatever its verdict
+ * @param rate the load client's writes per second, and its reads
  */
 record TwinRehearsal(
         TwinBuilder builder,
         String labName,
         boolean keep,
+        int rate,
         Workspace workspace,
         ConnectingCommandOptions connectionOptions,
         SignalHandling signals,
@@ -79,7 +81,8 @@ record TwinRehearsal(
                             given.with(inventory.applyTo(given.options(), twin.playbookClientFiles())),
                             new TwinRuns(sandbox, workspace, connectionOptions, signals, output),
                             view,
-                            keep)
+                            keep,
+                            rate)
                     .run();
             view.ended(result, writeReports(result), Optional.of(twin).filter(_ -> keep));
             kept = keep;

@@ -22,6 +22,7 @@ final class RehearseCommandTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
         -i a,                       | no playbook was given
+        etcd-defrag -i a, --rate 0  | --rate must be at least 1
         --capture b --keep          | cannot be combined
         site.yml --from b -i a,     | cannot be combined
         --capture pom.xml -i a,     | which is not a bundle
