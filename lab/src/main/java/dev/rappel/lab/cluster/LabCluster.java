@@ -120,7 +120,8 @@ public record LabCluster(
                 throw Failure.of(Failure.Kind.FAILED, "the cluster version did not converge")
                         .why("after " + timeout.toSeconds() + " s: " + status.members());
             }
-            Thread.sleep(Duration.ofMillis(100));
+            // A query starts a dozen processes, so frequent ones would take the CPU from the members.
+            Thread.sleep(Duration.ofSeconds(1));
             status = status();
         }
         return status;

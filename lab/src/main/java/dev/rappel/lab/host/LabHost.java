@@ -145,7 +145,9 @@ public record LabHost(
         String state;
         do {
             // Accept "degraded": a unit failed, and the SSH check will show whether that matters.
-            state = exec("systemctl is-system-running").out().strip();
+            state = exec("timeout 2 systemctl is-system-running --wait >/dev/null; systemctl is-system-running")
+                    .out()
+                    .strip();
             if (state.equals("running") || state.equals("degraded")) {
                 return;
             }
