@@ -57,6 +57,8 @@
           <systemPropertyVariables>
             <lab.fork>$${surefire.forkNumber}</lab.fork>
           </systemPropertyVariables>
+          <!-- With it, ansible-core would be compiled again in each of its processes. -->
+          <excludedEnvironmentVariables>PYTHONDONTWRITEBYTECODE</excludedEnvironmentVariables>
         </configuration>
       </plugin>
     </plugins>
