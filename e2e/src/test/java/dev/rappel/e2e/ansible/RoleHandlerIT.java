@@ -58,7 +58,7 @@ final class RoleHandlerIT {
         roll.killAt("(?m)^(?=.*task_started)(?=.*Wait)", playbook, "--ansible");
         assertThat(roll.processes()).isEqualTo(processes);
         LoadReport load;
-        try (LoadClient clients = LoadClient.start(roll.load("handler/").perSecond(100))) {
+        try (LoadClient clients = LoadClient.start(roll.load("handler/").perSecond(TestRoll.RATE))) {
             LocalCommand.Result resumed = roll.resume();
             assertThat(resumed.status()).as(resumed.out() + resumed.err()).isZero();
             load = clients.stop();

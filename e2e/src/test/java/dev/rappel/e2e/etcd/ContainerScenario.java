@@ -40,7 +40,6 @@ import org.junit.jupiter.api.TestMethodOrder;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 abstract class ContainerScenario {
-    private static final int RATE = 50;
     private static final int ROLLED_BACK = 8;
 
     private final ClusterSpec cluster;
@@ -73,7 +72,7 @@ abstract class ContainerScenario {
     void startLoad() throws Exception {
         roll.assertAllOn(OLD.toString());
         roll.lead("etcd3");
-        clients = LoadClient.start(roll.load("load/").perSecond(RATE));
+        clients = LoadClient.start(roll.load("load/").perSecond(TestRoll.RATE));
     }
 
     @AfterEach

@@ -27,7 +27,6 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(SharedLab.class)
 @Tag("versions")
 final class Downgrade36IT {
-    private static final int RATE = 100;
 
     @Test
     void members_with_a_config_file_are_downgraded_and_rolled_back_without_data_loss(TestSite site) throws Exception {
@@ -43,7 +42,7 @@ final class Downgrade36IT {
 
         LoadReport report;
         LocalCommand.Result down;
-        try (LoadClient clients = LoadClient.start(roll.load("roll/").perSecond(RATE))) {
+        try (LoadClient clients = LoadClient.start(roll.load("roll/").perSecond(TestRoll.RATE))) {
             down = roll.rappel("run", Command.PLAYBOOKS.resolve("etcd-downgrade-3.6-to-3.5.yml"), "-y", "-e", archive);
             report = clients.stop();
         }

@@ -214,7 +214,7 @@ final class DowngradeFaults37IT {
 
     /** Starts clients that read and write until the test ends. */
     private TestRoll underLoad(TestRoll roll) throws Exception {
-        loadClients.add(LoadClient.start(roll.load("counted/").perSecond(100)));
+        loadClients.add(LoadClient.start(roll.load("counted/").perSecond(TestRoll.RATE)));
         return roll;
     }
 

@@ -28,7 +28,6 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(SharedLab.class)
 @Tag("maintenance")
 public final class RecoveryIT {
-    private static final int RATE = 100;
 
     public static final String TAKE = """
         - hosts: etcd
@@ -135,7 +134,7 @@ public final class RecoveryIT {
         LoadReport report;
         try (LoadClient clients = LoadClient.start(roll.load("renewed/")
                 .tls(ClientPemFiles.mutual(both, old.client(), old.clientKey()))
-                .perSecond(RATE))) {
+                .perSecond(TestRoll.RATE))) {
             LocalCommand.Result trust = roll.rappel("run", playbook, "-y", "-e", directory);
             assertThat(trust.status()).as(trust.out() + trust.err()).isZero();
             assertThat(trust.out()).contains("to trust the new CA", "then run this playbook");

@@ -149,7 +149,7 @@ final class Refused34IT {
             """);
         LocalCommand.Result run;
         LoadReport report;
-        try (LoadClient clients = LoadClient.start(roll.load("refused/").perSecond(100))) {
+        try (LoadClient clients = LoadClient.start(roll.load("refused/").perSecond(TestRoll.RATE))) {
             run = run(playbook, "3.4.23", "-i", iterations.toString(), "-e", "etcd_any_patch=true");
             report = clients.stop();
         }

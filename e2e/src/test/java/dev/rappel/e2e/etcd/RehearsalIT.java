@@ -88,6 +88,7 @@ final class RehearsalIT {
         LocalCommand.Result result = rehearse(
                 roll,
                 "etcd-downgrade-3.7-to-3.6",
+                "--rate=" + TestRoll.RATE,
                 "-i",
                 roll.inventory().toString(),
                 "-e",

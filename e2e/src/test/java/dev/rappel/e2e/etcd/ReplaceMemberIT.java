@@ -44,7 +44,7 @@ final class ReplaceMemberIT {
             }
             LoadReport report;
             try (LoadClient clients = LoadClient.start(roll.load("members/", url(site, "etcd2"), url(site, "etcd3"))
-                    .perSecond(100))) {
+                    .perSecond(TestRoll.RATE))) {
                 LabHost lost = site.host("etcd1");
                 HostFaults.inject(lost, new HostFault.Kill());
                 run(roll.withInventoryOf("etcd1", "etcd2", "etcd3", "etcd4"), certificates, "etcd1");
@@ -108,7 +108,7 @@ final class ReplaceMemberIT {
             }
             LoadReport report;
             try (LoadClient clients =
-                    LoadClient.start(roll.load("hardware/", urls).perSecond(100))) {
+                    LoadClient.start(roll.load("hardware/", urls).perSecond(TestRoll.RATE))) {
                 run(all, roll.directory(), "etcd1");
                 assertThat(site.host("etcd1")
                                 .exec("ls /var/lib/etcd/member.removed-*/wal")

@@ -63,7 +63,7 @@ final class ServiceGuardIT {
     private static String rolls(TestRoll roll, Path playbook, String... order) throws Exception {
         String output;
         LoadReport load;
-        try (LoadClient clients = LoadClient.start(roll.load("guard/").perSecond(100))) {
+        try (LoadClient clients = LoadClient.start(roll.load("guard/").perSecond(TestRoll.RATE))) {
             output = run(roll, 0, playbook);
             load = clients.stop();
         }

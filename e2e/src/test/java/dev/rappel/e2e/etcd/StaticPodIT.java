@@ -31,7 +31,6 @@ import org.junit.jupiter.api.TestMethodOrder;
 @Tag("versions")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 final class StaticPodIT {
-    private static final int RATE = 50;
     private static final String MANIFEST = "/etc/kubernetes/manifests/etcd.yaml";
 
     private static TestSite site;
@@ -76,7 +75,7 @@ final class StaticPodIT {
         LabHost host = roll.host("etcd1");
         String before = host.exec("cat " + MANIFEST).out();
         LoadReport report;
-        try (LoadClient clients = LoadClient.start(roll.load("pod/").perSecond(RATE))) {
+        try (LoadClient clients = LoadClient.start(roll.load("pod/").perSecond(TestRoll.RATE))) {
             assertSucceeds(playbook("run", TestRoll.DOWN, to(TestSite.NEW, "-y")));
             roll.assertAllOn("3.6.14");
             assertThat(playbook("run", "etcd-health.yml").out())
@@ -106,7 +105,7 @@ final class StaticPodIT {
         String before = roll.host("etcd1").exec("cat " + MANIFEST).out();
         roll.lead("etcd2");
         LoadReport report;
-        try (LoadClient clients = LoadClient.start(roll.load("edit/").perSecond(RATE))) {
+        try (LoadClient clients = LoadClient.start(roll.load("edit/").perSecond(TestRoll.RATE))) {
             var edited = roll.rappel("run", roll.written("edit.yml", edit.formatted(MANIFEST, "--max-wals=7")), "-y");
             assertSucceeds(edited);
             assertThat(edited.out()).contains("guard for etcd");
@@ -151,7 +150,7 @@ final class StaticPodIT {
         roll = site.cluster(ClusterSpec.of(3, TestSite.OLD).tls(TlsMode.mutual(KeyFormat.PKCS8)));
         roll.cluster().moveToKubelet("etcd2", site.release(TestSite.OLD), ProgressListener.NO_OP);
         LoadReport report;
-        try (LoadClient clients = LoadClient.start(roll.load("mixed/").perSecond(RATE))) {
+        try (LoadClient clients = LoadClient.start(roll.load("mixed/").perSecond(TestRoll.RATE))) {
             assertSucceeds(playbook("run", TestRoll.DOWN, to(TestSite.NEW, "-y")));
             report = clients.stop();
         }

@@ -34,6 +34,12 @@ public final class TestRoll {
     public static final String DOWN = "etcd-downgrade-3.7-to-3.6.yml";
     public static final String CANCEL = "etcd-downgrade-cancel.yml";
 
+    /**
+     * Writes per second, and reads, of a load that only has to notice lost writes and outages. A load costs the same CPU
+     * time in each second, so at higher rates two tests leave Rappel too little of two slow cores.
+     */
+    public static final int RATE = Integer.getInteger("load.rate", 10);
+
     private static final Set<String> NO_ARCHIVE = Set.of(
             CANCEL,
             "etcd-backup.yml",
@@ -199,7 +205,7 @@ public final class TestRoll {
                 .flatMap(m -> m.answer().stream())
                 .allMatch(a -> a.storageVersion().equals(Optional.of(version)))) {
             assertThat(System.nanoTime()).as("deadline for the storage version").isLessThan(end);
-            TimeUnit.MILLISECONDS.sleep(200);
+            TimeUnit.SECONDS.sleep(1);
         }
     }
 

@@ -56,7 +56,7 @@ final class TuneIT {
     @Test
     void timers_are_raised_and_lowered_in_two_passes_without_extra_elections() throws Exception {
         LoadReport report;
-        try (LoadClient clients = LoadClient.start(roll.load("tune/").perSecond(100))) {
+        try (LoadClient clients = LoadClient.start(roll.load("tune/").perSecond(TestRoll.RATE))) {
             succeeds("run", timers(500, 2500));
             assertNoChanges(timers(500, 2500));
             succeeds("run", timers(100, 1000));

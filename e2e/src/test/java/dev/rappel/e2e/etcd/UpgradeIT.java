@@ -22,7 +22,6 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(SharedLab.class)
 @Tag("versions")
 final class UpgradeIT {
-    private static final int RATE = 100;
     private static final EtcdVersion NEW_37 = new EtcdVersion(3, 7, 4);
 
     @Test
@@ -36,7 +35,7 @@ final class UpgradeIT {
         }
         addAndRemoveMember(roll);
         LoadReport report;
-        try (LoadClient clients = LoadClient.start(roll.load("up/").perSecond(RATE))) {
+        try (LoadClient clients = LoadClient.start(roll.load("up/").perSecond(TestRoll.RATE))) {
             changeVersion(roll, NEW_37);
             cleanUp(roll);
             changeVersion(roll, Playbook34.OLD);
@@ -50,7 +49,7 @@ final class UpgradeIT {
         TestRoll roll = site.cluster(ClusterSpec.of(3, NEW_37));
         String archive = "etcd_archive=" + site.release(TestSite.OLD).archive();
         LoadReport report;
-        try (LoadClient clients = LoadClient.start(roll.load("patch/").perSecond(RATE))) {
+        try (LoadClient clients = LoadClient.start(roll.load("patch/").perSecond(TestRoll.RATE))) {
             Operator.run(roll, 0, Command.PLAYBOOKS.resolve("etcd-patch.yml"), "-e", archive);
             roll.assertAllOn(TestSite.OLD.toString());
             report = clients.stop();
