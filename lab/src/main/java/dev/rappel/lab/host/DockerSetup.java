@@ -26,6 +26,7 @@ final class DockerSetup {
     private final ProgressListener progress;
     private final LocalAptInstaller apt;
     private final LabDockerDaemon daemon;
+    private final DockerUsers users;
 
     /**
      * The lock file held while starting or stopping Docker, because a second dockerd would block on the files of the
@@ -38,10 +39,17 @@ final class DockerSetup {
         this.progress = progress;
         this.apt = new LocalAptInstaller(machine, cache, progress);
         this.daemon = new LabDockerDaemon(machine, cache);
+        this.users = new DockerUsers(cache.root().resolve("docker.users"));
         this.lockFile = cache.root().resolve("docker.lock");
     }
 
     void run() throws Failure, InterruptedException {
+        if (machine.root()) {
+            // Before the probe, so that the removal of another lab cannot stop Docker after it.
+            try (var _ = InterprocessLock.hold(lockFile)) {
+                users.add(ProcessHandle.current().pid());
+            }
+        }
         String reason = "docker was not found on the PATH";
         if (machine.has("docker")) {
             LocalCommand.Result result = probe();
@@ -67,13 +75,13 @@ final class DockerSetup {
     }
 
     /**
-     * Stops Docker if the lab started it.
+     * Stops Docker if the lab started it and no other process needs it.
      *
      * @param unused checks that no containers remain, and is called while holding the start/stop lock
      */
     void stopIfOurs(Parallel.Piece<Boolean> unused) throws Failure, InterruptedException {
         try (var _ = InterprocessLock.hold(lockFile)) {
-            if (unused.run()) {
+            if (users.removeLast(ProcessHandle.current().pid()) && unused.run()) {
                 daemon.stop();
             }
         }

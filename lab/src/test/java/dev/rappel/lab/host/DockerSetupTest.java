@@ -7,6 +7,7 @@ import dev.rappel.engine.platform.LocalCommand;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.lab.process.CacheDirectory;
 import dev.rappel.lab.process.ProgressListener;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -95,6 +96,25 @@ final class DockerSetupTest {
         machine.answers = true;
         ready(machine);
         assertThat(machine.done).isEmpty();
+    }
+
+    @Test
+    void docker_is_not_stopped_while_another_process_is_about_to_use_it() throws Exception {
+        Scripted machine = new Scripted();
+        ready(machine);
+        DockerSetup setup = new DockerSetup(machine, new CacheDirectory(directory), ProgressListener.NO_OP);
+        Path started = Files.writeString(directory.resolve("docker.started"), Integer.MAX_VALUE + " 0\n");
+        Path users = directory.resolve("docker.users");
+        assertThat(users.resolve(Long.toString(ProcessHandle.current().pid()))).exists();
+        new DockerUsers(users).add(1);
+        new DockerUsers(users).add(Integer.MAX_VALUE);
+
+        setup.stopIfOurs(() -> true);
+        assertThat(started).exists();
+
+        Files.delete(users.resolve("1"));
+        setup.stopIfOurs(() -> true);
+        assertThat(started).doesNotExist();
     }
 
     @Test
