@@ -126,7 +126,7 @@ public record RunSummaryText(OutputSanitizer style) {
         long changed = ended.hosts().stream()
                 .filter(h -> ended.failure().isEmpty()
                         ? h.changed() > 0 || h.standing().isRolledBack()
-                        : h.changed() > 0 && h.standing() != HostStatus.PUT_BACK)
+                        : isLeftChanged(h))
                 .count();
         long rolledBack = ended.hosts().stream()
                 .filter(h -> ended.failure().isPresent() && h.standing() == HostStatus.PUT_BACK)
@@ -145,6 +145,15 @@ public record RunSummaryText(OutputSanitizer style) {
         String word =
                 stuck ? "Manual action needed." : verdict(ended.failure().get().kind());
         return style.paint(TextStyle.ERROR, word) + " " + numbers + ".";
+    }
+
+    /** A task that has failed halfway has changed its host too, although it is not among the host's changed tasks. */
+    private static boolean isLeftChanged(HostSummary host) {
+        return switch (host.standing()) {
+            case PARTLY, PARTLY_PUT_BACK, STUCK -> true;
+            case PUT_BACK -> false;
+            case DONE, UNTOUCHED, UNREACHABLE -> host.changed() > 0;
+        };
     }
 
     static String verdict(Failure.Kind kind) {
