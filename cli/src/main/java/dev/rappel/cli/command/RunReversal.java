@@ -10,12 +10,14 @@ import dev.rappel.cli.session.SavedPlan;
 import dev.rappel.cli.terminal.ExitCode;
 import dev.rappel.cli.terminal.OutputCapabilities;
 import dev.rappel.engine.event.NextCommand;
+import dev.rappel.engine.event.NextCommands;
 import dev.rappel.engine.event.RecordedRun;
 import dev.rappel.engine.ledger.Ledger;
 import dev.rappel.engine.ledger.Subjects;
 import dev.rappel.engine.ledger.UndoOptions;
 import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.plan.PlanRequest;
+import dev.rappel.engine.report.NextCommandText;
 import dev.rappel.engine.report.OutputSanitizer;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.text.SourceText;
@@ -73,6 +75,12 @@ final class RunReversal {
                     .irreversible()
                     .forEach(change -> lines.add(
                             style.line("  cannot be undone: " + change.place().host() + "  " + change.line())));
+            history.runs().latestUndoable().ifPresent(other -> {
+                lines.add(style.line("Changes of another run are still in place: "
+                        + other.plan().line()));
+                NextCommandText.lines(List.of(new NextCommands(other.plan(), run.secrets()).undo(other.name())))
+                        .forEach(line -> lines.add("  " + style.text(line)));
+            });
             run.output().text(lines);
             return ExitCode.DONE;
         }

@@ -151,6 +151,19 @@ public record RunHistory(Path directory, Optional<Path> former) {
         return unfinished;
     }
 
+    /** Returns the latest of the recent runs whose changes are still in place and can be reverted. */
+    public Optional<RecordedRun> latestUndoable() throws Failure {
+        for (Entry entry : recent(onHosts(), MAX_SEARCHED)) {
+            RecordedRun run = entry.run();
+            if (run.isUndoable()
+                    && !run.hasIrreversibleOutage()
+                    && withSuccessors(entry).size() == 1) {
+                return Optional.of(run);
+            }
+        }
+        return Optional.empty();
+    }
+
     /** Returns the latest {@link #unfinished} run of the same playbooks, if a new run would skip tasks that it has left. */
     public Optional<RecordedRun> withFollowUpsMissedBy(Plan plan) throws Failure {
         // Every plan asks, so the journals are read only if one of them has not succeeded.

@@ -98,6 +98,28 @@ final class UndoCommandTest {
     }
 
     @Test
+    void a_second_undo_only_names_the_run_before() throws Exception {
+        run(List.of(EDIT)).expect(0);
+        run(List.of(EDIT.replace("new", "newer"))).expect(0);
+        rappel("undo", "-y").expect(0);
+
+        Outcome second = rappel("undo", "-y").expect(0);
+        assertThat(read("one.conf")).isEqualTo("new\n");
+
+        follow(second, "  undo").expect(0);
+        assertThat(read("one.conf")).isEqualTo("old\n");
+        assertThat(rappel("undo", "-y").expect(0).out()).doesNotContain("rappel undo");
+    }
+
+    @Test
+    void a_host_whose_only_task_failed_halfway_counts_as_changed() throws Exception {
+        Outcome failed = run(List.of("shell: {cmd: 'echo half > @/one.conf; false'}"));
+
+        assertThat(read("one.conf")).isEqualTo("half\n");
+        assertThat(failed.text()).contains("Failed. 2 hosts, 1 changed");
+    }
+
+    @Test
     void a_limit_reverts_only_those_hosts_and_a_later_undo_the_rest() throws Exception {
         run(List.of(EDIT)).expect(0);
 
