@@ -15,6 +15,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.FutureTask;
 import java.util.function.Predicate;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.BeforeAll;
@@ -42,13 +43,23 @@ final class ObservationsIT {
         roll = site.cluster(ClusterSpec.of(3, TestSite.OLD).tls(TlsMode.mutual(KeyFormat.PKCS8)));
     }
 
+    /** A series of status calls to one member counts once: it is polled for as long as it takes to restart. */
     private static long requests(Predicate<Instant> when) throws Exception {
-        return new Command(roll.directory())
-                .notes().debugLog().stream()
-                        .filter(line -> REQUEST.matcher(line).find()
-                                && !PERIODIC.matcher(line).find())
-                        .filter(line -> when.test(Instant.parse(line.substring(0, line.indexOf(' ')))))
-                        .count();
+        long count = 0;
+        String previous = "";
+        for (String line : new Command(roll.directory()).notes().debugLog()) {
+            Matcher match = REQUEST.matcher(line);
+            if (match.find()
+                    && !PERIODIC.matcher(line).find()
+                    && when.test(Instant.parse(line.substring(0, line.indexOf(' '))))) {
+                String request = match.group(1) + " " + match.group(2);
+                if (!request.equals(previous) || !request.endsWith("report its status")) {
+                    count++;
+                }
+                previous = request;
+            }
+        }
+        return count;
     }
 
     /** The fewest of any batch, because a slow machine lets some answers expire. */
@@ -82,7 +93,7 @@ final class ObservationsIT {
     @Test
     void the_downgrade_of_a_member_keeps_its_budget() throws Exception {
         assertThat(roll.run().status()).isZero();
-        assertThat(requestsPerMember(1)).isBetween(1L, 52L);
+        assertThat(requestsPerMember(1)).isBetween(1L, 49L);
     }
 
     /**
