@@ -46,8 +46,8 @@ public record DockerCli(CacheDirectory cache) {
     }
 
     /**
-     * Stops Docker if {@link #ready} started it for this cache and no containers remain. Safe to
-     * call at any time.
+     * Stops Docker if {@link #ready} started it for this cache, no containers remain and no other process needs it.
+     * Safe to call at any time.
      */
     public void stopIfOurs(ProgressListener progress) throws Failure, InterruptedException {
         new DockerSetup(LocalMachine.real(), cache, progress)

@@ -81,7 +81,7 @@ final class DockerSetup {
      */
     void stopIfOurs(Parallel.Piece<Boolean> unused) throws Failure, InterruptedException {
         try (var _ = InterprocessLock.hold(lockFile)) {
-            if (users.removeLast(ProcessHandle.current().pid()) && unused.run()) {
+            if (users.release(ProcessHandle.current().pid()) && unused.run()) {
                 daemon.stop();
             }
         }

@@ -22,8 +22,8 @@ record DockerUsers(Path directory) {
         }
     }
 
-    /** Forgets a process and all that have ended, and returns whether none remains. */
-    boolean removeLast(long pid) throws Failure {
+    /** Removes a process and all that have exited, and returns whether none remains. */
+    boolean release(long pid) throws Failure {
         if (!Files.isDirectory(directory)) {
             return true;
         }
