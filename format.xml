@@ -26,6 +26,7 @@
             <includes>
               <include>*/src/*/java/**/*.java</include>
               <include>modules/*/src/*/java/**/*.java</include>
+              <include>testkit/*/src/*/java/**/*.java</include>
             </includes>
           </java>
         </configuration>

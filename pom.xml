@@ -12,6 +12,7 @@
   <description>A playbook engine for rolling changes to clusters over SSH.</description>
 
   <modules>
+    <module>testkit/shards</module>
     <module>engine</module>
     <module>testkit</module>
     <module>modules</module>
@@ -32,7 +33,7 @@
     <build.output>target</build.output>
     <!-- With false, only the image that ./rappel runs is built. -->
     <rappel.packages>false</rappel.packages>
-    <!-- The phase of what only the profiles "full" and "slow" do. A module with fuzz tests sets fuzz.phase to it. -->
+    <!-- The phase of what only the profile "full" does. A module with fuzz tests sets fuzz.phase to it. -->
     <full.phase>none</full.phase>
     <fuzz.phase>none</fuzz.phase>
     <!-- Only NullAway, and only on the product; the profile "lint" runs all checks. -->
@@ -203,6 +204,11 @@
       <dependency>
         <groupId>dev.rappel</groupId>
         <artifactId>rappel-testkit</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.rappel</groupId>
+        <artifactId>rappel-shards</artifactId>
         <version>${project.version}</version>
       </dependency>
 
@@ -667,8 +673,7 @@
     <profile>
       <id>slow</id>
       <properties>
-        <rappel.packages>true</rappel.packages>
-        <full.phase>package</full.phase>
+        <skipQuickTests>true</skipQuickTests>
         <tags>slow</tags>
         <test.timeout>3h</test.timeout>
         <lab.forks>1</lab.forks>

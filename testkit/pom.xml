@@ -17,6 +17,10 @@
       <artifactId>rappel-engine</artifactId>
     </dependency>
     <dependency>
+      <groupId>dev.rappel</groupId>
+      <artifactId>rappel-shards</artifactId>
+    </dependency>
+    <dependency>
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter-api</artifactId>
     </dependency>

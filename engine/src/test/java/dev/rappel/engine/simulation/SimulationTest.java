@@ -3,6 +3,7 @@ package dev.rappel.engine.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.fail;
 
+import dev.rappel.shards.Seed;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,6 +17,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.AnnotatedElementContext;
 import org.junit.jupiter.api.extension.ExtensionContext;
@@ -53,11 +55,27 @@ final class SimulationTest {
         Optional<String> seeds = Optional.ofNullable(System.getProperty("simulation.seeds"));
 
         int maxTrials = Integer.getInteger("simulation.trials", seeds.isPresent() ? Integer.MAX_VALUE : SAMPLE_TRIALS);
+        simulate(seedsIn(seeds.orElse(SAMPLE_SEEDS)), maxTrials);
+    }
+
+    /** Half of the seeds are above 1,000,000, where a change of leader rewrites a configuration file. */
+    @Test
+    @Tag("slow")
+    void no_new_seed_violates_an_invariant() throws Exception {
+        long first = Seed.value() % 1_000_000;
+        simulate(
+                LongStream.range(first, first + 150)
+                        .flatMap(seed -> LongStream.of(seed, seed + 1_000_000))
+                        .toArray(),
+                Integer.getInteger("simulation.trials", 24));
+    }
+
+    private void simulate(long[] seeds, int maxTrials) throws Exception {
         long killPoints = 0;
         long trials = 0;
         Map<String, Integer> endings = new TreeMap<>();
         List<Finding> findings = new ArrayList<>();
-        for (long seed : seedsIn(seeds.orElse(SAMPLE_SEEDS))) {
+        for (long seed : seeds) {
             Scenario scenario = ScenarioGenerator.generate(seed);
             Simulation.Result result = new Simulation(scenario, directory)
                     .runUntil(soFar ->

@@ -1,0 +1,66 @@
+package dev.rappel.shards;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The results of one test class. {@code .ci/slow} reads the first two columns of its line in the report. */
+final class ClassResult {
+    private static final int MAX_REASON_LENGTH = 200;
+
+    private final String name;
+    private final long startNanos = System.nanoTime();
+    private final List<String> details = new ArrayList<>();
+    private int passed;
+    private int failed;
+    private int skipped;
+
+    ClassResult(String name) {
+        this.name = name;
+    }
+
+    void addPassed() {
+        passed++;
+    }
+
+    void addFailed(String test, String reason) {
+        failed++;
+        addDetail("failed", test, reason);
+    }
+
+    void addSkipped(String test, String reason) {
+        skipped++;
+        addDetail("skipped", test, reason);
+    }
+
+    private void addDetail(String result, String test, String reason) {
+        String line = (test + ": " + reason).strip().replaceAll("\\s+", " ");
+        int limit = test.length() + MAX_REASON_LENGTH;
+        details.add("    %s %s%n".formatted(result, line.length() > limit ? line.substring(0, limit) + "…" : line));
+    }
+
+    /** Returns the line of the class, followed by an indented one for each test that did not pass. */
+    String format() {
+        Duration elapsed = Duration.ofNanos(System.nanoTime() - startNanos);
+        return "%-7s %-30s %3d:%02d  %d passed, %d failed, %d skipped%n%s"
+                .formatted(
+                        verdict(),
+                        name,
+                        elapsed.toMinutes(),
+                        elapsed.toSecondsPart(),
+                        passed,
+                        failed,
+                        skipped,
+                        String.join("", details));
+    }
+
+    private String verdict() {
+        if (failed > 0) {
+            return "FAILED";
+        }
+        if (passed == 0) {
+            return "skipped";
+        }
+        return skipped > 0 ? "partial" : "passed";
+    }
+}
