@@ -7,6 +7,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.rappel.e2e.commands.Site;
 import dev.rappel.engine.platform.LocalCommand;
+import dev.rappel.shards.Seed;
+import dev.rappel.testkit.LabName;
 import dev.rappel.testkit.LabTest;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -21,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Kills a run of the test roles once in each task that changes the host, and resumes it. The kills alternate between
- * the start and the end of an act; {@code -Dsweep.seed=1} swaps the two.
+ * the start and the end of an act; an odd seed swaps the two.
  */
 @LabTest
 @Tag("modules")
@@ -33,7 +35,7 @@ final class InterruptedRolesIT {
 
     @Test
     void resumed_runs_leave_the_state_of_an_uninterrupted_run(@TempDir Path directory) throws Exception {
-        Site site = Site.up("it-interrupted-roles", 2, directory);
+        Site site = Site.up(LabName.of("interrupted-roles"), 2, directory);
         try {
             TestRoles.install(site, List.of(UNINTERRUPTED, INTERRUPTED));
             List<String> before = TestRoles.state(site, INTERRUPTED);
@@ -85,7 +87,7 @@ final class InterruptedRolesIT {
         public void accept(String line) {
             JsonNode event = line.startsWith("{") ? parse(line) : json.missingNode();
             String type = event.path("event").asText();
-            String target = (tasks.size() + Integer.getInteger("sweep.seed", 0)) % 2 == 0 ? "act_started" : "act_ended";
+            String target = (tasks.size() + Seed.value()) % 2 == 0 ? "act_started" : "act_ended";
             if (type.equals("run_started")) {
                 process = event.path("process").asLong();
             } else if (type.equals("change_started")) {

@@ -38,6 +38,7 @@ import java.security.MessageDigest;
 import java.time.Clock;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /** The scenarios of the sweep: at least one for each shipped playbook, the most dangerous first. */
 final class SweepScenarios {
@@ -53,28 +54,19 @@ final class SweepScenarios {
     private static final String DOWN_TO_3_5 = "etcd-downgrade-3.6-to-3.5";
     private static final String DOWN_TO_3_4 = "etcd-downgrade-3.5-to-3.4";
 
-    static final List<SweepScenario> ALL = List.of(
+    static final List<SweepScenario> RECOVERY = List.of(
             SweepScenario.of("etcd-restore", SweepScenarios::restore, OUTAGE),
             SweepScenario.of("etcd-replace-member/lost", SweepScenarios::replaceLost, FOURTH_HOST, DEGRADED),
             SweepScenario.of("etcd-replace-member/grow", SweepScenarios::grow, FOURTH_HOST, ROLLS_BACK),
             SweepScenario.of("etcd-replace-member/leave", SweepScenarios::move, FOURTH_HOST),
             SweepScenario.of("etcd-renew-certificates/same-ca", SweepScenarios::renewCertificates),
             SweepScenario.of("etcd-renew-certificates/trust-new-ca", SweepScenarios::trustNewCa, REPEATS),
-            SweepScenario.of("etcd-renew-certificates/drop-old-ca", SweepScenarios::dropOldCa),
+            SweepScenario.of("etcd-renew-certificates/drop-old-ca", SweepScenarios::dropOldCa));
+
+    static final List<SweepScenario> VERSIONS = List.of(
             SweepScenario.of(DOWN_TO_3_6, step(V3_7_1, V3_6_14), ROLLS_BACK, RESTORES_BINARY),
             SweepScenario.of("downgrade-step-by-step", step(V3_7_1, V3_6_14), ROLLS_BACK, RESTORES_BINARY),
             SweepScenario.of("etcd-downgrade-cancel", back(DOWN_TO_3_6, V3_7_1, V3_6_14)),
-            SweepScenario.of("etcd-reboot-hosts", SweepScenarios::reboot),
-            SweepScenario.of("patroni-rolling-restart/raised", site -> changeMaxConnections(site, 150), PATRONI),
-            SweepScenario.of("patroni-rolling-restart/lowered", site -> changeMaxConnections(site, 50), PATRONI),
-            SweepScenario.of("patroni-health", SweepScenarios::patroniHealth, PATRONI),
-            SweepScenario.of("etcd-defrag", SweepScenarios::defrag),
-            SweepScenario.of("etcd-tune", SweepScenarios::tune),
-            SweepScenario.of("etcd-rolling-restart/changed", SweepScenarios::restartChanged),
-            SweepScenario.of("etcd-rolling-restart/all", SweepScenarios::restartAll, REPEATS),
-            SweepScenario.of("etcd-clean-up", SweepScenarios::cleanUp),
-            SweepScenario.of("etcd-backup", SweepScenarios::backup, REPEATS),
-            SweepScenario.of("etcd-health", SweepScenarios::health),
             SweepScenario.of("etcd-change-version", SweepScenarios::twoMinorsDown, ROLLS_BACK),
             SweepScenario.of(DOWN_TO_3_5, step(V3_6_14, V3_5_36), ROLLS_BACK),
             SweepScenario.of("etcd-back-to-3.6", back(DOWN_TO_3_5, V3_6_14, V3_5_36)),
@@ -85,6 +77,22 @@ final class SweepScenarios {
             // There is no safe rollback to a 3.4 this old.
             SweepScenario.of("etcd-upgrade-3.4-to-3.5", step(V3_4_23, V3_5_36)),
             SweepScenario.of("etcd-patch", step(V3_7_1, V3_7_4), ROLLS_BACK));
+
+    static final List<SweepScenario> MAINTENANCE = List.of(
+            SweepScenario.of("etcd-reboot-hosts", SweepScenarios::reboot),
+            SweepScenario.of("patroni-rolling-restart/raised", site -> changeMaxConnections(site, 150), PATRONI),
+            SweepScenario.of("patroni-rolling-restart/lowered", site -> changeMaxConnections(site, 50), PATRONI),
+            SweepScenario.of("patroni-health", SweepScenarios::patroniHealth, PATRONI),
+            SweepScenario.of("etcd-defrag", SweepScenarios::defrag),
+            SweepScenario.of("etcd-tune", SweepScenarios::tune),
+            SweepScenario.of("etcd-rolling-restart/changed", SweepScenarios::restartChanged),
+            SweepScenario.of("etcd-rolling-restart/all", SweepScenarios::restartAll, REPEATS),
+            SweepScenario.of("etcd-clean-up", SweepScenarios::cleanUp),
+            SweepScenario.of("etcd-backup", SweepScenarios::backup, REPEATS),
+            SweepScenario.of("etcd-health", SweepScenarios::health));
+
+    static final List<SweepScenario> ALL =
+            Stream.of(RECOVERY, VERSIONS, MAINTENANCE).flatMap(List::stream).toList();
 
     private SweepScenarios() {}
 
