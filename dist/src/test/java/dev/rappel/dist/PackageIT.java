@@ -6,6 +6,7 @@ import dev.rappel.engine.platform.LocalCommand;
 import dev.rappel.lab.host.DockerCli;
 import dev.rappel.lab.process.CacheDirectory;
 import dev.rappel.lab.process.ProgressListener;
+import dev.rappel.testkit.LabName;
 import dev.rappel.testkit.LabTest;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -27,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("packages")
 final class PackageIT {
     private static final Path PACKAGES = Path.of("target/packages");
-    private static final String LAB = "it-package";
+    private static final String LAB = LabName.of("package");
     private static final long MAX_SIZE = 100_000_000;
 
     @TempDir

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.rappel.e2e.commands.Site;
 import dev.rappel.engine.event.Event;
 import dev.rappel.engine.platform.LocalCommand;
+import dev.rappel.testkit.LabName;
 import dev.rappel.testkit.LabTest;
 import java.nio.file.Path;
 import java.util.List;
@@ -26,7 +27,7 @@ final class DifferentialIT {
     void both_leave_the_same_state_and_report_the_same_changes_twice(@TempDir Path directory) throws Exception {
         try (ExecutorService background = Executors.newCachedThreadPool()) {
             Future<AnsibleCore> installing = background.submit(AnsibleCore::install);
-            Site site = Site.up("it-differential", 2, directory);
+            Site site = Site.up(LabName.of("differential"), 2, directory);
             try {
                 TestRoles.install(site, List.of(ANSIBLE, RAPPEL));
                 for (String round : List.of("first run", "second run")) {

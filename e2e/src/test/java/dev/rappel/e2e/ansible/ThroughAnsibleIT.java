@@ -9,6 +9,7 @@ import dev.rappel.engine.event.Event;
 import dev.rappel.engine.platform.LocalCommand;
 import dev.rappel.lab.host.DebianPackages;
 import dev.rappel.lab.process.ProgressListener;
+import dev.rappel.testkit.LabName;
 import dev.rappel.testkit.LabTest;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -54,7 +55,7 @@ final class ThroughAnsibleIT {
     @BeforeAll
     void boot(@TempDir Path directory) throws Exception {
         ansible = AnsibleCore.install();
-        site = Site.up("it-through-ansible", 2, directory);
+        site = Site.up(LabName.of("through-ansible"), 2, directory);
         LocalCommand.of("cp", "-r", "src/test/resources/through-ansible/.", directory.toString())
                 .expect();
         DebianPackages packages = new DebianPackages(

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.rappel.engine.platform.LocalCommand;
+import dev.rappel.testkit.LabName;
 import dev.rappel.testkit.LabTest;
 import java.nio.file.Path;
 import java.util.List;
@@ -45,7 +46,7 @@ final class FailingCommandIT {
 
     @BeforeAll
     static void up() throws Exception {
-        site = Site.up("it-failing", 2, directory);
+        site = Site.up(LabName.of("failing"), 2, directory);
     }
 
     @AfterAll

@@ -3,6 +3,7 @@ package dev.rappel.e2e.commands;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rappel.engine.platform.LocalCommand;
+import dev.rappel.testkit.LabName;
 import dev.rappel.testkit.LabTest;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,7 +32,7 @@ final class HostVariantsIT {
 
     @BeforeAll
     static void up() throws Exception {
-        site = Site.up("it-variants", 1, directory);
+        site = Site.up(LabName.of("variants"), 1, directory);
     }
 
     @AfterAll

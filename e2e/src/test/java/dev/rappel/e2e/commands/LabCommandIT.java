@@ -10,6 +10,7 @@ import dev.rappel.lab.host.DockerCli;
 import dev.rappel.lab.host.LabClientProcess;
 import dev.rappel.lab.process.CacheDirectory;
 import dev.rappel.lab.process.ProgressListener;
+import dev.rappel.testkit.LabName;
 import dev.rappel.testkit.LabTest;
 import java.net.Socket;
 import java.nio.file.Files;
@@ -29,7 +30,7 @@ import org.junit.jupiter.api.Test;
 @LabTest
 @Tag("lab")
 final class LabCommandIT {
-    private static final String LAB = "it-command";
+    private static final String LAB = LabName.of("command");
     private static String shown = "";
 
     @BeforeAll
@@ -73,8 +74,8 @@ final class LabCommandIT {
     @Test
     void up_shows_the_hosts_and_three_members() {
         assertThat(shown)
-                .startsWith("lab it-command: etcd 3.7.1, 3 members, mutual TLS (pkcs8 keys), configured by flags\n")
-                .contains("rappel lab ssh --name it-command etcd1")
+                .startsWith("lab " + LAB + ": etcd 3.7.1, 3 members, mutual TLS (pkcs8 keys), configured by flags\n")
+                .contains("rappel lab ssh --name " + LAB + " etcd1")
                 .containsOnlyOnce("leader")
                 .containsPattern("Up in [0-9.]+ s");
         assertThat(shown.lines().filter(line -> line.contains("https://") && line.contains("3.7.1")))
@@ -134,7 +135,7 @@ final class LabCommandIT {
         LocalCommand.Result second = run("lab", "up", "--name", LAB);
 
         assertThat(second.status()).isEqualTo(4);
-        assertThat(second.err()).contains("rappel: a lab named it-command already exists");
+        assertThat(second.err()).contains("rappel: a lab named " + LAB + " already exists");
         assertThat(run("lab", "ssh", "--name", LAB, "etcd1", "sudo systemctl is-active etcd")
                         .out())
                 .isEqualTo("active\n");
@@ -188,7 +189,7 @@ final class LabCommandIT {
             assertThat(load.status()).isEqualTo(7);
             assertThat(load.out()).isEmpty();
             assertThat(load.err())
-                    .contains("no member of lab it-command responds")
+                    .contains("no member of lab " + LAB + " responds")
                     .contains("etcd1 inactive, etcd2 inactive, etcd3 inactive");
         } finally {
             for (String host : hosts) {
@@ -211,25 +212,25 @@ final class LabCommandIT {
 
     @Test
     void invalid_arguments_are_usage_errors_and_create_nothing() throws Exception {
-        LocalCommand.Result members = run("lab", "up", "--name", "it-wrong", "--members", "0");
-        LocalCommand.Result version = run("lab", "up", "--name", "it-wrong", "--etcd", "3.7");
-        LocalCommand.Result config = run("lab", "up", "--name", "it-wrong", "--config", "ini");
+        LocalCommand.Result members = run("lab", "up", "--name", LabName.of("wrong"), "--members", "0");
+        LocalCommand.Result version = run("lab", "up", "--name", LabName.of("wrong"), "--etcd", "3.7");
+        LocalCommand.Result config = run("lab", "up", "--name", LabName.of("wrong"), "--config", "ini");
         LocalCommand.Result name = run("lab", "up", "--name", "It/Wrong");
 
         assertThat(List.of(members, version, config, name)).allMatch(result -> result.status() == 64);
         assertThat(members.err()).contains("cannot create a cluster of 0 members");
         assertThat(version.err()).contains("3.7").contains("3.7.1");
         assertThat(config.err()).contains("'ini'").contains("wrapper");
-        assertThat(leftOf("it-wrong")).isEmpty();
+        assertThat(leftOf(LabName.of("wrong"))).isEmpty();
     }
 
     @Test
     void an_interrupted_up_leaves_nothing_behind() throws Exception {
-        Process up = new ProcessBuilder(Launcher.commandLine("lab", "up", "--name", "it-interrupted"))
+        Process up = new ProcessBuilder(Launcher.commandLine("lab", "up", "--name", LabName.of("interrupted")))
                 .redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.DISCARD)
                 .start();
-        while (leftOf("it-interrupted").isEmpty()) {
+        while (leftOf(LabName.of("interrupted")).isEmpty()) {
             assertThat(up.isAlive()).isTrue();
             TimeUnit.MILLISECONDS.sleep(50);
         }
@@ -238,7 +239,7 @@ final class LabCommandIT {
 
         assertThat(up.waitFor(2, TimeUnit.MINUTES)).isTrue();
         assertThat(up.exitValue()).isEqualTo(143);
-        assertThat(leftOf("it-interrupted")).isEmpty();
+        assertThat(leftOf(LabName.of("interrupted"))).isEmpty();
     }
 
     /** Containers, networks and directories of a lab. */

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.rappel.engine.event.Event;
 import dev.rappel.engine.platform.LocalCommand;
 import dev.rappel.lab.host.LabHost;
+import dev.rappel.testkit.LabName;
 import dev.rappel.testkit.LabTest;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -36,7 +37,7 @@ final class RollServiceIT {
 
     @BeforeAll
     static void up() throws Exception {
-        site = Site.up("it-roll", 3, directory);
+        site = Site.up(LabName.of("roll"), 3, directory);
         try (Stream<Path> files = Files.walk(EXAMPLE)) {
             for (Path file : files.filter(Files::isRegularFile).toList()) {
                 site.write(EXAMPLE.relativize(file).toString(), Files.readString(file));

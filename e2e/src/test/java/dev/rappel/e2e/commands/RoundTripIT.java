@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rappel.engine.module.ShellResource;
 import dev.rappel.engine.platform.LocalCommand;
+import dev.rappel.testkit.LabName;
 import dev.rappel.testkit.LabTest;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -81,7 +82,7 @@ final class RoundTripIT {
 
     @BeforeAll
     static void up() throws Exception {
-        site = Site.up("it-round-trip-" + System.getProperty("lab.fork", "1"), 1, directory);
+        site = Site.up(LabName.of("round-trip"), 1, directory);
         site.write("hosts.yml", site.inventory());
     }
 

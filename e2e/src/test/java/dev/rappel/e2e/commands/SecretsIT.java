@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.contentOf;
 
 import dev.rappel.engine.platform.LocalCommand;
+import dev.rappel.testkit.LabName;
 import dev.rappel.testkit.LabTest;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -60,7 +61,7 @@ final class SecretsIT {
 
     @BeforeAll
     static void up() throws Exception {
-        site = Site.up("it-secret", 1, directory);
+        site = Site.up(LabName.of("secret"), 1, directory);
         site.write("app.conf", "password={{password}} token={{token}}\n");
         site.write("secrets.yml", PLAYBOOK.formatted(SECRETS.getFirst(), SECRETS.getLast(), "0"));
         site.write("fails.yml", PLAYBOOK.formatted(SECRETS.getFirst(), SECRETS.getLast(), "3"));

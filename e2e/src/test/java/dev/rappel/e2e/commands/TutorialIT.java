@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.rappel.e2e.Launcher;
 import dev.rappel.engine.platform.LocalCommand;
 import dev.rappel.lab.process.CacheDirectory;
+import dev.rappel.testkit.LabName;
 import dev.rappel.testkit.LabTest;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 @LabTest
 @Tag("commands")
 final class TutorialIT {
-    private static final String LAB = "it-tutorial";
+    private static final String LAB = LabName.of("tutorial");
     private static final Pattern BLOCK = Pattern.compile("(?ms)^```(\\w*)\\n(.*?)^```$");
     private static final Pattern EXIT_CODE = Pattern.compile("# exits with ([0-9]+)");
 

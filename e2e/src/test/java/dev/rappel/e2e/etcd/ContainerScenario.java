@@ -12,6 +12,7 @@ import dev.rappel.lab.host.LabHost;
 import dev.rappel.lab.load.LoadClient;
 import dev.rappel.lab.load.LoadReport;
 import dev.rappel.lab.release.ReleaseImage;
+import dev.rappel.testkit.LabName;
 import dev.rappel.testkit.LabTest;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -57,7 +58,7 @@ abstract class ContainerScenario {
 
     @BeforeAll
     void up() throws Exception {
-        roll = TestSite.up(LabSpec.of("it-" + cluster.style().word(), HostOptions.standard(), cluster)
+        roll = TestSite.up(LabSpec.of(LabName.of(cluster.style().word()), HostOptions.standard(), cluster)
                 .next(NEW));
     }
 

@@ -10,6 +10,7 @@ import dev.rappel.lab.host.HostOptions;
 import dev.rappel.lab.load.LoadClient;
 import dev.rappel.lab.load.LoadReport;
 import dev.rappel.lab.release.EtcdVersion;
+import dev.rappel.testkit.LabName;
 import dev.rappel.testkit.LabTest;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -42,7 +43,7 @@ final class DivergedDataIT {
 
     @BeforeAll
     static void up() throws Exception {
-        site = TestSite.up("it-diverged", 4, HostOptions.standard());
+        site = TestSite.up(LabName.of("diverged"), 4, HostOptions.standard());
     }
 
     @AfterAll

@@ -11,6 +11,7 @@ import dev.rappel.lab.cluster.TlsMode;
 import dev.rappel.lab.host.HostOptions;
 import dev.rappel.lab.load.LoadClient;
 import dev.rappel.lab.load.LoadReport;
+import dev.rappel.testkit.LabName;
 import dev.rappel.testkit.LabTest;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -23,7 +24,7 @@ import org.junit.jupiter.api.Test;
 final class DowngradeFive37IT {
     @Test
     void five_members_are_downgraded_with_the_leader_last() throws Exception {
-        TestSite site = TestSite.up("it-five37", 5, HostOptions.standard());
+        TestSite site = TestSite.up(LabName.of("five37"), 5, HostOptions.standard());
         try {
             TestRoll roll = site.cluster(ClusterSpec.of(5, OLD).tls(TlsMode.mutual(KeyFormat.SEC1)));
             roll.lead("etcd1");

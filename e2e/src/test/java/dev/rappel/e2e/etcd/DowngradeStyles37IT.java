@@ -12,6 +12,7 @@ import dev.rappel.lab.cluster.TlsMode;
 import dev.rappel.lab.host.HostOptions;
 import dev.rappel.lab.load.LoadClient;
 import dev.rappel.lab.load.LoadReport;
+import dev.rappel.testkit.LabName;
 import dev.rappel.testkit.LabTest;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
@@ -33,7 +34,7 @@ final class DowngradeStyles37IT {
 
     @BeforeAll
     static void up() throws Exception {
-        site = TestSite.up("it-styles37", 1, HostOptions.standard().withBehindJump());
+        site = TestSite.up(LabName.of("styles37"), 1, HostOptions.standard().withBehindJump());
     }
 
     @AfterAll

@@ -14,6 +14,7 @@ import dev.rappel.lab.host.HostOptions;
 import dev.rappel.lab.load.LoadClient;
 import dev.rappel.lab.release.EtcdVersion;
 import dev.rappel.lab.release.Release;
+import dev.rappel.testkit.LabName;
 import dev.rappel.testkit.LabTest;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -41,7 +42,7 @@ final class HealthIT {
 
     @BeforeAll
     static void up() throws Exception {
-        site = TestSite.up("it-health", 4, HostOptions.standard());
+        site = TestSite.up(LabName.of("health"), 4, HostOptions.standard());
     }
 
     @AfterAll

@@ -10,6 +10,7 @@ import dev.rappel.lab.cluster.TlsMode;
 import dev.rappel.lab.host.HostOptions;
 import dev.rappel.lab.load.LoadClient;
 import dev.rappel.lab.load.LoadReport;
+import dev.rappel.testkit.LabName;
 import dev.rappel.testkit.LabTest;
 import java.nio.file.Path;
 import java.util.Map;
@@ -46,7 +47,7 @@ public final class HostRebootsIT {
 
     @Test
     void hosts_are_updated_and_rebooted_one_at_a_time_without_data_loss() throws Exception {
-        TestSite site = TestSite.up("it-reboots", 3, HostOptions.standard());
+        TestSite site = TestSite.up(LabName.of("reboots"), 3, HostOptions.standard());
         try {
             TestRoll roll = site.cluster(ClusterSpec.of(3, OLD).tls(TlsMode.mutual(KeyFormat.PKCS8)));
             for (String host : roll.hosts()) {

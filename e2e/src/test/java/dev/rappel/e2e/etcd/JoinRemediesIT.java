@@ -9,6 +9,7 @@ import dev.rappel.lab.cluster.ClusterSpec;
 import dev.rappel.lab.host.HostFault;
 import dev.rappel.lab.host.HostFaults;
 import dev.rappel.lab.host.HostOptions;
+import dev.rappel.testkit.LabName;
 import dev.rappel.testkit.LabTest;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -36,7 +37,7 @@ final class JoinRemediesIT {
 
     @BeforeAll
     static void up() throws Exception {
-        site = TestSite.up("it-join", 4, HostOptions.standard());
+        site = TestSite.up(LabName.of("join"), 4, HostOptions.standard());
     }
 
     @AfterAll

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rappel.engine.platform.LocalCommand;
 import dev.rappel.lab.LabLifecycle;
+import dev.rappel.testkit.LabName;
 import dev.rappel.testkit.LabTest;
 import java.nio.file.Path;
 import java.util.List;
@@ -16,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("versions")
 @Tag("slow")
 final class KubeadmLabIT {
-    private static final String LAB = "it-kubeadm-lab";
+    private static final String LAB = LabName.of("kubeadm-lab");
 
     @Test
     void the_downgrade_needs_neither_variables_nor_a_registry(@TempDir Path directory) throws Exception {

@@ -14,6 +14,7 @@ import dev.rappel.lab.cluster.TlsMode;
 import dev.rappel.lab.host.HostOptions;
 import dev.rappel.lab.load.LoadClient;
 import dev.rappel.lab.process.ProgressListener;
+import dev.rappel.testkit.LabName;
 import dev.rappel.testkit.LabTest;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -34,7 +35,7 @@ import org.junit.jupiter.api.Test;
 @Tag("versions")
 @Tag("slow")
 final class LargeRehearsalIT {
-    private static final String TWIN = "it-large-twin";
+    private static final String TWIN = LabName.of("large-twin");
     private static final int VALUE_BYTES = 32_000;
     private static final long MEGABYTE = 1_000_000;
     private static final Duration TIMEOUT = Duration.ofMinutes(30);
@@ -46,7 +47,7 @@ final class LargeRehearsalIT {
 
     @BeforeAll
     static void up() throws Exception {
-        site = TestSite.up("it-large", 3, HostOptions.standard());
+        site = TestSite.up(LabName.of("large"), 3, HostOptions.standard());
     }
 
     @AfterAll

@@ -8,6 +8,7 @@ import dev.rappel.lab.cluster.ConfigStyle;
 import dev.rappel.lab.cluster.KeyFormat;
 import dev.rappel.lab.cluster.TlsMode;
 import dev.rappel.lab.host.HostOptions;
+import dev.rappel.testkit.LabName;
 import dev.rappel.testkit.LabTest;
 import java.nio.file.Path;
 import java.util.List;
@@ -29,7 +30,7 @@ import org.junit.jupiter.api.TestInstance;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class MemberReturnIT {
     private static final Path TUNE = Command.PLAYBOOKS.resolve("etcd-tune.yml");
-    private final TestSite site = TestSite.up("it-return", 3, HostOptions.standard());
+    private final TestSite site = TestSite.up(LabName.of("return"), 3, HostOptions.standard());
 
     MemberReturnIT() throws Exception {}
 

@@ -9,6 +9,7 @@ import dev.rappel.lab.cluster.LabCluster;
 import dev.rappel.lab.host.HostFault;
 import dev.rappel.lab.host.HostFaults;
 import dev.rappel.lab.host.HostOptions;
+import dev.rappel.testkit.LabName;
 import dev.rappel.testkit.LabTest;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -32,7 +33,7 @@ final class MembershipFaultsIT {
 
     @BeforeAll
     static void up() throws Exception {
-        site = TestSite.up("it-membership", 4, HostOptions.standard());
+        site = TestSite.up(LabName.of("membership"), 4, HostOptions.standard());
     }
 
     @AfterAll

@@ -6,6 +6,7 @@ import dev.rappel.engine.platform.LocalCommand;
 import dev.rappel.lab.cluster.ClusterSpec;
 import dev.rappel.lab.host.HostOptions;
 import dev.rappel.lab.release.EtcdVersion;
+import dev.rappel.testkit.LabName;
 import dev.rappel.testkit.LabTest;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -45,7 +46,7 @@ final class PrintedRemediesIT {
 
     @BeforeAll
     static void up() throws Exception {
-        site = TestSite.up("it-remedies", 4, HostOptions.standard());
+        site = TestSite.up(LabName.of("remedies"), 4, HostOptions.standard());
     }
 
     @AfterAll

@@ -17,6 +17,7 @@ import dev.rappel.lab.host.HostOptions;
 import dev.rappel.lab.host.LabHost;
 import dev.rappel.lab.process.ProgressListener;
 import dev.rappel.lab.release.EtcdVersion;
+import dev.rappel.testkit.LabName;
 import dev.rappel.testkit.LabTest;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -36,7 +37,7 @@ import org.junit.jupiter.api.Test;
 @LabTest
 @Tag("versions")
 final class RehearsalIT {
-    private static final String TWIN = "it-rehearsal-twin";
+    private static final String TWIN = LabName.of("rehearsal-twin");
     private static final String PASSWORD = "correct-horse-7";
     private static final int KEYS = 20;
     private static final int INCOMPLETE = 10;
@@ -63,7 +64,7 @@ final class RehearsalIT {
 
     @BeforeAll
     static void up() throws Exception {
-        site = TestSite.up("it-rehearsal", 3, HostOptions.standard());
+        site = TestSite.up(LabName.of("rehearsal"), 3, HostOptions.standard());
     }
 
     @AfterEach

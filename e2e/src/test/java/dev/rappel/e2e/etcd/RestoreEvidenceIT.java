@@ -7,6 +7,7 @@ import dev.rappel.lab.cluster.ClusterSpec;
 import dev.rappel.lab.cluster.KeyFormat;
 import dev.rappel.lab.cluster.TlsMode;
 import dev.rappel.lab.host.HostOptions;
+import dev.rappel.testkit.LabName;
 import dev.rappel.testkit.LabTest;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -40,7 +41,7 @@ final class RestoreEvidenceIT {
 
     @BeforeAll
     static void up() throws Exception {
-        site = TestSite.up("it-restore-evidence", 4, HostOptions.standard());
+        site = TestSite.up(LabName.of("restore-evidence"), 4, HostOptions.standard());
     }
 
     @AfterAll

@@ -7,6 +7,7 @@ import dev.rappel.lab.LabSpec;
 import dev.rappel.lab.cluster.ClusterSpec;
 import dev.rappel.lab.cluster.ConfigStyle;
 import dev.rappel.lab.host.HostOptions;
+import dev.rappel.testkit.LabName;
 import dev.rappel.testkit.LabTest;
 import java.nio.file.Path;
 import java.util.List;
@@ -25,7 +26,7 @@ final class RestoreStylesIT {
     @EnumSource(names = {"ENV", "DOCKER", "PODMAN"})
     void the_kept_version_is_put_back_on_request_however_often_the_run_is_killed(ConfigStyle style) throws Exception {
         ClusterSpec cluster = ClusterSpec.of(3, TestSite.OLD).style(style);
-        TestRoll roll = TestSite.up(LabSpec.of("it-restore-" + style.word(), HostOptions.standard(), cluster)
+        TestRoll roll = TestSite.up(LabSpec.of(LabName.of("restore-" + style.word()), HostOptions.standard(), cluster)
                 .next(TestSite.NEW));
         try {
             assertThat(roll.cluster().etcdctl("put", "k", "before").ok()).isTrue();

@@ -2,6 +2,7 @@ package dev.rappel.e2e.etcd;
 
 import dev.rappel.engine.text.Failure;
 import dev.rappel.lab.host.HostOptions;
+import dev.rappel.testkit.LabName;
 import org.junit.jupiter.api.extension.AfterAllCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ParameterContext;
@@ -35,14 +36,12 @@ public final class SharedLab implements ParameterResolver, AfterAllCallback {
     }
 
     private static ExtensionContext.Store store(ExtensionContext context) {
-        return context.getRoot().getStore(NAMESPACE);
+        // With several forks, Failsafe executes each class separately, so even the root context ends with the class.
+        return context.getStore(ExtensionContext.StoreScope.LAUNCHER_SESSION, NAMESPACE);
     }
 
     private static Booted boot() {
-        // The same name in every build, so that the next one removes what a killed one left.
-        String name = "it-shared-"
-                + System.getProperty(
-                        "lab.fork", Long.toString(ProcessHandle.current().pid()));
+        String name = LabName.of("shared-" + System.getProperty("lab.fork", "1"));
         try {
             return new Booted(TestSite.up(name, 3, HostOptions.standard()));
         } catch (Failure | InterruptedException e) {

@@ -14,6 +14,7 @@ import dev.rappel.lab.load.LoadClient;
 import dev.rappel.lab.load.LoadReport;
 import dev.rappel.lab.process.ProgressListener;
 import dev.rappel.lab.release.EtcdVersion;
+import dev.rappel.testkit.LabName;
 import dev.rappel.testkit.LabTest;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -38,7 +39,7 @@ final class StaticPodIT {
 
     @BeforeAll
     static void up() throws Exception {
-        site = TestSite.up("it-pod", 3, HostOptions.standard());
+        site = TestSite.up(LabName.of("pod"), 3, HostOptions.standard());
         roll = site.cluster(ClusterSpec.of(3, TestSite.OLD).style(ConfigStyle.KUBEADM));
     }
 

@@ -19,6 +19,7 @@ import dev.rappel.lab.release.EtcdVersion;
 import dev.rappel.lab.release.Release;
 import dev.rappel.lab.release.ReleaseArch;
 import dev.rappel.lab.release.ReleaseStore;
+import dev.rappel.testkit.LabName;
 import dev.rappel.testkit.LabTest;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -42,7 +43,7 @@ import org.junit.jupiter.api.TestInstance;
 @Tag("versions")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class Styles34IT {
-    private static final String LAB = "e2e34-styles";
+    private static final String LAB = LabName.of("styles34");
     private static final ConfigStyle[] STYLES = Arrays.stream(ConfigStyle.values())
             .filter(style -> !style.isContainerized())
             .toArray(ConfigStyle[]::new);

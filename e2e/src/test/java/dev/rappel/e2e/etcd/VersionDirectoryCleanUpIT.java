@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rappel.lab.cluster.ClusterSpec;
 import dev.rappel.lab.host.HostOptions;
+import dev.rappel.testkit.LabName;
 import dev.rappel.testkit.LabTest;
 import java.nio.file.Path;
 import java.util.List;
@@ -46,7 +47,7 @@ final class VersionDirectoryCleanUpIT {
 
     @BeforeAll
     static void up() throws Exception {
-        site = TestSite.up("it-directories", 3, HostOptions.standard());
+        site = TestSite.up(LabName.of("directories"), 3, HostOptions.standard());
     }
 
     @AfterAll

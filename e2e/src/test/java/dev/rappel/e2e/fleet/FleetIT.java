@@ -8,6 +8,7 @@ import dev.rappel.e2e.etcd.TestSite;
 import dev.rappel.engine.platform.LocalCommand;
 import dev.rappel.lab.host.HostOptions;
 import dev.rappel.lab.host.LabHost;
+import dev.rappel.testkit.LabName;
 import dev.rappel.testkit.LabTest;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -34,7 +35,7 @@ final class FleetIT {
 
     @Test
     void waves_keep_every_write_and_the_failure_budget() throws Exception {
-        TestSite site = TestSite.up("it-fleet", 6, HostOptions.standard());
+        TestSite site = TestSite.up(LabName.of("fleet"), 6, HostOptions.standard());
         try (TestFleet fleet = new TestFleet(site)) {
             for (int i = 1; i <= 6; i++) {
                 fleet.add("c" + i, site.hosts().subList(i % 2 == 1 ? 0 : 3, i % 2 == 1 ? 3 : 6));

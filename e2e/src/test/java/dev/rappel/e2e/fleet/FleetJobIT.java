@@ -14,6 +14,7 @@ import dev.rappel.lab.host.HostOptions;
 import dev.rappel.lab.host.LabHost;
 import dev.rappel.lab.kubeadm.ControlPlane;
 import dev.rappel.lab.process.ProgressListener;
+import dev.rappel.testkit.LabName;
 import dev.rappel.testkit.LabTest;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -50,7 +51,7 @@ final class FleetJobIT {
 
     @Test
     void the_retry_of_a_deleted_pod_resumes_its_shard(@TempDir Path directory) throws Exception {
-        TestSite site = TestSite.up("it-fleet-job", 7, HostOptions.standard());
+        TestSite site = TestSite.up(LabName.of("fleet-job"), 7, HostOptions.standard());
         try (TestFleet fleet = new TestFleet(site)) {
             TestRoll roll = site.cluster(ClusterSpec.of(1, TestSite.OLD).style(ConfigStyle.KUBEADM));
             LabHost node = site.hosts().getFirst();

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.rappel.e2e.etcd.Command;
 import dev.rappel.engine.platform.LocalCommand;
 import dev.rappel.lab.host.LabHost;
+import dev.rappel.testkit.LabName;
 import dev.rappel.testkit.LabTest;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -108,7 +109,7 @@ abstract class GuardScenario {
     }
 
     String labName() {
-        return "it-" + service.guard();
+        return LabName.of(service.guard());
     }
 
     @BeforeAll

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.rappel.e2e.etcd.Command;
 import dev.rappel.e2e.etcd.RecoveryIT;
 import dev.rappel.e2e.etcd.TestRoll;
+import dev.rappel.testkit.LabName;
 import dev.rappel.testkit.LabTest;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -42,7 +43,7 @@ final class StaticPodRepairIT {
 
     @BeforeAll
     static void up() throws Exception {
-        kubernetes = KubernetesSite.up("it-repair", 4);
+        kubernetes = KubernetesSite.up(LabName.of("repair"), 4);
         roll = kubernetes.roll();
         for (String host : roll.hosts()) {
             exec(roll, host, "rm -f /usr/bin/crictl /usr/local/bin/etcd* /usr/bin/etcd*");

@@ -8,6 +8,7 @@ import dev.rappel.engine.platform.LocalCommand;
 import dev.rappel.lab.cluster.ClusterSpec;
 import dev.rappel.lab.host.HostOptions;
 import dev.rappel.lab.host.LabHost;
+import dev.rappel.testkit.LabName;
 import dev.rappel.testkit.LabTest;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -53,7 +54,7 @@ final class ConcurrentPatroniRunsIT {
 
     @BeforeAll
     static void up() throws Exception {
-        site = TestSite.up("it-patroni-runs", 3, HostOptions.standard());
+        site = TestSite.up(LabName.of("patroni-runs"), 3, HostOptions.standard());
         patroni = TestPatroni.create(site, ClusterSpec.of(3, TestSite.NEW));
         patroni.execEverywhere(SLOW_STOP);
     }

@@ -13,6 +13,7 @@ import dev.rappel.lab.host.LabHost;
 import dev.rappel.lab.patroni.RowCounter;
 import dev.rappel.lab.patroni.RowReport;
 import dev.rappel.lab.release.EtcdVersion;
+import dev.rappel.testkit.LabName;
 import dev.rappel.testkit.LabTest;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -81,7 +82,7 @@ final class PatroniIT {
 
     @BeforeAll
     static void up() throws Exception {
-        site = TestSite.up("it-patroni", 3, HostOptions.standard());
+        site = TestSite.up(LabName.of("patroni"), 3, HostOptions.standard());
         patroni = TestPatroni.create(site, ClusterSpec.of(3, TestSite.NEW));
         gapByHand = switchOverByHand();
     }

@@ -24,6 +24,7 @@ import dev.rappel.lab.host.LabHost;
 import dev.rappel.lab.host.LabHosts;
 import dev.rappel.lab.process.CacheDirectory;
 import dev.rappel.lab.process.ProgressListener;
+import dev.rappel.testkit.LabName;
 import dev.rappel.testkit.LabTest;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -52,7 +53,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @LabTest
 @Tag("ssh")
 final class ConnectIT {
-    private static final String LAB = "ssh1-connect";
+    private static final String LAB = LabName.of("connect");
     private static final CacheDirectory CACHE = CacheDirectory.ofThisUser();
     private static final Duration LIMIT = Duration.ofSeconds(30);
 

@@ -27,6 +27,7 @@ import dev.rappel.lab.host.HostOptions;
 import dev.rappel.lab.host.HostSpec;
 import dev.rappel.lab.host.LabHost;
 import dev.rappel.lab.host.SshdContainers;
+import dev.rappel.testkit.LabName;
 import dev.rappel.testkit.LabTest;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -64,7 +65,7 @@ final class HostConnectionsIT {
 
     @Container
     private static final SshdContainers HOSTS = new SshdContainers(
-            "it-connections",
+            LabName.of("connections"),
             new HostSpec("plain", HostOptions.standard().withRootLogin().withSmallDisk("/small", 4 << 20)),
             new HostSpec(
                     "asks",

@@ -7,6 +7,7 @@ import dev.rappel.lab.host.HostFault;
 import dev.rappel.lab.host.HostFaults;
 import dev.rappel.lab.host.LabHost;
 import dev.rappel.lab.release.Release;
+import dev.rappel.testkit.LabName;
 import dev.rappel.testkit.LabTest;
 import java.time.Duration;
 import java.util.List;
@@ -29,7 +30,7 @@ final class ContainerStylesIT {
 
     @BeforeAll
     void up() throws Exception {
-        lab = TestLab.up("it-container-styles", 1);
+        lab = TestLab.up(LabName.of("container-styles"), 1);
     }
 
     @AfterAll

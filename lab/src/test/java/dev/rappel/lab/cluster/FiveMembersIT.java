@@ -3,6 +3,7 @@ package dev.rappel.lab.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rappel.lab.release.Release;
+import dev.rappel.testkit.LabName;
 import dev.rappel.testkit.LabTest;
 import java.time.Duration;
 import org.junit.jupiter.api.Tag;
@@ -15,7 +16,7 @@ import org.junit.jupiter.api.Test;
 final class FiveMembersIT {
     @Test
     void five_members_and_a_learner_are_one_cluster() throws Exception {
-        TestLab lab = TestLab.up("it-cluster-five", 6);
+        TestLab lab = TestLab.up(LabName.of("cluster-five"), 6);
         try {
             Release release = lab.release("3.7");
             ClusterSpec spec = ClusterSpec.of(5, release.version())

@@ -8,6 +8,7 @@ import dev.rappel.engine.text.Failure;
 import dev.rappel.lab.host.LabHost;
 import dev.rappel.lab.process.ProgressListener;
 import dev.rappel.lab.release.Release;
+import dev.rappel.testkit.LabName;
 import dev.rappel.testkit.LabTest;
 import java.nio.file.Files;
 import java.time.Duration;
@@ -33,7 +34,7 @@ final class LabClusterIT {
 
     @BeforeAll
     void up() throws Failure, InterruptedException {
-        lab = TestLab.up("it-cluster", 4);
+        lab = TestLab.up(LabName.of("cluster"), 4);
     }
 
     @AfterAll

@@ -8,6 +8,7 @@ import dev.rappel.engine.text.Failure;
 import dev.rappel.lab.host.LabHost;
 import dev.rappel.lab.release.Release;
 import dev.rappel.lab.release.StandIn34;
+import dev.rappel.testkit.LabName;
 import dev.rappel.testkit.LabTest;
 import java.util.ArrayList;
 import java.util.List;
@@ -48,7 +49,7 @@ final class StylesIT {
 
     @BeforeAll
     void up() throws Exception {
-        lab = TestLab.up("it-cluster-styles", MINORS.size());
+        lab = TestLab.up(LabName.of("cluster-styles"), MINORS.size());
         releases.add(StandIn34.release(lab.directory(), TestLab.progress()));
         for (String minor : MINORS.subList(1, MINORS.size())) {
             releases.add(lab.release(minor));

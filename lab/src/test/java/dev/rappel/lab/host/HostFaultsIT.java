@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import dev.rappel.engine.platform.LocalCommand;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.lab.process.CacheDirectory;
+import dev.rappel.testkit.LabName;
 import dev.rappel.testkit.LabTest;
 import java.time.Duration;
 import java.util.List;
@@ -22,7 +23,7 @@ import org.junit.jupiter.api.Test;
 @Tag("lab")
 @Tag("slow")
 final class HostFaultsIT {
-    private static final String LAB = "faults-it";
+    private static final String LAB = LabName.of("faults");
     private static final CacheDirectory CACHE = CacheDirectory.ofThisUser();
 
     private static DockerCli docker;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rappel.engine.platform.LocalCommand;
 import dev.rappel.lab.process.CacheDirectory;
+import dev.rappel.testkit.LabName;
 import dev.rappel.testkit.LabTest;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
@@ -16,7 +17,7 @@ import org.junit.jupiter.api.Test;
 @Tag("lab")
 @Tag("slow")
 final class HostOptionsIT {
-    private static final String LAB = "options-it";
+    private static final String LAB = LabName.of("options");
     private static final CacheDirectory CACHE = CacheDirectory.ofThisUser();
     private static final String PASSWORD = "it's a $ecret\\";
 

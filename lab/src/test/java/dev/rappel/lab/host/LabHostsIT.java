@@ -7,6 +7,7 @@ import dev.rappel.engine.platform.LocalCommand;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.lab.process.CacheDirectory;
 import dev.rappel.lab.process.ProgressListener;
+import dev.rappel.testkit.LabName;
 import dev.rappel.testkit.LabTest;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 @LabTest
 @Tag("lab")
 final class LabHostsIT {
-    private static final String LAB = "hosts-it";
+    private static final String LAB = LabName.of("hosts");
     private static final CacheDirectory CACHE = CacheDirectory.ofThisUser();
 
     private static DockerCli docker;
@@ -64,7 +65,7 @@ final class LabHostsIT {
 
         assertThatThrownBy(() -> up(HostSpec.standard("n1")))
                 .isInstanceOfSatisfying(Failure.class, f -> assertThat(f.kind()).isEqualTo(Failure.Kind.REFUSED))
-                .hasMessageContaining("hosts-it already exists");
+                .hasMessageContaining(LAB + " already exists");
         assertThat(hosts.host("n3").ssh("true").run().ok()).isTrue();
     }
 
@@ -168,7 +169,7 @@ final class LabHostsIT {
         LabNetwork.make(docker, LAB, "another attempt", Optional.empty());
 
         assertThatThrownBy(() -> up(HostSpec.standard("n1")))
-                .isInstanceOfSatisfying(Failure.class, f -> assertThat(f.help()).contains("lab down --name hosts-it"));
+                .isInstanceOfSatisfying(Failure.class, f -> assertThat(f.help()).contains("lab down --name " + LAB));
         LabHosts.down(docker, CACHE, LAB, ProgressListener.NO_OP);
         nothingIsLeft();
     }

@@ -3,6 +3,7 @@ package dev.rappel.lab.host;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rappel.lab.process.CacheDirectory;
+import dev.rappel.testkit.LabName;
 import dev.rappel.testkit.LabTest;
 import java.time.Duration;
 import java.util.List;
@@ -19,7 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("lab")
 @Tag("slow")
 final class ResetIT {
-    private static final String LAB = "reset-it";
+    private static final String LAB = LabName.of("reset");
     private static final CacheDirectory CACHE = CacheDirectory.ofThisUser();
     private static final HostOptions OPTIONS = HostOptions.standard().withSmallDisk("/var/lib/small", 4 << 20);
 

@@ -16,6 +16,7 @@ import dev.rappel.lab.release.EtcdVersion;
 import dev.rappel.lab.release.Release;
 import dev.rappel.lab.release.ReleaseArch;
 import dev.rappel.lab.release.ReleaseStore;
+import dev.rappel.testkit.LabName;
 import dev.rappel.testkit.LabTest;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,7 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("lab")
 @Tag("slow")
 final class TwinIT {
-    private static final String LAB = System.getProperty("twin.lab", "it-twin");
+    private static final String LAB = LabName.of("twin");
     private static final EtcdVersion VERSION = new EtcdVersion(3, 6, 14);
     private static final Optional<EtcdLogin> LOGIN = Optional.of(UnusualCluster.ROOT);
 

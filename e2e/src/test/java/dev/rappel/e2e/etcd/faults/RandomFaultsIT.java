@@ -6,6 +6,7 @@ import dev.rappel.lab.cluster.KeyFormat;
 import dev.rappel.lab.cluster.TlsMode;
 import dev.rappel.lab.host.HostFaults;
 import dev.rappel.lab.host.HostOptions;
+import dev.rappel.testkit.LabName;
 import dev.rappel.testkit.LabTest;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -37,7 +38,7 @@ final class RandomFaultsIT {
     @BeforeAll
     static void up() throws Exception {
         HostOptions options = HostOptions.standard().withSmallDisk("/var/lib/rappel", 700_000_000);
-        site = TestSite.up("it-random", 3, options);
+        site = TestSite.up(LabName.of("random"), 3, options);
         roll = newCluster();
         // Detect an unresponsive host after 30 seconds, but allow a busy one time to connect.
         Path ssh = roll.roll().directory().resolveSibling("ssh_config");

@@ -28,6 +28,7 @@ import dev.rappel.modules.command.CommandOrShellModule;
 import dev.rappel.modules.command.CommandSpec;
 import dev.rappel.modules.file.path.FileDestinationArguments;
 import dev.rappel.modules.file.path.PathState;
+import dev.rappel.testkit.LabName;
 import dev.rappel.testkit.LabTest;
 import dev.rappel.testkit.Rounds;
 import java.nio.charset.StandardCharsets;
@@ -57,7 +58,7 @@ import org.testcontainers.junit.jupiter.Testcontainers;
 class FilesIT {
     @Container
     private static final SshdContainers HOSTS = new SshdContainers(
-            "it-files",
+            LabName.of("files"),
             new HostSpec("odd", HostOptions.standard().withGermanLocale().withNoexecTmp()));
 
     private static LabHost host;

@@ -15,6 +15,7 @@ import dev.rappel.engine.value.Value;
 import dev.rappel.lab.host.HostSpec;
 import dev.rappel.lab.host.LabHost;
 import dev.rappel.lab.host.SshdContainers;
+import dev.rappel.testkit.LabName;
 import dev.rappel.testkit.LabTest;
 import dev.rappel.testkit.Rounds;
 import java.nio.file.Files;
@@ -58,7 +59,7 @@ class ProbesIT {
     private static Path certificates;
 
     @Container
-    private static final SshdContainers HOSTS = new SshdContainers("it-probes", HostSpec.standard("plain"));
+    private static final SshdContainers HOSTS = new SshdContainers(LabName.of("probes"), HostSpec.standard("plain"));
 
     private static LabHost host;
     private static HostConnections links;

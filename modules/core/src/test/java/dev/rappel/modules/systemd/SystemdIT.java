@@ -24,6 +24,7 @@ import dev.rappel.modules.Arguments;
 import dev.rappel.modules.file.CopyArguments;
 import dev.rappel.modules.file.CopyModule;
 import dev.rappel.modules.file.path.FileDestinationArguments;
+import dev.rappel.testkit.LabName;
 import dev.rappel.testkit.LabTest;
 import dev.rappel.testkit.Rounds;
 import java.time.Duration;
@@ -53,7 +54,7 @@ class SystemdIT {
 
     @Container
     private static final SshdContainers HOSTS = new SshdContainers(
-            "it-systemd",
+            LabName.of("systemd"),
             new HostSpec("odd", HostOptions.standard().withGermanLocale().withNoexecTmp()));
 
     private static LabHost host;

@@ -29,6 +29,7 @@ import dev.rappel.modules.etcd.health.HealthModule;
 import dev.rappel.modules.etcd.rpc.AuthStatus;
 import dev.rappel.modules.etcd.rpc.DowngradeAction;
 import dev.rappel.modules.etcd.rpc.EtcdClient;
+import dev.rappel.testkit.LabName;
 import dev.rappel.testkit.Rounds;
 import java.time.Duration;
 import java.util.Optional;
@@ -72,7 +73,8 @@ final class EtcdClusterIT {
     @BeforeAll
     static void up() throws Exception {
         cluster = new TestCluster(
-                "etcdrpc-look", ClusterSpec.of(3, new EtcdVersion(3, 7, 1)).tls(TlsMode.mutual(KeyFormat.SEC1)));
+                LabName.of("etcd-cluster"),
+                ClusterSpec.of(3, new EtcdVersion(3, 7, 1)).tls(TlsMode.mutual(KeyFormat.SEC1)));
         cluster.lab().requireCluster().settle(Duration.ofMinutes(2));
     }
 

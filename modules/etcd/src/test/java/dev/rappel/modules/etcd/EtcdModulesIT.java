@@ -36,6 +36,7 @@ import dev.rappel.modules.etcd.restore.HostTestRestore;
 import dev.rappel.modules.etcd.rpc.EtcdClient;
 import dev.rappel.modules.etcd.snapshot.SnapshotArguments;
 import dev.rappel.modules.etcd.snapshot.SnapshotModule;
+import dev.rappel.testkit.LabName;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -59,7 +60,8 @@ final class EtcdModulesIT {
     @BeforeAll
     static void up() throws Exception {
         cluster = new TestCluster(
-                "etcdrpc-modules", ClusterSpec.of(3, new EtcdVersion(3, 7, 1)).tls(TlsMode.mutual(KeyFormat.PKCS1)));
+                LabName.of("etcd-modules"),
+                ClusterSpec.of(3, new EtcdVersion(3, 7, 1)).tls(TlsMode.mutual(KeyFormat.PKCS1)));
         cluster.lab().requireCluster().settle(Duration.ofSeconds(60));
     }
 
