@@ -22,5 +22,6 @@ jobs:
         with:
           go-version: "1.26"
           cache: false
+      - uses: mamba-org/setup-micromamba@v2
       - name: Run the checks as root, which the labs need
         run: sudo env "PATH=$PATH" "JAVA_HOME=$JAVA_HOME" .ci/run

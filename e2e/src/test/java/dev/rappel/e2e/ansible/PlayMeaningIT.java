@@ -19,6 +19,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @LabTest
 @ExtendWith(SharedLab.class)
 @Tag("maintenance")
+@Tag("slow")
 final class PlayMeaningIT {
     private static final String RESTORE = """
         - copy: {src: snapshot.db, dest: /srv/restore.db}
@@ -89,7 +90,6 @@ final class PlayMeaningIT {
     }
 
     @Test
-    @Tag("slow")
     void file_modules_that_reset_the_members_are_blocked_and_others_roll() throws Exception {
         assertThat(run(4, cold(false, "- file: {path: '{{ etcd_data_dir }}/member', state: absent}")))
                 .contains("deletes the member's data");
@@ -102,7 +102,6 @@ final class PlayMeaningIT {
     }
 
     @Test
-    @Tag("slow")
     void a_daemon_without_a_main_pid_that_exits_stops_the_roll() throws Exception {
         for (String host : roll.hosts()) {
             Operator.exec(roll, host, DAEMON);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rappel.engine.platform.LocalCommand;
 import dev.rappel.engine.text.SecretMasker;
+import dev.rappel.testkit.LabName;
 import dev.rappel.testkit.LabTest;
 import java.nio.file.Path;
 import java.util.List;
@@ -27,7 +28,7 @@ final class FleetCommandsIT {
 
     @BeforeAll
     static void up() throws Exception {
-        site = Site.up("it-fleet-commands", 3, directory);
+        site = Site.up(LabName.of("fleet-commands"), 3, directory);
         site.write("hosts.yml", site.inventory().replaceAll("host(\\d): \\{", "host$1: {cluster: c$1, "));
         site.write("site.yml", """
             - hosts: all
@@ -102,6 +103,7 @@ final class FleetCommandsIT {
     }
 
     @Test
+    @Tag("slow")
     void a_fleet_does_not_repeat_what_the_resumed_run_of_one_cluster_has_done() throws Exception {
         site.on("host1", "touch /tmp/alone.refuse");
         String run =
@@ -115,6 +117,7 @@ final class FleetCommandsIT {
     }
 
     @Test
+    @Tag("slow")
     void a_terminated_shard_is_continued_by_the_same_command() throws Exception {
         String shard = "run " + fleet("shards") + " -y --name shards --shard ";
         site.on("host1", "touch /tmp/shards.hold");
@@ -138,6 +141,7 @@ final class FleetCommandsIT {
     }
 
     @Test
+    @Tag("slow")
     void an_invalid_cluster_holds_up_no_other_and_its_remedy_shows_the_error() throws Exception {
         site.write(
                 "partial.yml",
@@ -153,6 +157,7 @@ final class FleetCommandsIT {
     }
 
     @Test
+    @Tag("slow")
     void a_cluster_that_has_the_change_and_is_unhealthy_stops_a_new_run() throws Exception {
         for (String host : List.of("host1", "host2", "host3")) {
             site.on(host, """
@@ -187,6 +192,7 @@ final class FleetCommandsIT {
     }
 
     @Test
+    @Tag("slow")
     void a_limit_and_a_single_cluster_select_only_their_hosts() throws Exception {
         assertThat(site.atTerminal(("run " + fleet("few") + " -y -l !host2 --wave-soak 1s").split(" ", -1))
                         .expect()

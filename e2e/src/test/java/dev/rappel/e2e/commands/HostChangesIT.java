@@ -3,6 +3,7 @@ package dev.rappel.e2e.commands;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rappel.engine.platform.LocalCommand;
+import dev.rappel.testkit.LabName;
 import dev.rappel.testkit.LabTest;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterAll;
@@ -14,6 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Users, groups, packages, settings of the kernel and a reboot, on a real Debian. */
 @LabTest
 @Tag("commands")
+@Tag("slow")
 final class HostChangesIT {
     /**
      * A repository in a folder, with {@code tool} in two versions, the newer one with a library.
@@ -62,7 +64,7 @@ final class HostChangesIT {
 
     @BeforeAll
     static void up() throws Exception {
-        site = Site.up("it-changes", 1, directory);
+        site = Site.up(LabName.of("changes"), 1, directory);
     }
 
     @AfterAll

@@ -6,6 +6,7 @@ import dev.rappel.engine.platform.LocalCommand;
 import dev.rappel.lab.host.HostFault;
 import dev.rappel.lab.host.HostFaults;
 import dev.rappel.lab.host.LabHost;
+import dev.rappel.testkit.LabName;
 import dev.rappel.testkit.LabTest;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Problems with hosts and files are each reported once, plainly, before harm is done. */
 @LabTest
 @Tag("commands")
+@Tag("slow")
 final class HostTroubleIT {
     private static final String TOUCH = """
         - name: Touch
@@ -53,7 +55,7 @@ final class HostTroubleIT {
 
     @BeforeAll
     static void up() throws Exception {
-        site = Site.up("it-trouble", 3, directory);
+        site = Site.up(LabName.of("trouble"), 3, directory);
         site.write("touch.yml", TOUCH);
         site.write("long.yml", LONG);
     }

@@ -7,6 +7,7 @@ import dev.rappel.engine.event.JournalReader;
 import dev.rappel.engine.platform.LocalCommand;
 import dev.rappel.lab.host.HostFault;
 import dev.rappel.lab.host.HostFaults;
+import dev.rappel.testkit.LabName;
 import dev.rappel.testkit.LabTest;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -32,7 +33,7 @@ final class LockIT {
 
     @BeforeAll
     static void up() throws Exception {
-        site = Site.up("it-lock", 2, directory);
+        site = Site.up(LabName.of("lock"), 2, directory);
         site.write("long.yml", """
             - hosts: host1
               become: true
@@ -107,6 +108,7 @@ final class LockIT {
     }
 
     @Test
+    @Tag("slow")
     void a_silent_run_loses_its_lock_and_changes_nothing_afterwards() throws Exception {
         site.write("held.yml", """
             - hosts: host1
@@ -138,6 +140,7 @@ final class LockIT {
     }
 
     @Test
+    @Tag("slow")
     void a_run_that_is_killed_frees_its_hosts_at_once_and_its_journal_is_read_up_to_the_last_whole_line()
             throws Exception {
         Process first = longRun(directory.resolve("killed.txt"));
@@ -162,6 +165,7 @@ final class LockIT {
 
     /** The host does not hear of the end, and would wait for a minute or two. */
     @Test
+    @Tag("slow")
     void the_lock_of_a_run_that_ended_while_the_network_was_down_is_taken_over() throws Exception {
         Process first = longRun(directory.resolve("away.txt"));
         HostFault away = new HostFault.CutOff();
@@ -220,6 +224,7 @@ final class LockIT {
     }
 
     @Test
+    @Tag("slow")
     void two_names_of_one_machine_do_not_lock_each_other_out_and_keep_others_away() throws Exception {
         site.write(
                 "names.yml",

@@ -3,6 +3,7 @@ package dev.rappel.e2e.commands;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rappel.engine.platform.LocalCommand;
+import dev.rappel.testkit.LabName;
 import dev.rappel.testkit.LabTest;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** A person at a terminal: what is asked, what Ctrl-C and Ctrl-D do, and what cannot be shown. */
 @LabTest
 @Tag("commands")
+@Tag("slow")
 final class TerminalIT {
     private static final String CTRL_C = "\u0003";
     private static final String CTRL_D = "\u0004";
@@ -48,7 +50,7 @@ final class TerminalIT {
 
     @BeforeAll
     static void up() throws Exception {
-        site = Site.up("it-terminal", 2, directory);
+        site = Site.up(LabName.of("terminal"), 2, directory);
         site.write("long.yml", LONG);
         site.write("short.yml", LONG.replace("sleep 5", "sleep 0"));
         site.write("touch.yml", TOUCH);

@@ -11,6 +11,7 @@ import dev.rappel.lab.cluster.TlsMode;
 import dev.rappel.lab.host.HostOptions;
 import dev.rappel.lab.host.LabHost;
 import dev.rappel.lab.load.LoadClient;
+import dev.rappel.testkit.LabName;
 import dev.rappel.testkit.LabTest;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -29,6 +30,7 @@ import org.junit.jupiter.api.Test;
 /** {@code etcd-backup.yml}, and restoring what it has saved. */
 @LabTest
 @Tag("maintenance")
+@Tag("slow")
 public final class BackupIT {
     private static final Path BACKUP = Command.PLAYBOOKS.resolve("etcd-backup.yml");
     private static final Path RESTORE = Command.PLAYBOOKS.resolve("etcd-restore.yml");
@@ -39,7 +41,7 @@ public final class BackupIT {
 
     @BeforeAll
     static void up() throws Exception {
-        site = TestSite.up("it-backup", 3, HostOptions.standard());
+        site = TestSite.up(LabName.of("backup"), 3, HostOptions.standard());
     }
 
     @AfterAll
@@ -92,7 +94,6 @@ public final class BackupIT {
     }
 
     @Test
-    @Tag("slow")
     void a_job_prunes_only_its_own_snapshots_and_only_after_a_good_one() throws Exception {
         TestRoll roll = site.cluster(ClusterSpec.of(3, TestSite.NEW));
         succeeds(roll.rappel("run", roll.written("take.yml", RecoveryIT.TAKE), "-y"));
@@ -128,7 +129,6 @@ public final class BackupIT {
     }
 
     @Test
-    @Tag("slow")
     void a_test_restore_fails_if_the_tool_fails_or_loses_data() throws Exception {
         TestRoll roll = site.cluster(ClusterSpec.of(1, TestSite.NEW));
         Map<String, String> faults = Map.of(
@@ -155,7 +155,6 @@ public final class BackupIT {
     }
 
     @Test
-    @Tag("slow")
     void without_a_quorum_the_advised_copy_saves_the_data() throws Exception {
         TestRoll roll = site.cluster(ClusterSpec.of(3, TestSite.NEW));
         roll.lead("etcd1");

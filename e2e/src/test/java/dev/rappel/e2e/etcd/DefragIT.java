@@ -13,6 +13,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @LabTest
 @ExtendWith(SharedLab.class)
 @Tag("maintenance")
+@Tag("slow")
 public final class DefragIT {
     public static final int QUOTA = 24_000_000;
 

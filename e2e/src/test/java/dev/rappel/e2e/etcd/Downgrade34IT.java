@@ -142,6 +142,7 @@ final class Downgrade34IT {
             value = ConfigStyle.class,
             mode = EnumSource.Mode.EXCLUDE,
             names = {"KUBEADM", "DOCKER", "PODMAN"})
+    @Tag("slow")
     void a_single_member_is_downgraded_in_every_configuration_style(ConfigStyle style) throws Exception {
         int index = List.of(ConfigStyle.values()).indexOf(style);
         KeyFormat[] formats = KeyFormat.values();
@@ -151,6 +152,7 @@ final class Downgrade34IT {
     }
 
     @Test
+    @Tag("slow")
     void a_downgrade_is_rolled_back_with_the_binaries_kept_on_the_hosts() throws Exception {
         TestRoll roll = site.cluster(spec(3));
         LocalCommand.Result down = roll.rappel("run", Playbook34.SHIPPED, Playbook34.to(last, "-y"));

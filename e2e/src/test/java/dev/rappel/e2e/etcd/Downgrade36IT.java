@@ -26,6 +26,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @LabTest
 @ExtendWith(SharedLab.class)
 @Tag("versions")
+@Tag("slow")
 final class Downgrade36IT {
 
     @Test

@@ -46,6 +46,7 @@ final class Downgrade37IT {
     }
 
     @Test
+    @Tag("slow")
     void three_members_with_ten_thousand_keys_are_downgraded_without_data_loss() throws Exception {
         TestRoll roll = site.cluster(ClusterSpec.of(3, OLD).tls(TlsMode.mutual(KeyFormat.PKCS8)));
         seed(roll);

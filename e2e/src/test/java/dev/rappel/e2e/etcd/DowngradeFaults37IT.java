@@ -28,6 +28,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @LabTest
 @ExtendWith(SharedLab.class)
 @Tag("versions")
+@Tag("slow")
 final class DowngradeFaults37IT {
     private static TestSite site;
 

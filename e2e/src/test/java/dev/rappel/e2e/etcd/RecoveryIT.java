@@ -120,6 +120,7 @@ public final class RecoveryIT {
     }
 
     @Test
+    @Tag("slow")
     void a_new_ca_replaces_the_old_one() throws Exception {
         TestRoll roll = site.cluster(ClusterSpec.of(3, TestSite.NEW).tls(TlsMode.mutual(KeyFormat.PKCS8)));
         Path files = roll.directory().resolve("certificates");

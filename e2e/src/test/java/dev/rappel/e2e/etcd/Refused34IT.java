@@ -25,6 +25,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @LabTest
 @ExtendWith(SharedLab.class)
 @Tag("versions")
+@Tag("slow")
 final class Refused34IT {
     private static final int ROLLED_BACK = 8;
     private static final int BLOCKED = 4;

@@ -11,6 +11,7 @@ import dev.rappel.lab.host.HostFault;
 import dev.rappel.lab.host.HostFaults;
 import dev.rappel.lab.host.HostOptions;
 import dev.rappel.lab.host.LabHost;
+import dev.rappel.testkit.LabName;
 import dev.rappel.testkit.LabTest;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 @LabTest
 @Tag("versions")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Tag("slow")
 final class Refused37IT {
     private static final int REFUSED = 4;
     private static final String DATA = "/var/lib/etcd";
@@ -51,7 +53,7 @@ final class Refused37IT {
 
     @BeforeAll
     static void up() throws Exception {
-        site = TestSite.up("it-refused37", 4, HostOptions.standard().withSmallDisk(DATA, DISK));
+        site = TestSite.up(LabName.of("refused37"), 4, HostOptions.standard().withSmallDisk(DATA, DISK));
         three = site.cluster(ClusterSpec.of(3, OLD).tls(TlsMode.mutual(KeyFormat.PKCS8)));
     }
 

@@ -23,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 @LabTest
 @ExtendWith(SharedLab.class)
 @Tag("maintenance")
+@Tag("slow")
 final class RemoteBackupIT {
     private static final String REMOTE = "etcd_backup_remote=vault:prod";
 
@@ -76,7 +77,6 @@ final class RemoteBackupIT {
     }
 
     @Test
-    @Tag("slow")
     void an_upload_that_is_refused_or_corrupted_is_no_backup_and_prunes_nothing() throws Exception {
         backUp(0);
         String rclone =
@@ -96,7 +96,6 @@ final class RemoteBackupIT {
     }
 
     @Test
-    @Tag("slow")
     void a_snapshot_with_authentication_is_announced_and_restored_without_credentials() throws Exception {
         assertThat(roll.cluster().etcdctl("user", "add", "root:secret").ok()).isTrue();
         assertThat(roll.cluster().etcdctl("auth", "enable").ok()).isTrue();

@@ -14,6 +14,7 @@ import dev.rappel.lab.host.HostOptions;
 import dev.rappel.lab.host.LabHost;
 import dev.rappel.lab.load.LoadClient;
 import dev.rappel.lab.load.LoadReport;
+import dev.rappel.testkit.LabName;
 import dev.rappel.testkit.LabTest;
 import java.net.URI;
 import java.nio.file.Path;
@@ -29,7 +30,7 @@ final class ReplaceMemberIT {
 
     @Test
     void the_first_host_is_lost_and_replaced_and_the_cluster_grows_and_shrinks() throws Exception {
-        TestSite site = TestSite.up("it-members", 5, HostOptions.standard());
+        TestSite site = TestSite.up(LabName.of("members"), 5, HostOptions.standard());
         try {
             TestRoll roll = site.cluster(ClusterSpec.of(3, TestSite.NEW).tls(TlsMode.mutual(KeyFormat.PKCS8)));
             Path certificates = roll.directory().resolve("certs");
@@ -72,8 +73,9 @@ final class ReplaceMemberIT {
     }
 
     @Test
+    @Tag("slow")
     void a_cluster_of_one_moves_to_another_host() throws Exception {
-        TestSite site = TestSite.up("it-move", 2, HostOptions.standard());
+        TestSite site = TestSite.up(LabName.of("move"), 2, HostOptions.standard());
         try {
             TestRoll roll = site.cluster(ClusterSpec.of(1, TestSite.NEW));
             assertThat(roll.cluster().etcdctl("put", "k", "kept").ok()).isTrue();
@@ -96,7 +98,7 @@ final class ReplaceMemberIT {
     @Tag("slow")
     @Test
     void all_hosts_are_replaced_one_by_one() throws Exception {
-        TestSite site = TestSite.up("it-hardware", 4, HostOptions.standard());
+        TestSite site = TestSite.up(LabName.of("hardware"), 4, HostOptions.standard());
         try {
             TestRoll roll = site.cluster(
                     ClusterSpec.of(3, TestSite.NEW).style(ConfigStyle.ENV).withSeparateWal());

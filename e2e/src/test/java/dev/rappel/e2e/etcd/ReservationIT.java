@@ -114,6 +114,7 @@ final class ReservationIT {
     }
 
     @Test
+    @Tag("slow")
     void a_stop_that_outlasts_its_deadline_keeps_the_cluster_reserved_until_the_printed_command_is_run(TestSite site)
             throws Exception {
         TestRoll roll = cluster(site, ClusterSpec.of(3, TestSite.NEW));
@@ -138,6 +139,7 @@ final class ReservationIT {
     }
 
     @Test
+    @Tag("slow")
     void a_member_that_a_command_has_left_stopped_is_named_and_resume_repairs_it(TestSite site) throws Exception {
         TestRoll roll = cluster(site, ClusterSpec.of(3, TestSite.NEW));
         String late = HOLD.replace("disrupts: etcd", "disrupts: etcd\n        deadline: 15s");

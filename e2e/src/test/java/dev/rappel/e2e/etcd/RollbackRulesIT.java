@@ -23,6 +23,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 @LabTest
 @ExtendWith(SharedLab.class)
 @Tag("versions")
+@Tag("slow")
 final class RollbackRulesIT {
     private static final int ROLLED_BACK = 8;
     private static final int ROLLBACK_INCOMPLETE = 9;
@@ -88,7 +89,6 @@ final class RollbackRulesIT {
         assertServing(roll, TestSite.NEW);
     }
 
-    @Tag("slow")
     @ParameterizedTest
     @CsvSource({
         "mv /var/lib/etcd, ETCD_DATA_DIR",
@@ -111,7 +111,6 @@ final class RollbackRulesIT {
         assertServing(roll, TestSite.NEW);
     }
 
-    @Tag("slow")
     @Test
     void a_member_that_was_stopped_before_a_kill_is_started_by_the_rollback(TestSite site) throws Exception {
         TestRoll roll = cluster(site);
@@ -134,7 +133,6 @@ final class RollbackRulesIT {
         assertServing(roll, TestSite.NEW);
     }
 
-    @Tag("slow")
     @Test
     void a_member_that_runs_without_serving_is_not_rolled_back(TestSite site) throws Exception {
         TestRoll roll = site.cluster(

@@ -11,6 +11,7 @@ import dev.rappel.lab.host.HostFaults;
 import dev.rappel.lab.host.HostOptions;
 import dev.rappel.lab.load.LoadClient;
 import dev.rappel.lab.load.LoadReport;
+import dev.rappel.testkit.LabName;
 import dev.rappel.testkit.LabTest;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -40,7 +41,7 @@ final class TuneIT {
 
     @BeforeAll
     static void up() throws Exception {
-        site = TestSite.up("it-tune", 3, HostOptions.standard());
+        site = TestSite.up(LabName.of("tune"), 3, HostOptions.standard());
     }
 
     @BeforeEach
@@ -87,6 +88,7 @@ final class TuneIT {
     }
 
     @Test
+    @Tag("slow")
     void priorities_are_applied_and_reverted_without_a_restart() throws Exception {
         String traces = "tc qdisc show dev eth0; find /etc/systemd/system | sort";
         String before = on("etcd1", traces);

@@ -21,6 +21,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @LabTest
 @ExtendWith(SharedLab.class)
 @Tag("versions")
+@Tag("slow")
 final class UpgradeIT {
     private static final EtcdVersion NEW_37 = new EtcdVersion(3, 7, 4);
 

@@ -3,6 +3,7 @@ package dev.rappel.e2e.guards;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rappel.lab.host.LabHost;
+import dev.rappel.testkit.LabName;
 import java.nio.file.Files;
 import java.util.List;
 import java.util.Map;
@@ -191,7 +192,7 @@ abstract class RedisScenario extends GuardScenario {
 
     @Override
     String labName() {
-        return "it-" + product;
+        return LabName.of(product);
     }
 
     @Override
@@ -273,6 +274,7 @@ abstract class RedisScenario extends GuardScenario {
     }
 
     @Test
+    @Tag("slow")
     void one_play_changes_servers_and_sentinels_and_undo_refuses_to_restore_their_old_roles() throws Exception {
         long value = nextValue();
 

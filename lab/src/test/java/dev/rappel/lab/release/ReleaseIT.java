@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import dev.rappel.engine.platform.LocalCommand;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.lab.process.ProgressListener;
+import dev.rappel.shards.Seed;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -51,7 +52,7 @@ final class ReleaseIT {
     }
 
     static List<EtcdVersion> pinned() {
-        return GoReleaseSource.PINNED;
+        return Seed.sample(1, GoReleaseSource.PINNED);
     }
 
     @ParameterizedTest

@@ -23,6 +23,7 @@ import dev.rappel.modules.etcd.host.MemberModules;
 import dev.rappel.modules.etcd.preflight.PreflightArguments;
 import dev.rappel.modules.etcd.preflight.PreflightModule;
 import dev.rappel.modules.etcd.rpc.EtcdClient;
+import dev.rappel.testkit.LabName;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -38,6 +39,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 /** Monitors a real cluster while its members are restarted one at a time. */
 @Tag("modules")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Tag("slow")
 final class AvailabilityIT {
     /** Wipes a member's data, and starts it as a new single-member cluster. */
     private static final String REPLACED = """
@@ -55,7 +57,8 @@ final class AvailabilityIT {
     @BeforeAll
     static void up() throws Exception {
         cluster = new TestCluster(
-                "etcd2-watched", ClusterSpec.of(3, new EtcdVersion(3, 7, 1)).tls(TlsMode.mutual(KeyFormat.SEC1)));
+                LabName.of("availability"),
+                ClusterSpec.of(3, new EtcdVersion(3, 7, 1)).tls(TlsMode.mutual(KeyFormat.SEC1)));
         cluster.lab().requireCluster().settle(Duration.ofSeconds(60));
     }
 

@@ -54,6 +54,7 @@ import dev.rappel.modules.etcd.host.restart.MemberRestartArguments;
 import dev.rappel.modules.etcd.host.restart.MemberRestartModule;
 import dev.rappel.modules.etcd.host.restart.RestartNeed;
 import dev.rappel.modules.etcd.version.MinorVersion;
+import dev.rappel.testkit.LabName;
 import dev.rappel.testkit.LabTest;
 import dev.rappel.testkit.Rounds;
 import java.nio.file.Files;
@@ -76,8 +77,9 @@ import org.junit.jupiter.params.provider.EnumSource;
 @LabTest
 @Tag("modules")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("slow")
 final class MemberModulesIT {
-    private static final String LAB = "it-etcdconf";
+    private static final String LAB = LabName.of("etcdconf");
     private static final ProgressListener QUIET = what -> new ProgressListener.Step() {
         @Override
         public void done() {}

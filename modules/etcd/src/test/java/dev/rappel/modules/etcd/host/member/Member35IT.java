@@ -31,6 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A real member of 3.5, whose downgrade and log entries do not show in its status. */
 @Tag("modules")
+@Tag("slow")
 final class Member35IT {
     @TempDir
     Path directory;
