@@ -12,13 +12,22 @@ permissions:
   contents: read
 
 jobs:
-  test:
+  list:
     runs-on: ubuntu-24.04
-    timeout-minutes: 360
+    outputs:
+      shards: ${{ steps.list.outputs.shards }}
+    steps:
+      - uses: actions/checkout@v4
+      - id: list
+        run: echo "shards=$(.ci/slow --list | jq -Rnc '[inputs]')" >>"$GITHUB_OUTPUT"
+  test:
+    needs: list
+    runs-on: ubuntu-24.04
+    timeout-minutes: 120
     strategy:
       fail-fast: false
       matrix:
-        shard: [versions, maintenance, other]
+        shard: ${{ fromJSON(needs.list.outputs.shards) }}
     steps:
       - uses: actions/checkout@v4
       - uses: actions/setup-java@v4
@@ -39,4 +48,6 @@ jobs:
         uses: actions/upload-artifact@v4
         with:
           name: reports-${{ matrix.shard }}
-          path: "**/target/*-reports"
+          path: |
+            target/slow
+            **/target/*-reports
