@@ -65,7 +65,7 @@ abstract class SweepSuite {
                 Stream.ofNullable(Integer.getInteger("sweep.sample"))
                         .mapToInt(Integer::intValue)
                         .findFirst(),
-                Long.getLong("sweep.seed", Seed.value()));
+                Seed.value());
     }
 
     /** A scenario may leave a service running, or replace the hosts' package sources. */
