@@ -1,7 +1,9 @@
 package dev.rappel.e2e.tiers;
 
+import com.tngtech.archunit.ArchConfiguration;
 import com.tngtech.archunit.core.domain.JavaAnnotation;
 import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaMember;
 import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
@@ -21,12 +23,16 @@ record TestDeclaration(Path module, String className, String name, Set<String> t
             Set.of("Test", "ParameterizedTest", "RepeatedTest", "TestFactory", "TestTemplate", "FuzzTest", "ArchTest");
 
     static List<TestDeclaration> in(Path module) {
-        return new ClassFileImporter()
-                .importPath(module.resolve("target/test-classes")).stream()
-                        .filter(type -> !type.getModifiers().contains(JavaModifier.ABSTRACT))
-                        .filter(type -> type.isTopLevelClass() || type.isAnnotatedWith("org.junit.jupiter.api.Nested"))
-                        .flatMap(type -> in(module, type))
-                        .toList();
+        JavaClasses classes = ArchConfiguration.withThreadLocalScope(configuration -> {
+            // Otherwise most of the time goes into reading the product's classes.
+            configuration.setResolveMissingDependenciesFromClassPath(false);
+            return new ClassFileImporter().importPath(module.resolve("target/test-classes"));
+        });
+        return classes.stream()
+                .filter(type -> !type.getModifiers().contains(JavaModifier.ABSTRACT))
+                .filter(type -> type.isTopLevelClass() || type.isAnnotatedWith("org.junit.jupiter.api.Nested"))
+                .flatMap(type -> in(module, type))
+                .toList();
     }
 
     private static Stream<TestDeclaration> in(Path module, JavaClass type) {

@@ -25,7 +25,11 @@ final class TiersTest {
     private static final String CI = "CI";
 
     private final String pom = Files.readString(ROOT.resolve("pom.xml")).replace("&amp;", "&");
-    private final String ci = Files.readString(ROOT.resolve(".ci/run"));
+    private final String excludedFromQuick = find(pom, "<excludedGroups>(.*)</").replace(',', '|');
+    private final String taggedUnitTests = find(pom, "(?s)<id>tagged</id>.*?<groups>(.*?)</");
+    private final String verifyTags = find(pom, "<tags>(.*)</tags>");
+    private final String slowTags = find(pom, "(?s)<id>slow</id>.*?<tags>(.*?)</tags>");
+    private final String ciTags = find(Files.readString(ROOT.resolve(".ci/run")), "'-Dtags=(.*)'");
     private final List<Assignment> assignments = Files.readAllLines(ROOT.resolve(".ci/shards")).stream()
             .filter(line -> !line.isEmpty() && !line.startsWith("#"))
             .map(line -> line.split(" ", 2))
@@ -84,13 +88,10 @@ final class TiersTest {
 
     private List<String> tiersOf(TestDeclaration test) throws IOException {
         List<String> tiers = new ArrayList<>();
-        if (isQuick(test)
-                || isSelected(test, find(pom, "<tags>(.*)</tags>"))
-                || isSelected(test, find(ci, "'-Dtags=(.*)'"))
-                || isReplayed(test)) {
+        if (isQuick(test) || isSelected(test, verifyTags) || isSelected(test, ciTags) || isReplayed(test)) {
             tiers.add(CI);
         }
-        if (isSelected(test, find(pom, "(?s)<id>slow</id>.*?<tags>(.*?)</tags>"))) {
+        if (isSelected(test, slowTags)) {
             assignments.stream()
                     .filter(assignment -> assignment.className().equals(test.className()))
                     .forEach(assignment -> tiers.add(assignment.shard()));
@@ -99,8 +100,7 @@ final class TiersTest {
     }
 
     private boolean isQuick(TestDeclaration test) {
-        return test.className().endsWith("Test")
-                && !matches(test, find(pom, "<excludedGroups>(.*)</").replace(',', '|'));
+        return test.className().endsWith("Test") && !matches(test, excludedFromQuick);
     }
 
     /** Whether {@code verify -Dtags=…} runs the test with Failsafe, or in Surefire's execution for tagged tests. */
@@ -108,9 +108,7 @@ final class TiersTest {
         if (test.className().endsWith("IT")) {
             return matches(test, tags);
         }
-        return test.className().endsWith("Test")
-                && matches(
-                        test, find(pom, "(?s)<id>tagged</id>.*?<groups>(.*?)</").replace("${tags}", tags));
+        return test.className().endsWith("Test") && matches(test, taggedUnitTests.replace("${tags}", tags));
     }
 
     private static boolean isReplayed(TestDeclaration test) throws IOException {
