@@ -87,13 +87,13 @@ final class ObservationsIT {
                   strategy: {serial: 1}
                   tasks: [{systemd: {name: etcd, state: restarted}}]
                 """));
-        assertThat(requestsPerMember(0)).isBetween(1L, 44L);
+        assertThat(requestsPerMember(0)).isBetween(1L, 48L);
     }
 
     @Test
     void the_downgrade_of_a_member_keeps_its_budget() throws Exception {
         assertThat(roll.run().status()).isZero();
-        assertThat(requestsPerMember(1)).isBetween(1L, 49L);
+        assertThat(requestsPerMember(1)).isBetween(1L, 53L);
     }
 
     /**

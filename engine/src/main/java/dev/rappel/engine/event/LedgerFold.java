@@ -59,6 +59,9 @@ public final class LedgerFold {
         private Optional<Event.ChangeStarted> change = Optional.empty();
         private Optional<Long> entry = Optional.empty();
         private Optional<Event.ResultKnown> result = Optional.empty();
+
+        /** Those of the entry before its latest act, which the host may yet refuse. */
+        private List<Interruption> earlierInterruptions = List.of();
     }
 
     private final EntryTable entries = new EntryTable();
@@ -226,6 +229,7 @@ public final class LedgerFold {
         }
         long id = task.entry.orElseGet(() -> open(task, task.change.get()));
         task.entry = Optional.of(id);
+        task.earlierInterruptions = entries.get(id).interruptions();
         entries.update(id, entry -> {
             Entry acting = entry.withStarted(
                     started.number() + 1,
@@ -258,13 +262,7 @@ public final class LedgerFold {
     private void refuse(Event.ActRefused refused) {
         Running task = running(refused.place());
         task.entry.ifPresent(id -> {
-            entries.update(
-                    id,
-                    entry -> entry.withStarted(
-                            refused.number(),
-                            entry.interruptions().stream()
-                                    .filter(member -> !member.down())
-                                    .toList()));
+            entries.update(id, entry -> entry.withStarted(refused.number(), task.earlierInterruptions));
             if (entries.get(id).acts().isEmpty()) {
                 entries.remove(id);
                 task.entry = Optional.empty();

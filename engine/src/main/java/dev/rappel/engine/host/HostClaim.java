@@ -1,6 +1,7 @@
 package dev.rappel.engine.host;
 
 import dev.rappel.engine.module.Script;
+import dev.rappel.engine.module.ShutdownState;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
@@ -66,10 +67,18 @@ public interface HostClaim {
      */
     record Member(String machine, String host, String unit) {}
 
-    /** What a run that has reserved a cluster tells the others. */
-    record Intent(List<Member> members, boolean hasLease) {
+    /**
+     * What a run that has reserved a cluster tells the others.
+     *
+     * @param repair whether the members were down, so that the run has not waited for the reservation to be free
+     */
+    record Intent(List<Member> members, boolean hasLease, boolean repair) {
         /** The intent of a run that is only trying to reserve the cluster. */
         public static final Intent NONE = new Intent(List.of(), false);
+
+        public Intent(List<Member> members, boolean hasLease) {
+            this(members, hasLease, false);
+        }
     }
 
     /**
@@ -94,6 +103,9 @@ public interface HostClaim {
 
     /** Unfinished work of a host's systemd. */
     record Job(String unit, Type type) {
+        /** A shutdown that is {@linkplain ShutdownState#isInProgress in progress}. */
+        public static final Job SHUTDOWN = new Job("shutdown.target", Type.REBOOT);
+
         public enum Type {
             START,
             /** A stop or a restart. */
@@ -119,6 +131,11 @@ public interface HostClaim {
 
     /** Whether another run had a claim for the cluster on this host right after this one was written. */
     boolean isContested();
+
+    /** Whether logind deletes the claim when the last session of its user ends, as after a kill of the run. */
+    default boolean endsWithSession() {
+        return false;
+    }
 
     /** Records the run's intent, and waits until the host has confirmed it. Otherwise the claim is no longer held. */
     void publish(Intent intent) throws InterruptedException;

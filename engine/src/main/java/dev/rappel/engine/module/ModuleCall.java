@@ -22,7 +22,8 @@ import java.util.function.Supplier;
  * @param done the results of this task's acts on this host, from this run or the one it resumes;
  *     empty before the first act
  * @param elsewhere returns this task's arguments on another host, by host name
- * @param resumed this task's result in the run being resumed; see {@link Module#choosesPhase}
+ * @param resumed this task's result in the run being resumed; see {@link Module#choosesPhase}. Or the state of
+ *     its {@link ResumePoint}
  * @param excludedHosts supplies the hosts that match the play's pattern but are excluded, for
  *     example by {@code --limit}, as name to inventory address
  * @param playbook the name of the playbook that was run, without directory and extension, also for a task that it

@@ -1,6 +1,7 @@
 package dev.rappel.engine.module;
 
 import java.time.Duration;
+import java.util.Optional;
 
 /** Optional methods of a {@link Module} for lost connections, failed rollbacks and resumed runs. */
 public interface RecoveryHooks<A extends Record, S> {
@@ -33,6 +34,11 @@ public interface RecoveryHooks<A extends Record, S> {
      */
     default boolean choosesPhase() {
         return false;
+    }
+
+    /** Returns how to record a {@link ResumePoint} for an act. It is observed before the first act of the change. */
+    default ObservationMethod<Optional<ResumePoint>> resumePoint(ModuleCall<A> call, Act act) {
+        return new ObservationMethod.Known<>(Optional.empty());
     }
 
     /**

@@ -54,6 +54,28 @@ public interface ServiceGuard {
     }
 
     /**
+     * Like {@link #affectedMembers}, but omits a member that has no quorum at this moment instead of waiting for an
+     * election. The results only identify members and their clusters.
+     */
+    default List<ServiceMember> affectedMembersNow(
+            HostAccess host, List<Disruption.Target> targets, GuardSettings settings, ScriptResult detected)
+            throws Failure, InterruptedException {
+        return affectedMembers(host, targets, settings, detected);
+    }
+
+    /**
+     * Returns the units of the members that are known not to serve, and that would go down with the targets if they did.
+     * They may come back at any moment, so a run keeps others from relying on them until its act has ended.
+     *
+     * @param affected the result of {@link #affectedMembers}, which may include such members
+     */
+    default List<String> downUnits(
+            String host, List<Disruption.Target> targets, ScriptResult detected, List<ServiceMember> affected)
+            throws Failure {
+        return List.of();
+    }
+
+    /**
      * Returns all members on a host, before an act with an {@link UndeclaredDisruption}. The engine waits for the serving
      * ones afterwards, so a member that needs repair must not be among them.
      *

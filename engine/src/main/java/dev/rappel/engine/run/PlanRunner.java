@@ -202,7 +202,7 @@ public final class PlanRunner {
                     hosts,
                     approvals,
                     gate,
-                    new ChangeJournal(log, guards, units, recorder),
+                    new ChangeJournal(log, hosts, guards, units, recorder),
                     new ActRunner(log, control, hosts, guards),
                     new Verification(log, playbook, hosts, guards, units, services));
 

@@ -6,6 +6,7 @@ import dev.rappel.engine.host.HostClaim.Intent;
 import dev.rappel.engine.host.HostClaim.Member;
 import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.ShellResource;
+import dev.rappel.engine.module.ShutdownState;
 import java.net.URLDecoder;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -23,10 +24,12 @@ final class ClaimListing {
     static final String FUNCTIONS = ShellResource.compact(ClaimListing.class, "claims.sh");
 
     /** Prints the claims and systemd's jobs without changing anything. */
-    static final Script SCRIPT = Script.of(FUNCTIONS + "list_claims; list_jobs", Duration.ofSeconds(30))
+    static final Script SCRIPT = Script.of(
+                    ShutdownState.FUNCTION + FUNCTIONS + "list_claims; list_jobs", Duration.ofSeconds(30))
             .withImpact(Script.Impact.NONE);
 
     private static final String LEASE = "lease";
+    private static final String REPAIR = "repair";
     private static final Pattern MACHINE = Pattern.compile("rappel-machine (.*)");
     private static final Pattern JOB = Pattern.compile("rappel-job (START|STOP|REBOOT|UNKNOWN) (\\S+)");
 
@@ -81,7 +84,8 @@ final class ClaimListing {
                         .filter(parts -> parts.length == 3)
                         .map(parts -> new Member(decode(parts[0]), decode(parts[1]), decode(parts[2])))
                         .toList(),
-                words.contains(LEASE));
+                words.contains(LEASE),
+                words.contains(REPAIR));
     }
 
     /** Returns the role that the intent gives a run on this machine, and the intent, as one word each. */
@@ -89,6 +93,7 @@ final class ClaimListing {
         boolean here = intent.members().stream().map(Member::machine).anyMatch(machine::equals);
         return (!here ? "PEER " : intent.hasLease() ? "MEMBER_WITH_LEASE " : "MEMBER ")
                 + (intent.hasLease() ? LEASE : "")
+                + (intent.repair() ? "," + REPAIR : "")
                 + intent.members().stream()
                         .map(member -> "," + encode(member.machine(), member.host(), member.unit()))
                         .collect(Collectors.joining());

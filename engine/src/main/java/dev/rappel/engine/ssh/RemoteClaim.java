@@ -35,6 +35,7 @@ final class RemoteClaim implements HostClaim {
     private static final String FENCE = ShellResource.compact(RemoteClaim.class, "fence.sh");
 
     private static final String FENCED_CLAIMS = "rappel_claims";
+    private static final String ENDS_WITH_SESSION = "rappel-ends-with-session";
 
     /** Lets a run that is alive end a late script itself, and report its output. */
     private static final Duration DEADLINE_MARGIN = Duration.ofSeconds(3);
@@ -44,6 +45,7 @@ final class RemoteClaim implements HostClaim {
     private final String file;
     private final String machine;
     private final boolean contested;
+    private final boolean endsWithSession;
     private final Runnable prepareNext;
     private final CountDownLatch ended = new CountDownLatch(1);
     private final Lock sending = new ReentrantLock();
@@ -53,13 +55,20 @@ final class RemoteClaim implements HostClaim {
     private volatile Instant renewed = Instant.now();
 
     private RemoteClaim(
-            RemoteCommand process, String nonce, String file, String machine, boolean contested, Runnable prepareNext) {
+            RemoteCommand process,
+            String nonce,
+            String file,
+            String machine,
+            boolean contested,
+            boolean endsWithSession,
+            Runnable prepareNext) {
         this.prepareNext = prepareNext;
         this.process = process;
         this.nonce = nonce;
         this.file = file;
         this.machine = machine;
         this.contested = contested;
+        this.endsWithSession = endsWithSession;
     }
 
     static RemoteClaim write(Connection connection, SpareShell shells, Cluster cluster, Owner owner)
@@ -89,6 +98,7 @@ final class RemoteClaim implements HostClaim {
                     reply.get().group(2),
                     listing.machine(),
                     contested,
+                    reply.get().group(1).lines().anyMatch(ENDS_WITH_SESSION::equals),
                     () -> shells.prepare(connection));
             Threads.start("claim", claim::keepRenewing);
             return claim;
@@ -173,6 +183,11 @@ final class RemoteClaim implements HostClaim {
     @Override
     public boolean isContested() {
         return contested;
+    }
+
+    @Override
+    public boolean endsWithSession() {
+        return endsWithSession;
     }
 
     @Override

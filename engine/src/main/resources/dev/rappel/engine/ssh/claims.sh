@@ -44,7 +44,16 @@ list_claims() {
   done 2>/dev/null
 }
 
-# Prints what systemd may still be doing on behalf of a script that has ended.
+# Succeeds if logind deletes this user's claims when the last session ends. It only cleans /dev/shm, and spares system
+# users and those that linger.
+claims_end_with_session() {
+  [ "$directory" = /dev/shm ] && [ "$(id -u)" -ge 1000 ] && [ ! -e "/var/lib/systemd/linger/$(id -un)" ] &&
+    systemctl -q is-active systemd-logind.service &&
+    [ "$(busctl --timeout=5 get-property org.freedesktop.login1 /org/freedesktop/login1 \
+      org.freedesktop.login1.Manager RemoveIPC)" != 'b false' ]
+} 2>/dev/null
+
+# Prints what systemd may still be doing on behalf of a script that has ended. Needs shutdown.sh.
 list_jobs() {
   [ -d /run/systemd/system ] || return 0
   jobs=$(systemctl list-jobs --no-legend --full 2>/dev/null) || echo 'rappel-job UNKNOWN -'
@@ -54,8 +63,10 @@ list_jobs() {
     stop | restart | try-restart) echo "rappel-job STOP $unit" ;;
     esac
   done
-  case $(systemctl is-system-running 2>/dev/null) in
-  initializing | starting | stopping) echo 'rappel-job REBOOT -' ;;
-  *) [ ! -e /run/systemd/shutdown/scheduled ] || echo 'rappel-job REBOOT -' ;;
+  case $(shutdown_state) in
+  DELAYED | STOPPING) echo 'rappel-job REBOOT shutdown.target' ;;
+  SCHEDULED) echo 'rappel-job REBOOT -' ;;
+  UNKNOWN) echo 'rappel-job UNKNOWN -' ;;
+  *) case $(systemctl is-system-running 2>/dev/null) in initializing | starting) echo 'rappel-job REBOOT -' ;; esac ;;
   esac
 }

@@ -10,6 +10,7 @@ renewed=$now
 printf '%s\n' "$2" "$3" "$4" "$now PEER" >&8 || exit 1
 echo
 list_claims
+! claims_end_with_session || echo rappel-ends-with-session
 echo "$1 written $own"
 held=yes
 own_role=PEER

@@ -23,13 +23,15 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Runs that share nothing but a cluster of five, which could spare two members, change different hosts.
+ * Runs that share nothing but a cluster of five, which could spare two members, change different hosts. In half of
+ * the seeds a member is down at first, and may return at any step.
  * {@code -Dsimulation.concurrent=N} sets the number of seeds, and
  * {@code -Dsimulation.first=S} the first.
  */
 @Tag("full")
 final class ConcurrentRunsTest {
     private static final int SAMPLE_SEEDS = 200;
+    private static final int MAX_RETURN_ODDS = 80;
     private static final List<String> HOSTS = List.of("h1", "h2", "h3", "h4", "h5");
     private static final List<List<String>> LIMITS = List.of(List.of("h1"), List.of("h2", "h4"), List.of("h3"));
     private static final String RESTART = "{unit: {task: restart, state: restarted}}";
@@ -39,7 +41,11 @@ final class ConcurrentRunsTest {
             "{put: {task: edit, path: a, content: new}}, " + RESTART,
             "{put: {task: edit, path: a, content: " + HostState.NEVER_SERVES + "}}, " + RESTART,
             "{unit: {task: stop, state: stopped}}, {put: {task: edit, path: b, content: new}},"
-                    + " {unit: {task: start, state: started}}");
+                    + " {unit: {task: start, state: started}}",
+            "{sequence: {acts: restart}}",
+            "{sequence: {acts: delay restart}}",
+            "{sequence: {acts: start delay restart}}",
+            "{sequence: {acts: stop delay restart delay restart}}");
 
     @TempDir(factory = SimulationTest.InMemory.class)
     Path directory;
@@ -53,6 +59,12 @@ final class ConcurrentRunsTest {
             Scenario scenario =
                     new Scenario(seed, HOSTS, oneOf(HOSTS, random), true, true, false, List.of(), List.of());
             SharedSite site = new SharedSite(ClusterState.initial(scenario), seed % 3 == 1 ? 12 : 0, random.split());
+            if (seed % 2 == 0) {
+                site.crash(oneOf(LIMITS, random).getFirst(), 1 + random.nextInt(MAX_RETURN_ODDS));
+            }
+            if (seed % 5 == 0) {
+                site.shutDown("h5", Duration.ofSeconds(random.nextInt(90)));
+            }
             List<Parallel.Piece<Boolean>> operators = new ArrayList<>();
             for (List<String> hosts : LIMITS.subList(0, 2 + random.nextInt(2))) {
                 String name = hosts.getFirst();
@@ -85,21 +97,19 @@ final class ConcurrentRunsTest {
             unreachable.add(oneOf(HOSTS, random));
             unreachable.removeAll(hosts);
         }
-        return new SiteRun.Profile(hosts, unreachable, random.nextBoolean(), fault);
+        return new SiteRun.Profile(hosts, unreachable, random.nextBoolean(), random.nextInt(4) == 0, fault);
     }
 
     /** Runs a playbook; if that is killed, perhaps resumes it or runs it again. Returns whether the run had to wait. */
     private static boolean operate(SharedSite site, EngineAdapter engine, SiteRun.Profile profile)
             throws Failure, InterruptedException {
         String name = profile.hosts().getFirst();
-        site.scheduler.awaitTurn(name);
         try {
+            site.scheduler.awaitTurn(name);
             SiteRun run = run(site, engine, profile, name, false);
             if (run.isKilled() && site.random.nextBoolean()) {
                 boolean resumes = site.random.nextBoolean();
-                SiteRun.Profile again = new SiteRun.Profile(
-                        profile.hosts(), profile.unreachable(), profile.login(), SiteRun.Fault.NONE);
-                run = run(site, engine, again, resumes ? name : name + "-again", resumes);
+                run = run(site, engine, profile.withoutFault(), resumes ? name : name + "-again", resumes);
             }
             return run.hasWaited();
         } finally {

@@ -52,7 +52,12 @@ import java.util.stream.Stream;
 /** Plans and runs a scenario's playbook with the real engine, as the command line does. */
 final class EngineAdapter {
     private static final Modules MODULES = Modules.from(Stream.<Module<?, ?>>of(
-                    new PutModule(), new ExecModule(), new UnitModule(), new QueryModule(), new ProbeModule())
+                    new PutModule(),
+                    new ExecModule(),
+                    new UnitModule(),
+                    new QueryModule(),
+                    new ProbeModule(),
+                    new SequenceModule())
             .<ModuleSource>map(OnlyModule::new)
             .toList());
     private static final PlanRequest REQUEST = new PlanRequest(

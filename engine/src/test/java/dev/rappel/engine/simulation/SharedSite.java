@@ -3,6 +3,7 @@ package dev.rappel.engine.simulation;
 import dev.rappel.engine.host.HostClaim;
 import dev.rappel.engine.host.RunAs;
 import dev.rappel.engine.module.Script;
+import dev.rappel.engine.simulation.SimulatedCluster.Verb;
 import dev.rappel.engine.text.Failure;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -10,7 +11,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.SortedSet;
 import java.util.SplittableRandom;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** What concurrent runs share: a cluster, its lease, the claims on its hosts, and the acts in progress there. */
@@ -22,19 +28,51 @@ final class SharedSite {
     final List<SimulatedClaim> claims = new ArrayList<>();
     final List<SlowAct> slowActs = new ArrayList<>();
 
-    /** The run that has taken each host's member down and has not seen it back. */
-    private final Map<String, SiteRun> interruptions = new HashMap<>();
+    /** For each host, what has taken its member down, until its run has seen the member back. */
+    private final Map<String, Interruption> interruptions = new HashMap<>();
+
+    /** The members that were down from the start, and may return at any step. */
+    private final SortedSet<String> returning = new TreeSet<>();
 
     private final int alarmOdds;
     private final List<String> log = new ArrayList<>();
     private final List<String> violations = new ArrayList<>();
-    private Optional<SiteRun> acting = Optional.empty();
+    private Optional<Function<String, Interruption>> acting = Optional.empty();
     private Optional<SiteRun> leaseHolder = Optional.empty();
     private Duration leaseEnd = Duration.ZERO;
     private boolean alarm;
+    private int returnOdds;
+    private String shuttingDown = "";
+    private Duration shutdownEnd = Duration.ZERO;
+    private Duration lastInterruption = Duration.ofDays(-1);
+
+    /**
+     * A run's decision to take a member down.
+     *
+     * @param repair whether the run has found the member down right before
+     * @param counted the members that served when its guard was last checked
+     */
+    record Interruption(SiteRun run, String host, boolean repair, Set<String> counted) {
+        /** A member that was down may return at any moment, which matters only if a guard then relies on it. */
+        boolean tolerates(Interruption other) {
+            return repair && (other.repair || !other.counted.contains(host));
+        }
+
+        boolean conflictsWith(Interruption other) {
+            return !run.equals(other.run) && !host.equals(other.host) && !tolerates(other) && !other.tolerates(this);
+        }
+    }
 
     /** An act that takes effect long after it began. The member serves until then. */
-    record SlowAct(Kind kind, SiteRun run, String host, Script script, Duration due) {
+    record SlowAct(Kind kind, Interruption interruption, Script script, Duration due) {
+        SiteRun run() {
+            return interruption.run();
+        }
+
+        String host() {
+            return interruption.host();
+        }
+
         enum Kind {
             /** A script that runs until then. */
             COMMAND,
@@ -50,6 +88,45 @@ final class SharedSite {
         this.cluster = new SimulatedCluster(state, true, List.of(), this::record);
         this.alarmOdds = alarmOdds;
         this.random = random;
+    }
+
+    /** Stops a member before any run starts. It returns at one in this many steps. */
+    void crash(String host, int odds) {
+        runExternally(host, Verb.STOP);
+        returning.add(host);
+        returnOdds = odds;
+    }
+
+    /** Lets logind delay a reboot that no run has requested. The member serves meanwhile. */
+    void shutDown(String host, Duration delay) {
+        shuttingDown = host;
+        shutdownEnd = delay;
+    }
+
+    boolean isShuttingDown(String host) {
+        return host.equals(shuttingDown) && scheduler.now().compareTo(shutdownEnd) < 0;
+    }
+
+    private void runExternally(String host, Verb verb) {
+        acting = Optional.empty();
+        run(host, verb.script("external"));
+    }
+
+    private void run(String host, Script script) {
+        try {
+            var _ = cluster.to(host, RunAs.LOGIN).run(script);
+        } catch (Failure | InterruptedException impossible) {
+            throw new IllegalStateException(impossible);
+        }
+    }
+
+    Set<String> serving() {
+        return cluster.state().servingPeers("").collect(Collectors.toSet());
+    }
+
+    /** Whether a run that is not known to be gone has been interrupting a member since this time. */
+    boolean wasInterruptedSince(Duration time) {
+        return lastInterruption.compareTo(time) >= 0;
     }
 
     List<String> violations() {
@@ -71,7 +148,7 @@ final class SharedSite {
 
     /** Attributes the following operations to a run. */
     void act(SiteRun run) {
-        acting = Optional.of(run);
+        acting = Optional.of(run::interruptionOf);
     }
 
     Stream<SlowAct> slowActsOn(String host) {
@@ -80,7 +157,7 @@ final class SharedSite {
 
     void begin(SlowAct act) {
         log(act.run(), "begins " + act.kind() + " on " + act.host());
-        requireAlone(act.run(), act.host());
+        requireAlone(act.interruption());
         slowActs.add(act);
         if (act.kind() == SlowAct.Kind.REBOOT) {
             claims.removeIf(claim -> claim.host().equals(act.host()));
@@ -91,49 +168,62 @@ final class SharedSite {
         alarm ^= alarmOdds > 0 && random.nextInt(alarmOdds) == 0;
         runs.forEach(run -> run.elapse(time));
         claims.forEach(SimulatedClaim::renew);
+        if (Stream.concat(slowActs.stream().map(SlowAct::interruption), interruptions.values().stream())
+                .anyMatch(one -> !one.repair() && !one.run().isGone())) {
+            lastInterruption = scheduler.now();
+        }
+        returning.removeIf(host -> cluster.state().host(host).isRunning());
+        for (String host : returning) {
+            if (random.nextInt(returnOdds) == 0) {
+                runExternally(host, Verb.START);
+            }
+        }
         if (leaseHolder.filter(SiteRun::renewsLease).isPresent()) {
             leaseEnd = scheduler.now().plus(HostClaim.EXPIRY);
         }
         for (SlowAct act : List.copyOf(slowActs)) {
             if (act.due().compareTo(scheduler.now()) <= 0) {
                 slowActs.remove(act);
-                act(act.run());
-                try {
-                    var _ = cluster.to(act.host(), RunAs.LOGIN).run(act.script());
-                } catch (Failure | InterruptedException impossible) {
-                    throw new IllegalStateException(impossible);
-                }
+                acting = Optional.of(_ -> act.interruption());
+                run(act.host(), act.script());
             }
         }
     }
 
     private void record(Operation operation) {
-        SiteRun run = acting.orElseThrow();
-        log(run, operation.toString());
+        if (acting.isEmpty()) {
+            log.add(scheduler.now().toSeconds() + "s " + operation);
+            return;
+        }
+        Interruption interruption = acting.get().apply(operation.host());
+        log(interruption.run(), operation.toString());
         if (operation.kind() == Operation.Kind.SEEN_SERVING) {
             interruptions.remove(operation.host());
         } else if (operation.interruptsMember()) {
-            requireAlone(run, operation.host());
-            interruptions.put(operation.host(), run);
+            requireAlone(interruption);
+            // Nothing waits for a member that was down.
+            if (!interruption.repair()) {
+                interruptions.put(operation.host(), interruption);
+            }
         }
     }
 
     /** An act in progress excludes other runs in any case, and a member that is down does while its run is heard from. */
-    private void requireAlone(SiteRun run, String host) {
-        if (run.wasCutOff()) {
+    private void requireAlone(Interruption own) {
+        if (own.run().wasCutOff()) {
             return;
         }
+        String what = own.run() + " interrupts " + own.host();
+        if (isShuttingDown(shuttingDown) && !own.repair() && own.run().alwaysReaches(shuttingDown)) {
+            violation(what + " during the shutdown of " + shuttingDown);
+        }
         slowActs.stream()
-                .filter(act -> !act.run().equals(run)
-                        && !act.run().wasCutOff()
-                        && !act.host().equals(host))
-                .forEach(act ->
-                        violation("%s interrupts %s during the %s of %s".formatted(run, host, act.kind(), act.run())));
-        interruptions.forEach((down, other) -> {
-            if (!other.equals(run) && !down.equals(host) && !other.wasSilent()) {
-                violation("%s interrupts %s while %s has %s down".formatted(run, host, other, down));
-            }
-        });
+                .filter(act ->
+                        own.conflictsWith(act.interruption()) && !act.run().wasCutOff())
+                .forEach(act -> violation("%s during the %s of %s".formatted(what, act.kind(), act.run())));
+        interruptions.values().stream()
+                .filter(other -> own.conflictsWith(other) && !other.run().wasSilent())
+                .forEach(other -> violation("%s while %s has %s down".formatted(what, other.run(), other.host())));
     }
 
     boolean hasAlarm() {

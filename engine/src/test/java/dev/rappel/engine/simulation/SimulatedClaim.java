@@ -76,7 +76,8 @@ final class SimulatedClaim implements HostClaim {
     Rival asRival() {
         boolean running = site.slowActsOn(host)
                 .anyMatch(act -> act.kind() == SharedSite.SlowAct.Kind.COMMAND && fences(act.script()));
-        return new Rival(cluster, owner, intent, age(), running ? State.RUNNING : State.CONNECTED, file, "rm " + file);
+        State state = connected && !run.isGone() ? State.CONNECTED : State.DISCONNECTED;
+        return new Rival(cluster, owner, intent, age(), running ? State.RUNNING : state, file, "rm " + file);
     }
 
     private boolean fences(Script script) {

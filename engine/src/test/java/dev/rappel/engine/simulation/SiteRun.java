@@ -15,6 +15,7 @@ import dev.rappel.engine.run.control.TimeSource;
 import dev.rappel.engine.simulation.SharedSite.SlowAct;
 import dev.rappel.engine.simulation.SimulatedCluster.Verb;
 import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.value.Value;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -33,9 +34,11 @@ final class SiteRun implements Hosts, ClusterLease, TimeSource {
     private static final int MAX_FAULTS = 2;
     private static final int FAULT_ODDS = 60;
     private static final int FAULT_ODDS_DURING_ACT = 5;
+    private static final int GUARD_POLLS = 5;
     private static final Duration MAX_STEP = Duration.ofMillis(200);
     private static final Duration MAX_POLL = Duration.ofSeconds(20);
     private static final Duration MAX_DELAY = Duration.ofSeconds(150);
+    private static final ScriptResult OK = new ScriptResult(0, "", "");
 
     enum Fault {
         NONE,
@@ -49,8 +52,13 @@ final class SiteRun implements Hosts, ClusterLease, TimeSource {
      * @param hosts the hosts that it changes, as selected by {@code -l}; it reaches the lease through the first
      * @param unreachable the hosts that it can never reach
      * @param login whether it can query the cluster's identity and use its lease
+     * @param patient whether its guard waits for the members that are down
      */
-    record Profile(List<String> hosts, Set<String> unreachable, boolean login, Fault fault) {}
+    record Profile(List<String> hosts, Set<String> unreachable, boolean login, boolean patient, Fault fault) {
+        Profile withoutFault() {
+            return new Profile(hosts, unreachable, login, patient, Fault.NONE);
+        }
+    }
 
     private final SharedSite site;
     private final Profile profile;
@@ -64,6 +72,12 @@ final class SiteRun implements Hosts, ClusterLease, TimeSource {
     private boolean silent;
     private boolean waited;
     private boolean cutOff;
+    private boolean ended;
+
+    /** When the run has found a member down, by host, if it has run no script there since. */
+    private final Map<String, Duration> foundDown = new ConcurrentHashMap<>();
+
+    private Set<String> counted = Set.of();
 
     /** The time for which the lease could not be renewed, in total and when it was last obtained. */
     private Duration stalled = Duration.ZERO;
@@ -101,7 +115,29 @@ final class SiteRun implements Hosts, ClusterLease, TimeSource {
         return waited;
     }
 
+    boolean alwaysReaches(String host) {
+        return profile.fault() != Fault.DISCONNECT && !profile.unreachable().contains(host);
+    }
+
+    boolean isGone() {
+        return killed || ended;
+    }
+
+    SharedSite.Interruption interruptionOf(String host) {
+        return new SharedSite.Interruption(this, host, foundDown.containsKey(host), counted);
+    }
+
+    /** Precedes the search for the member that an act takes down. */
+    void findMember(String host) throws Failure, InterruptedException {
+        step(host, "find the member");
+        foundDown.remove(host);
+        if (!site.cluster.state().host(host).isRunning()) {
+            foundDown.put(host, site.scheduler.now());
+        }
+    }
+
     void end() {
+        ended = true;
         silent = true;
         paused = true;
     }
@@ -197,7 +233,7 @@ final class SiteRun implements Hosts, ClusterLease, TimeSource {
 
     ServiceGuard guard() {
         Set<String> hosts = site.cluster.state().hosts().keySet();
-        return new SimulatedGuard(
+        SimulatedGuard guard = new SimulatedGuard(
                 site.cluster,
                 Optional.of("cluster").filter(_ -> profile.login()),
                 new ServiceCluster(
@@ -206,6 +242,10 @@ final class SiteRun implements Hosts, ClusterLease, TimeSource {
                         Optional.<ClusterLease>of(this).filter(_ -> profile.login())),
                 query -> {
                     step(query);
+                    if (query.equals(SimulatedGuard.CHECK)) {
+                        awaitMembers();
+                        counted = site.serving();
+                    }
                     requireReachable(name());
                     cutOff |= query.equals(SimulatedGuard.CHECK)
                             && profile.fault() == Fault.DISCONNECT
@@ -218,6 +258,17 @@ final class SiteRun implements Hosts, ClusterLease, TimeSource {
                                     <= hosts.size() / 2
                             && !locked.isEmpty();
                 });
+        return new SiteGuard(guard, this);
+    }
+
+    private void awaitMembers() throws InterruptedException {
+        int size = site.cluster.state().hosts().size();
+        for (int polls = profile.patient() && !locked.isEmpty() ? GUARD_POLLS : 0; polls > 0; polls--) {
+            if (!killed && site.serving().size() < size) {
+                site.scheduler.sleep(name(), upTo(MAX_POLL));
+                site.act(this);
+            }
+        }
     }
 
     @Override
@@ -234,8 +285,25 @@ final class SiteRun implements Hosts, ClusterLease, TimeSource {
                 if (SimulatedClaim.refuses(site, script)) {
                     return new ScriptResult(GuardVerdictExpiry.STATUS, "", GuardVerdictExpiry.EXPIRED_MESSAGE);
                 }
+                try {
+                    return perform(script);
+                } finally {
+                    if (script.impact() instanceof Script.Impact.Any) {
+                        foundDown.remove(host);
+                    }
+                }
+            }
+
+            private ScriptResult perform(Script script) throws Failure, InterruptedException {
+                HostState state = site.cluster.state().host(host);
+                if (script.parameters().contains(new Value.Text(SequenceModule.DELAY)) && !killed) {
+                    site.scheduler.sleep(SiteRun.this.name(), upTo(MAX_DELAY));
+                    return OK;
+                } else if (Verb.START.isOf(script) && state.isRunning()) {
+                    return OK;
+                }
                 boolean interrupts = (Verb.RESTART.isOf(script) || Verb.STOP.isOf(script))
-                        && site.cluster.state().host(host).isServing();
+                        && (state.isServing() || !state.isRunning());
                 return interrupts && site.random.nextBoolean() ? runSlowly(host, script) : super.run(script);
             }
         };
@@ -243,7 +311,8 @@ final class SiteRun implements Hosts, ClusterLease, TimeSource {
 
     private ScriptResult runSlowly(String host, Script script) throws Failure, InterruptedException {
         SlowAct.Kind kind = List.of(SlowAct.Kind.values()).get(site.random.nextInt(Verb.STOP.isOf(script) ? 2 : 3));
-        SlowAct act = new SlowAct(kind, this, host, script, site.scheduler.now().plus(upTo(MAX_DELAY)));
+        SlowAct act = new SlowAct(
+                kind, interruptionOf(host), script, site.scheduler.now().plus(upTo(MAX_DELAY)));
         site.begin(act);
         while (site.slowActs.contains(act) && !killed) {
             site.scheduler.sleep(name(), upTo(MAX_POLL));
@@ -253,7 +322,7 @@ final class SiteRun implements Hosts, ClusterLease, TimeSource {
             }
         }
         requireReachable(host);
-        return new ScriptResult(0, "", "");
+        return OK;
     }
 
     @Override
@@ -301,10 +370,12 @@ final class SiteRun implements Hosts, ClusterLease, TimeSource {
                         .filter(claim -> claim.host().equals(host))
                         .map(SimulatedClaim::asRival)
                         .toList(),
-                site.slowActsOn(host)
-                        .filter(act -> act.kind() == SlowAct.Kind.JOB)
-                        .map(_ -> new HostClaim.Job("db.service", HostClaim.Job.Type.STOP))
-                        .toList());
+                site.isShuttingDown(host)
+                        ? List.of(HostClaim.Job.SHUTDOWN)
+                        : site.slowActsOn(host)
+                                .filter(act -> act.kind() == SlowAct.Kind.JOB)
+                                .map(_ -> new HostClaim.Job("db.service", HostClaim.Job.Type.STOP))
+                                .toList());
     }
 
     @Override
@@ -370,6 +441,10 @@ final class SiteRun implements Hosts, ClusterLease, TimeSource {
             sinceKill = sinceKill.plus(Duration.ofDays(1));
         } else {
             waited = true;
+            if (profile.fault() == Fault.NONE
+                    && foundDown.values().stream().anyMatch(at -> !site.wasInterruptedSince(at))) {
+                site.violation(this + " delays a repair, although no live run is interrupting a member");
+            }
             site.scheduler.sleep(name(), upTo(MAX_POLL));
         }
     }

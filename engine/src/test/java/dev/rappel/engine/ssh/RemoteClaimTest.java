@@ -73,6 +73,21 @@ final class RemoteClaimTest {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void other_runs_can_tell_a_repair_from_a_reservation(boolean hasLease) throws Exception {
+        try (HostConnections hosts = open()) {
+            HostClaim claim = hosts.claim("here", cluster, ANN);
+            HostClaim.Intent intent =
+                    new HostClaim.Intent(List.of(new HostClaim.Member("m", "a", "db")), hasLease, true);
+
+            claim.publish(intent);
+
+            assertThat(claims(hosts)).extracting(HostClaim.Rival::intent).containsExactly(intent);
+            assertThat(claim.release()).isTrue();
+        }
+    }
+
     @Test
     void a_claim_outlives_its_run_and_can_be_removed() throws Exception {
         try (HostConnections dead = open()) {

@@ -10,7 +10,6 @@ import dev.rappel.engine.module.Disruption;
 import dev.rappel.engine.module.GuardSettings;
 import dev.rappel.engine.module.GuardVerdict;
 import dev.rappel.engine.module.HostAccess;
-import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.ServiceGuard;
 import dev.rappel.engine.module.ServiceMember;
 import dev.rappel.engine.plan.resolve.CallResolution;
@@ -83,17 +82,40 @@ public final class MemberFinder {
 
     public List<AffectedMember> affectedBy(Act act, HostAccess host, RunAs privileges, GuardSettings settings)
             throws Failure, InterruptedException {
+        return disruptedBy(act, host, privileges, settings).guarded();
+    }
+
+    /** Like {@link #affectedBy}, with the members that are down. */
+    public DisruptedMembers disruptedBy(Act act, HostAccess host, RunAs privileges, GuardSettings settings)
+            throws Failure, InterruptedException {
+        return disruptedBy(targetsOf(act), act.reloadsService(), !host.isPlanning(), host, privileges, settings);
+    }
+
+    /** Whether an act would take down members, none of which serves now. */
+    public boolean isRepair(Act act, HostAccess host, RunAs privileges, GuardSettings settings)
+            throws Failure, InterruptedException {
+        DisruptedMembers found = search(guardsOn(host.name()), targetsOf(act), privileges, settings)
+                .findNow(host);
+        return found.serving().isEmpty() && !found.down().isEmpty();
+    }
+
+    private static List<Disruption.Target> targetsOf(Act act) {
         List<Disruption.Target> targets = new ArrayList<>(guardedTargets(act));
         if (act.reboots() && targets.contains(new Disruption.WholeHost())) {
             targets.add(Disruption.NESTED_SYSTEMS);
         }
-        return affectedBy(targets, act.reloadsService(), !host.isPlanning(), host, privileges, settings);
+        return targets;
     }
 
     /** Returns the cluster members that reverting a change takes down. */
     public List<AffectedMember> affectedByUndo(Entry entry, HostAccess host, GuardSettings settings)
             throws Failure, InterruptedException {
-        return affectedBy(
+        return disruptedByUndo(entry, host, settings).guarded();
+    }
+
+    public DisruptedMembers disruptedByUndo(Entry entry, HostAccess host, GuardSettings settings)
+            throws Failure, InterruptedException {
+        return disruptedBy(
                 entry.undoTargets(),
                 entry.onlyReloads(),
                 false,
@@ -139,6 +161,16 @@ public final class MemberFinder {
                 .toList();
     }
 
+    /** Returns the serving members of a service on a host, which need not have that guard enabled itself. */
+    List<AffectedMember> servingPeersOn(HostAccess host, DownMember member) throws Failure, InterruptedException {
+        List<ServiceGuard> guards = guardsOn(member.host()).stream()
+                .filter(guard -> guard.service().equals(member.service()))
+                .toList();
+        return search(guards, List.of(new Disruption.WholeHost()), member.privileges(), settings())
+                .findNow(host)
+                .serving();
+    }
+
     /** Returns the settings that a task's variables give. */
     public GuardSettings settings(Task task) {
         return new Settings(task.scope(), _ -> Optional.empty());
@@ -159,7 +191,7 @@ public final class MemberFinder {
                         name -> ready.map(known -> known.call().on(name)));
     }
 
-    private List<AffectedMember> affectedBy(
+    private DisruptedMembers disruptedBy(
             List<Disruption.Target> targets,
             boolean reload,
             boolean waits,
@@ -178,7 +210,7 @@ public final class MemberFinder {
         InterruptedServices.Detection extra = reload || targets.isEmpty() || play.allowOutage() || interrupted.isEmpty()
                 ? InterruptedServices.Detection.NONE
                 : interrupted.get().detection(host, targets, settings);
-        return find(guards, targets, host, privileges, settings, extra, waits);
+        return search(guards, targets, privileges, settings).find(host, extra, waits);
     }
 
     /** Finds a member that an earlier run has interrupted; empty if it is down and its guard cannot wait for it. */
@@ -273,37 +305,14 @@ public final class MemberFinder {
             RunAs privileges,
             GuardSettings settings)
             throws Failure, InterruptedException {
-        return find(guards, targets, host, privileges, settings, InterruptedServices.Detection.NONE, false);
+        return search(guards, targets, privileges, settings)
+                .find(host, InterruptedServices.Detection.NONE, false)
+                .guarded();
     }
 
-    private List<AffectedMember> find(
-            List<ServiceGuard> guards,
-            List<Disruption.Target> targets,
-            HostAccess host,
-            RunAs privileges,
-            GuardSettings settings,
-            InterruptedServices.Detection extra,
-            boolean waits)
-            throws Failure, InterruptedException {
-        if (targets.isEmpty() || play.allowOutage()) {
-            return List.of();
-        }
-        List<AffectedMember> found = new ArrayList<>();
-        List<Script> scripts = new ArrayList<>(extra.scripts());
-        for (ServiceGuard guard : guards) {
-            scripts.add(guard.detection(host.name(), targets, settings));
-        }
-        ObservationBatch detections = new ObservationBatch(host, scripts, System::nanoTime);
-        extra.reader().read(detections);
-        for (ServiceGuard guard : guards) {
-            List<ServiceMember> members = waits
-                    ? guard.awaitAffectedMembers(host, targets, settings, detections.next())
-                    : guard.affectedMembers(host, targets, settings, detections.next());
-            for (ServiceMember member : members) {
-                found.add(new AffectedMember(guard.service(), member, host.name(), privileges));
-            }
-        }
-        return found;
+    private MemberSearch search(
+            List<ServiceGuard> guards, List<Disruption.Target> targets, RunAs privileges, GuardSettings settings) {
+        return new MemberSearch(guards, play.allowOutage() ? List.of() : targets, privileges, settings);
     }
 
     private final class Settings implements GuardSettings {

@@ -1,6 +1,7 @@
 package dev.rappel.engine.plan.observe;
 
 import dev.rappel.engine.host.Hosts;
+import dev.rappel.engine.host.RunAs;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.Parallel;
 import dev.rappel.engine.module.ServiceCluster;
@@ -74,7 +75,7 @@ public record MemberHosts(ServiceCluster cluster, SequencedMap<String, Integer> 
             throws InterruptedException {
         int least = known || name.equals(member.host()) ? 1 : 0;
         try {
-            HostAccess host = connect(hosts, name, member);
+            HostAccess host = connect(hosts, name, member.privileges());
             int running = known ? 1 : finder.peersOn(host, member).size();
             return new Reply(name, hosts.machineId(name), Math.max(running, least));
         } catch (Failure unknown) {
@@ -89,7 +90,7 @@ public record MemberHosts(ServiceCluster cluster, SequencedMap<String, Integer> 
                 .flatMap(List::stream)
                 .toList()) {
             try {
-                HostAccess host = connect(hosts, name, member);
+                HostAccess host = connect(hosts, name, member.privileges());
                 List<AffectedMember> peers = finder.peersOn(host, member);
                 if (!peers.isEmpty()) {
                     return peers.getFirst().member().cluster(host);
@@ -101,10 +102,8 @@ public record MemberHosts(ServiceCluster cluster, SequencedMap<String, Integer> 
         return Optional.empty();
     }
 
-    private static HostAccess connect(Hosts hosts, String name, AffectedMember member)
-            throws Failure, InterruptedException {
-        return HostAccessWithPeers.alone(
-                hosts.to(name, member.privileges(), CONNECT_TIMEOUT), hosts, member.privileges());
+    static HostAccess connect(Hosts hosts, String name, RunAs privileges) throws Failure, InterruptedException {
+        return HostAccessWithPeers.alone(hosts.to(name, privileges, CONNECT_TIMEOUT), hosts, privileges);
     }
 
     public List<String> names() {

@@ -4,10 +4,14 @@ import dev.rappel.engine.host.Hosts;
 import dev.rappel.engine.ledger.Entry;
 import dev.rappel.engine.ledger.Interruption;
 import dev.rappel.engine.module.HostAccess;
+import dev.rappel.engine.module.ResumePoint;
+import dev.rappel.engine.plan.resolve.CallHistory;
 import dev.rappel.engine.plan.resolve.CallResolver;
 import dev.rappel.engine.plan.resolve.LearnedValues;
 import dev.rappel.engine.playbook.model.Play;
 import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.value.DurationText;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -22,6 +26,8 @@ import java.util.function.Consumer;
  * check of the cluster would see a member down, and block the plan.
  */
 public final class RestartingMembers {
+    private static final Duration RECONNECT_INTERVAL = Duration.ofSeconds(2);
+
     private RestartingMembers() {}
 
     /** Waits for each member up to its guard's deadline. Returns a warning for each that has not come back, by play. */
@@ -40,7 +46,9 @@ public final class RestartingMembers {
                 try {
                     Optional<AffectedMember> found =
                             finder.findRecorded(interruption, host, finder.settings(change, Optional.empty()));
-                    boolean _ = found.isPresent() && found.get().member().awaitBack(host);
+                    if (found.isPresent()) {
+                        awaitBack(found.get(), host, change);
+                    }
                 } catch (Failure notBack) {
                     // The resumed run may be what repairs it.
                     warnings.computeIfAbsent(change.place().play(), _ -> new ArrayList<>())
@@ -49,6 +57,30 @@ public final class RestartingMembers {
             }
         }
         return warnings;
+    }
+
+    /** The host may go down meanwhile, if the change was a reboot that logind has delayed. */
+    private static void awaitBack(AffectedMember member, HostAccess host, Entry change)
+            throws Failure, InterruptedException {
+        Duration timeout = CallHistory.pointOf(change).map(ResumePoint::timeout).orElse(Duration.ZERO);
+        Duration end = host.monotonicTime().plus(timeout);
+        boolean wasUnreachable = false;
+        while (true) {
+            try {
+                boolean _ = member.member().awaitBack(host);
+                return;
+            } catch (Failure failure) {
+                if (failure.kind() != Failure.Kind.UNREACHABLE
+                        || host.monotonicTime().compareTo(end) >= 0) {
+                    throw failure;
+                }
+            }
+            if (!wasUnreachable) {
+                host.reportProgress("waiting up to " + DurationText.print(timeout) + " for the reboot");
+            }
+            wasUnreachable = true;
+            host.pause(RECONNECT_INTERVAL);
+        }
     }
 
     private static HostAccess reporting(Hosts hosts, Interruption interruption, Consumer<String> progress) {

@@ -7,6 +7,7 @@ import dev.rappel.engine.module.Change;
 import dev.rappel.engine.module.FailedResult;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.Module;
+import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.ObservationMethod;
 import dev.rappel.engine.module.ServiceGuard;
 import dev.rappel.engine.module.Undo;
@@ -185,9 +186,12 @@ record PlannedCallResult(
                 }
                 decision = ResumeRules.run(ready, ResumeDecision.Reason.FOLLOWS_NEW_CHANGE);
             }
-            ObservationMethod<S> observation = module.observe(ready.call());
-            state = module.predict(HostObserver.at(host, observation), ready.call(), here);
-            change = ImpliedDisruptions.addTo(ready.withHiddenContent(module.diff(state, ready.call())), guards, host);
+            ModuleCall<A> call = decision instanceof ResumeDecision.Continue<S> cutOff
+                    ? ready.call().resuming(cutOff.point().toValue())
+                    : ready.call();
+            ObservationMethod<S> observation = module.observe(call);
+            state = module.predict(HostObserver.at(host, observation), call, here);
+            change = ImpliedDisruptions.addTo(ready.withHiddenContent(module.diff(state, call)), guards, host);
             if (observation instanceof ObservationMethod.Known
                     && change instanceof Change.Some<S> some
                     && changes(some.acts())) {
@@ -335,8 +339,10 @@ record PlannedCallResult(
             unknown.add(PlannedOutcome.SIDE_EFFECTS);
         }
         List<Act> acts = new ArrayList<>(SecretBackups.withNotes(some.acts(), undo, judge.iteration(), host));
+        boolean reboots = acts.stream().anyMatch(Act::reboots);
         if (decision instanceof ResumeDecision.Repeat
-                && (cannotUndo.isPresent() || acts.stream().anyMatch(Act::reboots))) {
+                ? cannotUndo.isPresent() || reboots
+                : decision instanceof ResumeDecision.Continue && reboots) {
             acts.addFirst(acts.removeFirst().withNote(decision.reason().whyRepeated()));
         }
         PlannedOutcome outcome = new PlannedOutcome.Acts(acts, cannotUndo, unknown);

@@ -4,6 +4,7 @@ import dev.rappel.engine.ledger.Entry;
 import dev.rappel.engine.ledger.Ledger;
 import dev.rappel.engine.ledger.TaskIndex;
 import dev.rappel.engine.ledger.TaskOutcome;
+import dev.rappel.engine.module.ResumePoint;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -59,6 +60,20 @@ public record CallHistory(
     /** Whether the call has ended, so that it may need no acts. */
     public boolean hasEnded() {
         return finished.isPresent() || outcome.isPresent();
+    }
+
+    /** Returns the last attempt that has a {@link ResumePoint}, if it and all later ones were cut off. */
+    public Optional<Entry> resumable() {
+        return attempts.reversed().stream()
+                .takeWhile(entry -> entry.state() == Entry.State.STARTED && !entry.has(Entry.Mark.OUTDATED))
+                .filter(entry -> pointOf(entry).isPresent())
+                .findFirst();
+    }
+
+    public static Optional<ResumePoint> pointOf(Entry entry) {
+        return entry.acts().reversed().stream()
+                .flatMap(act -> act.effects(ResumePoint.class))
+                .findFirst();
     }
 
     /** Returns the history for a retry, which executes the call again. */

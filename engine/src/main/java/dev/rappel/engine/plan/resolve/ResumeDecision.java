@@ -2,6 +2,7 @@ package dev.rappel.engine.plan.resolve;
 
 import dev.rappel.engine.ledger.Entry;
 import dev.rappel.engine.ledger.TaskOutcome;
+import dev.rappel.engine.module.ResumePoint;
 import java.util.Optional;
 
 /** What a run does with a call, given the runs that it continues. {@link ResumeRules} decides. */
@@ -13,6 +14,9 @@ public sealed interface ResumeDecision<S> {
 
     /** Like {@link Run}, for a call that has changed the host before. The plan says so if that cannot be undone. */
     record Repeat<S>(Reason reason) implements ResumeDecision<S> {}
+
+    /** The call was cut off after a resume point. It is observed with that, and performs the acts that it still needs. */
+    record Continue<S>(Reason reason, ResumePoint point) implements ResumeDecision<S> {}
 
     /**
      * The call performs nothing. Its module computes the result from this state and from what the acts returned.

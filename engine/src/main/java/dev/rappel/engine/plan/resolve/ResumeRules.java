@@ -59,7 +59,7 @@ public final class ResumeRules {
         } else if (history.has(Fact.RESULT_LOST)) {
             return Optional.of(replay(call, Reason.RESULT_LOST));
         } else if (!history.hasEnded()) {
-            return Optional.of(run(call, Reason.NOT_FINISHED));
+            return Optional.of(unfinished(call, preceding));
         } else if (followsNewChange(call, preceding)) {
             return Optional.of(run(call, Reason.FOLLOWS_NEW_CHANGE));
         } else if (!call.mayChangeHost()) {
@@ -74,6 +74,19 @@ public final class ResumeRules {
             return Optional.of(replay(call, Reason.TOLERATED));
         }
         return history.later().isEmpty() ? Optional.of(run(call, Reason.NOTHING_CHANGED)) : Optional.empty();
+    }
+
+    /** What has happened since a resume point counts only if this run has changed nothing that it had to pick up. */
+    private static <S> ResumeDecision<S> unfinished(CallResolution.Ready<?, S> call, List<PrecedingAct> preceding) {
+        return call.history()
+                .resumable()
+                .filter(entry -> call.identity().hasSameArguments(entry.invocation(), call.on()))
+                .filter(entry -> preceding.stream()
+                        .filter(act -> act.place().host().equals(entry.place().host()))
+                        .noneMatch(act -> Entry.requiresRestart(act.act())))
+                .flatMap(CallHistory::pointOf)
+                .<ResumeDecision<S>>map(point -> new ResumeDecision.Continue<>(Reason.END_NOT_RECORDED, point))
+                .orElseGet(() -> run(call, Reason.NOT_FINISHED));
     }
 
     private static <S> ResumeDecision<S> fromHost(CallResolution.Ready<?, S> call, Observation<S> seen) {

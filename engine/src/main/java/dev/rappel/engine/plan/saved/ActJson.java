@@ -18,6 +18,7 @@ import dev.rappel.engine.module.Approval;
 import dev.rappel.engine.module.Disruption;
 import dev.rappel.engine.module.Effect;
 import dev.rappel.engine.module.FileContent;
+import dev.rappel.engine.module.ResumePoint;
 import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.ServiceStart;
 import dev.rappel.engine.module.Step;
@@ -97,6 +98,7 @@ public final class ActJson {
         SCHEMA.record(ServiceStart.class, inline("target"));
         SCHEMA.record(InferredReload.class, inline("unit"));
         SCHEMA.record(HadProcesses.class, inline("unit"), unmasked("invocation"));
+        SCHEMA.record(ResumePoint.class, field("state").using(Codec.UNMASKED.byName()), "timeout");
 
         SCHEMA.record(
                 Act.Difference.class,
@@ -174,6 +176,7 @@ public final class ActJson {
             node.put("reloads", true);
         }
         act.effects(HadProcesses.class).forEach(running -> append(node, "had_processes", running, to));
+        act.effects(ResumePoint.class).forEach(point -> append(node, "resume_points", point, to));
         act.effects(InferredReload.class).forEach(reload -> append(node, "inferred_reloads", reload, to));
         act.effects(InferredEffects.class)
                 .forEach(inferred -> node.set(
@@ -220,6 +223,7 @@ public final class ActJson {
             effects.add(new Disruption.Reload());
         }
         effects.addAll(SCHEMA.codec(HadProcesses.class).list().read(act.path("had_processes")));
+        effects.addAll(SCHEMA.codec(ResumePoint.class).list().read(act.path("resume_points")));
         effects.addAll(SCHEMA.codec(InferredReload.class).list().read(act.path("inferred_reloads")));
         if (act.has("inferred")) {
             effects.add(new InferredEffects(readEffects(act.get("inferred")), false));

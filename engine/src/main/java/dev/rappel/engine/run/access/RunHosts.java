@@ -156,6 +156,7 @@ public final class RunHosts {
     /** Returns what the ledger and the host say must be done with a call. */
     public <A extends Record, S> ResumeDecision<S> decide(Attempt<A, S> attempt) throws Failure, InterruptedException {
         List<PrecedingAct> preceding = attempt.ready().history().hasEnded()
+                        || attempt.ready().history().resumable().isPresent()
                 ? log.changesSincePlan(attempt.on()).stream()
                         .flatMap(change -> change.acts().stream().map(act -> new PrecedingAct(change.place(), act)))
                         .toList()

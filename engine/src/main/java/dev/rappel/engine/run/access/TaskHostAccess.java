@@ -44,6 +44,7 @@ public final class TaskHostAccess extends HostAccessWithPeers {
     private List<AffectedMember> interrupted = List.of();
     private UnaryOperator<Script> binding = UnaryOperator.identity();
     private Check check = Check.NONE;
+    private boolean interruptsDownMember;
     private boolean showsOutput;
 
     TaskHostAccess(HostAccess host, Peers peers, RunLog log, RunControl control, RunHosts hosts, Place place) {
@@ -54,10 +55,16 @@ public final class TaskHostAccess extends HostAccessWithPeers {
         this.place = place;
     }
 
-    /** Sets up this object for an act of a change, which interrupts these members. */
-    public TaskHostAccess applying(ChangeId change, List<AffectedMember> members) {
+    /** Sets up this object for an act of a change. */
+    public TaskHostAccess applying(ChangeId change) {
         binding = change::bind;
+        return this;
+    }
+
+    /** @param anyDown whether the act would also take down a member that does not serve now */
+    public TaskHostAccess interrupting(List<AffectedMember> members, boolean anyDown) {
         interrupted = members;
+        interruptsDownMember = anyDown;
         return this;
     }
 
@@ -73,7 +80,7 @@ public final class TaskHostAccess extends HostAccessWithPeers {
 
     @Override
     public boolean interruptsMembers() {
-        return !interrupted.isEmpty();
+        return !interrupted.isEmpty() || interruptsDownMember;
     }
 
     @Override

@@ -223,7 +223,7 @@ public final class HostPrecheck {
     }
 
     private static boolean isPending(CallResolution.Ready<?, ?> call) {
-        return !call.history().hasEnded();
+        return !call.history().hasEnded() && call.history().resumable().isEmpty();
     }
 
     private static boolean overwrites(Act act) {

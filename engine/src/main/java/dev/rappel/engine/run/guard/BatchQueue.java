@@ -7,6 +7,7 @@ import dev.rappel.engine.module.Handover;
 import dev.rappel.engine.plan.PlayPlan;
 import dev.rappel.engine.plan.RewritingMember;
 import dev.rappel.engine.plan.observe.AffectedMember;
+import dev.rappel.engine.plan.observe.DisruptedMembers;
 import dev.rappel.engine.plan.order.HostOrder;
 import dev.rappel.engine.plan.resolve.CallResolution;
 import dev.rappel.engine.run.state.Attempt;
@@ -182,7 +183,11 @@ public final class BatchQueue {
 
     private static Request.ForAct handover(Attempt<?, ?> attempt, AffectedMember leader) {
         return new Request.ForAct(
-                attempt, 0, RewritingMember.restartOf(leader.member().unit()), List.of(leader), false);
+                attempt,
+                0,
+                RewritingMember.restartOf(leader.member().unit()),
+                DisruptedMembers.of(List.of(leader)),
+                false);
     }
 
     /** Whether a deferred host can go on as soon as it has handed over. */

@@ -7,10 +7,14 @@ import dev.rappel.engine.ledger.Entry;
 import dev.rappel.engine.ledger.Interruption;
 import dev.rappel.engine.ledger.Place;
 import dev.rappel.engine.module.GuardVerdict;
+import dev.rappel.engine.module.Parallel;
 import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.ServiceCluster;
 import dev.rappel.engine.plan.observe.AffectedMember;
 import dev.rappel.engine.plan.observe.ClaimingRun;
+import dev.rappel.engine.plan.observe.DisruptedMembers;
+import dev.rappel.engine.plan.observe.DownMember;
+import dev.rappel.engine.plan.observe.DownMemberCluster;
 import dev.rappel.engine.plan.observe.MemberHosts;
 import dev.rappel.engine.run.control.RunControl;
 import dev.rappel.engine.run.control.TimeSource;
@@ -32,12 +36,16 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Predicate;
 
 /**
  * The {@link Reservation}s of one run. A host reserves a cluster before its guard is checked, and keeps it until its
- * members are back. The run's own hosts share the reservation; {@link DisruptionMutex} orders them. Thread-safe.
+ * members are back. The run's own hosts share the reservation; {@link DisruptionMutex} orders them. A member that is
+ * down has a reservation of its own for the duration of one act, which all other hosts wait for. Thread-safe.
  */
 public final class ClusterReservations {
     private static final Duration RETRY_INTERVAL = Duration.ofSeconds(1);
@@ -54,29 +62,36 @@ public final class ClusterReservations {
     /** The slots that each host of the run holds. */
     private final Map<String, Set<Slot>> byHolder = new ConcurrentHashMap<>();
 
-    /** The hosts of the run that have reserved a cluster for an act that has not begun yet. */
-    private final Set<String> aboutToAct = ConcurrentHashMap.newKeySet();
+    /** The slots that each host of the run has reserved for an act that has not begun yet. */
+    private final Map<String, Set<Slot>> aboutToAct = new ConcurrentHashMap<>();
+
+    private final Set<String> warnedHosts = ConcurrentHashMap.newKeySet();
 
     /** The state of one cluster, guarded by its lock. */
     private static final class Slot {
         private final Lock lock = new ReentrantLock();
         private final String name;
         private final Reservation reservation;
+        private final boolean repair;
 
         /** For each host of the run, the hosts of the members that its tasks interrupt. */
         private final Map<String, Set<String>> holders = new HashMap<>();
 
-        private Optional<MemberHosts> found = Optional.empty();
+        private volatile Optional<MemberHosts> found = Optional.empty();
 
-        Slot(String name, Reservation reservation) {
+        Slot(String name, Reservation reservation, boolean repair) {
+            this.repair = repair;
             this.name = name;
             this.reservation = reservation;
         }
     }
 
+    /** @param host the host whose variables set the timeout */
+    private record Blocked(String host, String cluster, Reservation.Blocker blocker) {}
+
     @FunctionalInterface
     private interface Acquisition {
-        Optional<Reservation.Blocker> make() throws Failure, InterruptedException;
+        Optional<Blocked> make() throws Failure, InterruptedException;
     }
 
     public ClusterReservations(RunLog log, RunControl control, RunPlaybook playbook, Hosts hosts, Guards guards) {
@@ -92,40 +107,175 @@ public final class ClusterReservations {
     /**
      * Reserves the members' clusters for the host of a task, or again if a reservation was lost.
      *
+     * @param findAgain is called after each wait, because a member that has gone down meanwhile needs less
+     * @return the members that the clusters are reserved for
      * @throws Failure of kind LOCKED if another run keeps a cluster for too long
      */
-    void reserve(Place place, List<AffectedMember> members) throws Failure, InterruptedException {
+    DisruptedMembers reserve(
+            Place place, DisruptedMembers members, Parallel.Work<DisruptedMembers, DisruptedMembers> findAgain)
+            throws Failure, InterruptedException {
+        AtomicReference<DisruptedMembers> latest = new AtomicReference<>(members);
+        AtomicBoolean waited = new AtomicBoolean();
+        await(place, () -> {
+            DisruptedMembers current =
+                    waited.getAndSet(true) ? findAgain.of(Objects.requireNonNull(latest.get())) : members;
+            latest.set(current);
+            Optional<Blocked> blocked = tryReserve(place, current);
+            if (blocked.isPresent()) {
+                endRepairs(place.host()); // The run that this one waits for may be waiting for them.
+            }
+            return blocked;
+        });
+        return Objects.requireNonNull(latest.get());
+    }
+
+    private Optional<Blocked> tryReserve(Place place, DisruptedMembers members) throws Failure, InterruptedException {
+        if (!isReserved(place, members.serving())) {
+            endRepairs(place.host()); // They may hold the lease.
+        }
         // All runs use the same order, so that they cannot deadlock.
-        for (AffectedMember member : members.stream()
+        for (AffectedMember member : members.serving().stream()
                 .sorted(Comparator.comparing(ClusterReservations::key))
                 .toList()) {
-            Slot slot = lock(place, member);
-            try {
-                MemberHosts found = findHosts(slot, place, member);
-                await(place, member.host(), slot.name, () -> acquire(slot, member, found));
+            Optional<Blocked> blocked = acquire(place, member);
+            if (blocked.isPresent()) {
+                return blocked;
+            }
+        }
+        for (DownMember member : members.down()) {
+            Optional<Blocked> blocked = join(place, member);
+            if (blocked.isPresent()) {
+                return blocked;
+            }
+        }
+        return Optional.empty();
+    }
+
+    private Optional<Blocked> acquire(Place place, AffectedMember member) throws Failure, InterruptedException {
+        Slot slot = lock(place, key(member), member, false);
+        try {
+            aboutToAct(place).remove(slot);
+            MemberHosts found = findHosts(slot, place, member);
+            Optional<Reservation.Blocker> blocker = findOwnBlocker(member, found);
+            if (blocker.isEmpty()) {
+                blocker = slot.reservation.acquire(member, found);
+            }
+            if (blocker.isEmpty()) {
+                reserved(place, slot, found);
                 if (found.cluster().needsReservation() && !slot.reservation.isExclusive(found)) {
                     log.progress(
                             place,
                             slot.name
                                     + " is not reserved on a majority of its hosts, so not all other runs are excluded");
                 }
-            } finally {
-                slot.lock.unlock();
             }
-            aboutToAct.add(place.host());
+            return blocker.map(why -> new Blocked(member.host(), slot.name, why));
+        } finally {
+            slot.lock.unlock();
         }
     }
 
-    private Optional<Reservation.Blocker> acquire(Slot slot, AffectedMember member, MemberHosts found)
+    private Optional<Blocked> join(Place place, DownMember member) throws InterruptedException {
+        Optional<Slot> own = reservationOf(place, member);
+        if (own.isPresent()) {
+            aboutToAct(place).add(own.get());
+            return Optional.empty();
+        }
+        Optional<DownMemberCluster> cluster = guards.clusterOf(place.play(), member);
+        if (cluster.isEmpty()) {
+            return Optional.empty();
+        }
+        AffectedMember peer = cluster.get().member();
+        Slot slot = lock(place, "repair of " + key(peer) + " on " + member.host(), peer, true);
+        try {
+            Optional<Reservation.Blocker> blocker =
+                    slot.reservation.join(peer, cluster.get().hosts());
+            if (blocker.isEmpty()) {
+                reserved(place, slot, cluster.get().hosts());
+            }
+            return blocker.map(why -> new Blocked(member.host(), slot.name, why));
+        } finally {
+            slot.lock.unlock();
+        }
+    }
+
+    private void reserved(Place place, Slot slot, MemberHosts found) {
+        aboutToAct(place).add(slot);
+        List<String> unwarned = slot.reservation.volatileHosts(found).stream()
+                .filter(warnedHosts::add)
+                .toList();
+        if (!unwarned.isEmpty()) {
+            log.report(
+                    place,
+                    "if this run is killed, logind deletes its reservation on " + String.join(", ", unwarned)
+                            + "; set RemoveIPC=no in logind.conf, or run `loginctl enable-linger` as the login user");
+        }
+    }
+
+    private Set<Slot> aboutToAct(Place place) {
+        return aboutToAct.computeIfAbsent(place.host(), _ -> ConcurrentHashMap.newKeySet());
+    }
+
+    /** Returns the reservation under which a task's host has interrupted a member. */
+    private Optional<Slot> reservationOf(Place place, DownMember member) {
+        return byHolder.getOrDefault(place.host(), Set.of()).stream()
+                .filter(slot -> slot.found
+                        .filter(found -> slot.reservation.covers(member, found))
+                        .isPresent())
+                .findFirst();
+    }
+
+    private boolean isReserved(Place place, List<AffectedMember> serving) {
+        return serving.stream()
+                .map(member -> slots.get(key(member)))
+                .allMatch(slot -> slot != null && aboutToAct(place).contains(slot));
+    }
+
+    /** Whether what {@link #reserve} has returned also covers the members that have been found since. */
+    boolean covers(Place place, DisruptedMembers reserved, DisruptedMembers now) {
+        return isReserved(place, now.serving())
+                && now.down().stream()
+                        .allMatch(member -> reserved.down().contains(member)
+                                || reservationOf(place, member).isPresent());
+    }
+
+    /** Whether a verdict on these members stands. If not, {@link #reserve} waits for the cause to end. */
+    boolean confirm(List<AffectedMember> serving) throws InterruptedException {
+        for (AffectedMember member : serving) {
+            Slot slot = Objects.requireNonNull(slots.get(key(member)));
+            slot.lock.lockInterruptibly();
+            try {
+                MemberHosts found = slot.found.orElseThrow();
+                if (findOwnBlocker(member, found).isPresent()
+                        || slot.reservation.confirm(member, found).isPresent()) {
+                    return false;
+                }
+            } finally {
+                slot.lock.unlock();
+            }
+        }
+        return true;
+    }
+
+    /** A cluster without an identity has a slot for each member, and so does each repair. */
+    private Optional<Reservation.Blocker> findOwnBlocker(AffectedMember member, MemberHosts found)
             throws InterruptedException {
-        // A cluster without an identity has a slot for each member.
         for (Slot other : slots.values()) {
+            if (other.repair && other.lock.tryLock()) {
+                try {
+                    if (other.holders.isEmpty()) {
+                        var _ = other.reservation.finishAll();
+                    }
+                } finally {
+                    other.lock.unlock();
+                }
+            }
             Optional<Reservation.Blocker> blocker = other.reservation.findOwnBlocker(member, found);
             if (blocker.isPresent()) {
                 return blocker;
             }
         }
-        return slot.reservation.acquire(member, found);
+        return Optional.empty();
     }
 
     /** Takes over the reservations for the members that a change has left down. Never waits: they may be started anyway. */
@@ -146,7 +296,7 @@ public final class ClusterReservations {
 
     private void takeOver(Place place, AffectedMember member) throws InterruptedException {
         MemberHosts found = guards.hostsOfPeers(place.play(), member);
-        Slot slot = lock(place, member);
+        Slot slot = lock(place, key(member), member, false);
         try {
             var _ = slot.reservation.acquire(member, found);
         } finally {
@@ -155,10 +305,11 @@ public final class ClusterReservations {
     }
 
     /** Returns the slot of a member's cluster, locked and held by the host of a task. */
-    private Slot lock(Place place, AffectedMember member) throws InterruptedException {
+    private Slot lock(Place place, String key, AffectedMember member, boolean repair) throws InterruptedException {
         Slot slot = slots.computeIfAbsent(
-                key(member),
-                _ -> new Slot(member.claimed().describe(), new Reservation(control, hosts, member.claimed(), owner)));
+                key,
+                _ -> new Slot(
+                        member.claimed().describe(), new Reservation(control, hosts, member.claimed(), owner), repair));
         slot.lock.lockInterruptibly();
         slot.holders.computeIfAbsent(place.host(), _ -> new HashSet<>()).add(member.host());
         byHolder.computeIfAbsent(place.host(), _ -> ConcurrentHashMap.newKeySet())
@@ -195,12 +346,10 @@ public final class ClusterReservations {
             Reservation.Blocker blocker = Reservation.Blocker.of(claim.owner(), ClaimingRun.Work.command(host), "");
             await(
                     Guards.placeOf(0, host),
-                    host,
-                    claim.cluster().describe(),
                     () -> orphanedCommands(host).stream()
                             .filter(other -> other.file().equals(claim.file()))
                             .findAny()
-                            .map(_ -> blocker));
+                            .map(_ -> new Blocked(host, claim.cluster().describe(), blocker)));
         }
     }
 
@@ -211,27 +360,28 @@ public final class ClusterReservations {
                 .toList();
     }
 
-    private void await(Place place, String host, String cluster, Acquisition attempt)
-            throws Failure, InterruptedException {
-        Duration timeout =
-                playbook.settings(ReservationSettings.class, place.play(), host).timeout();
-
+    private void await(Place place, Acquisition attempt) throws Failure, InterruptedException {
         TimeSource.Stopwatch watch = control.stopwatch();
         long reported = -1;
         while (true) {
             TimeSource.Stopwatch attempting = control.stopwatch();
-            Optional<Reservation.Blocker> blocker = attempt.make();
-            if (blocker.isEmpty()) {
+            Optional<Blocked> blocked = attempt.make();
+            if (blocked.isEmpty()) {
                 return;
             }
-            String why = cluster + " " + blocker.get().why();
+            String cluster = blocked.get().cluster();
+            Reservation.Blocker blocker = blocked.get().blocker();
+            Duration timeout = playbook.settings(
+                            ReservationSettings.class,
+                            place.play(),
+                            blocked.get().host())
+                    .timeout();
+            String why = cluster + " " + blocker.why();
             if (watch.elapsed().compareTo(timeout) >= 0) {
                 throw Failure.of(Failure.Kind.LOCKED, "another run is interrupting " + cluster)
                         .why(why + "; waited " + DurationText.print(timeout))
                         .help("wait for it to finish, or raise %s\n%s"
-                                .formatted(
-                                        ReservationSettings.TIMEOUT_VARIABLE,
-                                        blocker.get().remedy())
+                                .formatted(ReservationSettings.TIMEOUT_VARIABLE, blocker.remedy())
                                 .strip());
             }
             if (watch.elapsed().toSeconds() > reported) {
@@ -260,10 +410,14 @@ public final class ClusterReservations {
         if (!(script.impact() instanceof Script.Impact.Any)) {
             return script;
         }
-        Optional<String> check = onLapse.filter(_ -> aboutToAct.remove(place.host()));
+        Set<Slot> relied = onLapse.map(_ -> aboutToAct.remove(place.host())).orElse(Set.of());
+        Optional<String> check = onLapse.filter(_ -> !relied.isEmpty());
         Script fenced = script;
         for (Slot slot : byHolder.getOrDefault(place.host(), Set.of())) {
-            fenced = slot.reservation.fence(on, fenced, check);
+            // The host checks every claim of a script, and one that the act does not rely on may have lapsed.
+            if (check.isEmpty() || relied.contains(slot) || slot.reservation.holds(on)) {
+                fenced = slot.reservation.fence(on, fenced, check);
+            }
         }
         return fenced;
     }
@@ -281,13 +435,24 @@ public final class ClusterReservations {
      */
     void release(String host, boolean back) {
         aboutToAct.remove(host);
+        release(host, _ -> true, back);
+    }
+
+    /** Gives up what a host has reserved for members that were down, unless its act may still be in progress. */
+    void endRepairs(String host) {
+        release(host, slot -> slot.repair, false);
+    }
+
+    private void release(String host, Predicate<Slot> selected, boolean back) {
+        Set<Slot> held = byHolder.computeIfAbsent(host, _ -> ConcurrentHashMap.newKeySet());
         try {
-            for (Slot slot : Objects.requireNonNullElse(byHolder.remove(host), Set.<Slot>of())) {
+            for (Slot slot : held.stream().filter(selected).toList()) {
+                held.remove(slot);
                 slot.lock.lockInterruptibly();
                 try {
                     for (String member : Objects.requireNonNullElse(slot.holders.remove(host), Set.<String>of())) {
                         if (slot.holders.values().stream().noneMatch(others -> others.contains(member))) {
-                            var _ = slot.reservation.finish(member, back);
+                            var _ = slot.reservation.finish(member, back && !slot.repair);
                         }
                     }
                 } finally {

@@ -11,6 +11,7 @@ import dev.rappel.engine.run.control.RunControl;
 import dev.rappel.engine.run.state.Attempt;
 import dev.rappel.engine.run.state.RunLog;
 import dev.rappel.engine.text.Failure;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -76,11 +77,30 @@ public final class CommandTurn implements AutoCloseable {
             surveys.record(place, on, starts, survey);
         }
         if (survey.serving().isEmpty()) {
-            return acts;
+            return withRepairs(acts);
         }
         CommandRules.Decision decision = guards.decide(attempt, acts, survey);
         takesTurns = decision.takesTurns();
-        return decision.acts();
+        return withRepairs(decision.acts());
+    }
+
+    /** Also declares the inferred effects on members that are down, so that the gate sees whether they come back. */
+    private List<Act> withRepairs(List<Act> acts) throws Failure, InterruptedException {
+        List<Act> decided = new ArrayList<>();
+        for (Act act : acts) {
+            Act inferred = CommandRules.withInferredEffects(act);
+            boolean repairs = hasDownMember()
+                    && inferred.effects().stream()
+                            .anyMatch(effect -> !act.effects().contains(effect))
+                    && guards.isRepair(attempt, inferred);
+            decided.add(repairs ? inferred : act);
+        }
+        return decided;
+    }
+
+    /** Whether the host has a member that does not serve, and therefore has no turn. */
+    public boolean hasDownMember() {
+        return !survey.down().isEmpty();
     }
 
     /**

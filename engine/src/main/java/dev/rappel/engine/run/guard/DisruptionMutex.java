@@ -60,6 +60,10 @@ public final class DisruptionMutex {
             held.add(scope);
         }
 
+        boolean holdsClusters(List<AffectedMember> members) {
+            return members.stream().allMatch(member -> held.contains(scopes.get(member.lockName())));
+        }
+
         /** Locks in sorted order, to avoid deadlocks. */
         void lockClusters(List<AffectedMember> members) throws InterruptedException {
             for (AffectedMember member : members.stream()

@@ -9,6 +9,7 @@ import dev.rappel.engine.module.Handover;
 import dev.rappel.engine.module.Parallel;
 import dev.rappel.engine.module.Step;
 import dev.rappel.engine.plan.observe.AffectedMember;
+import dev.rappel.engine.plan.observe.DisruptedMembers;
 import dev.rappel.engine.run.access.GuardVerdictExpiry;
 import dev.rappel.engine.run.access.TaskHostAccess;
 import dev.rappel.engine.run.control.RunControl;
@@ -27,9 +28,12 @@ import java.util.SequencedMap;
  * The only way to interrupt a host or a member, for acts, handovers, rollbacks and {@code undo} alike.
  *
  * <ol>
- *   <li>The members' clusters are reserved, which excludes other runs.
- *   <li>The play's and the module's guards are asked, and then each member's. They share only answers from after this
- *       point. A remedy that a guard requires, such as a leadership transfer, is performed.
+ *   <li>The members' clusters are reserved, which excludes other runs. That includes the clusters of members that are
+ *       down, because those can come back at any moment.
+ *   <li>The play's and the module's guards are asked. They share only answers from after this point.
+ *   <li>The members are found again. It all starts over if one has appeared that nothing is reserved for.
+ *   <li>Each member's guard is asked. A remedy that a guard requires, such as a leadership transfer, is performed.
+ *   <li>The reservations are {@linkplain Reservation#confirm confirmed}.
  *   <li>While a verdict depends on other hosts staying up, the partition or the cluster stays locked, because two hosts
  *       that were checked concurrently would each see the other as up.
  *   <li>The host rejects the interruption if the verdict has expired or the reservation has lapsed. It all starts over
@@ -44,6 +48,9 @@ public final class Gate {
     private static final int MAX_CHECKS = 4;
     private static final int MAX_REMEDIES = 3;
 
+    /** How often the gate starts over for one act. A member in a crash loop can differ in each search. */
+    private static final int MAX_ROUNDS = 30;
+
     private final RunLog log;
     private final RunControl control;
     private final Guards guards;
@@ -55,7 +62,8 @@ public final class Gate {
     /** Performs what the guards have allowed, on hosts that are {@linkplain TaskHostAccess#checkedBy checked}. */
     @FunctionalInterface
     public interface Allowed {
-        void run(TaskHostAccess.Check check) throws Failure, InterruptedException;
+        /** @param members as found right before */
+        void run(DisruptedMembers members, TaskHostAccess.Check check) throws Failure, InterruptedException;
     }
 
     public Gate(RunLog log, RunControl control, Guards guards, ClusterReservations reservations, UnloadedEdits edits) {
@@ -97,7 +105,7 @@ public final class Gate {
             throws Failure, InterruptedException {
         List<Request.ForAct> requests = new ArrayList<>();
         for (Act act : turn.prepare(acts)) {
-            requests.add(new Request.ForAct(attempt, requests.size(), act, guards.affectedBy(attempt, act), true));
+            requests.add(new Request.ForAct(attempt, requests.size(), act, guards.disruptedBy(attempt, act), true));
         }
         List<AffectedMember> members =
                 requests.stream().flatMap(request -> request.members().stream()).toList();
@@ -109,7 +117,8 @@ public final class Gate {
     /** Waits until no other run is interrupting the clusters of these members. */
     public void reserve(Place place, List<AffectedMember> members) throws Failure, InterruptedException {
         if (!members.isEmpty()) {
-            control.runInterruptibly(() -> reservations.reserve(place, members));
+            var _ = control.interruptibly(
+                    () -> reservations.reserve(place, DisruptedMembers.of(members), same -> same));
         }
     }
 
@@ -120,12 +129,15 @@ public final class Gate {
 
     /** Holds the locks. The partition is always locked before the clusters. */
     public final class Pass implements AutoCloseable {
+        private final String holder;
         private final Runnable release;
         private final DisruptionMutex.Locks partition;
         private final DisruptionMutex.Locks clusters;
+        private final List<AffectedMember> locked = new ArrayList<>();
         private boolean exclusive;
 
         private Pass(Place place, Runnable release) {
+            this.holder = place.host();
             this.release = release;
             this.partition = locks(place);
             this.clusters = locks(place);
@@ -135,57 +147,128 @@ public final class Gate {
         public void run(Request.ForAct request, TaskHostAccess host, Allowed allowed)
                 throws Failure, InterruptedException {
             exclusive = false;
-            if (request.act().disrupts()) {
-                run(request, request.act().steps(), host, allowed);
-            } else {
-                allowed.run(TaskHostAccess.Check.NONE);
+            if (!request.act().disrupts()) {
+                allowed.run(request.found(), TaskHostAccess.Check.NONE);
+                return;
             }
+            // The members were found before the first act of the change.
+            run(
+                    request.number() == 0 ? request : findFromScratch(request),
+                    request.act().steps(),
+                    host,
+                    allowed);
         }
 
         /** Runs steps right after the guards have allowed them. */
         public void run(Request request, List<Step> steps, TaskHostAccess host, Allowed allowed)
                 throws Failure, InterruptedException {
-            for (int checks = 1; ; checks++) {
-                try (var uptime = Parallel.start(() -> {
-                    host.prefetch(List.of(GuardVerdictExpiry.UPTIME), List.of());
-                    return host;
-                })) {
-                    reserve(request);
-                    var _ = uptime.get();
+            boolean keepsPartition = !partition.isEmpty();
+            Request current = request;
+            int checks = 1;
+            for (int round = 0; round < MAX_ROUNDS; round++) {
+                Request reserved = reserve(current, host.checkedBy(TaskHostAccess.Check.NONE));
+                GuardVerdictExpiry expiry = GuardVerdictExpiry.from(host, checks, steps);
+                GuardVerdict own = ownVerdict(reserved);
+                current = own instanceof GuardVerdict.Allowed ? findAgain(reserved) : reserved;
+                if (!reservations.covers(current.place(), reserved.found(), current.found())) {
+                    unlock(current, keepsPartition);
+                    current = findFromScratch(current);
+                    continue;
                 }
-                GuardVerdictExpiry expiry =
-                        GuardVerdictExpiry.from(host.checkedBy(TaskHostAccess.Check.NONE), checks, steps);
-                require(request, withEditsLoaded(request, verdict(request)));
-                try {
-                    allowed.run(checkOnHost(request, expiry));
+                GuardVerdict verdict = withEditsLoaded(current, withMembers(current, own));
+                if (verdict instanceof GuardVerdict.Allowed && !confirm(current)) {
+                    unlock(current, keepsPartition);
+                    continue;
+                }
+                require(current, verdict);
+                if (!exclusive
+                        && current.members().isEmpty()
+                        && !current.found().down().isEmpty()) {
+                    // No verdict can expire, and the search takes seconds if a member cannot reach its peers.
+                    expiry = GuardVerdictExpiry.from(host, checks, steps);
+                }
+                if (perform(current, expiry, allowed)) {
                     return;
-                } catch (Failure failure) {
-                    if (!expiry.isExpired()) {
-                        throw failure;
-                    }
                 }
-                if (request instanceof Request.ForAct act) {
-                    log.emitDurably(new Event.ActRefused(log.now(), act.place(), act.number()));
-                }
-                reportExpiry(request, expiry, checks);
+                reportExpiry(current, expiry, checks++);
             }
+            throw notSafe(request)
+                    .why("the state of its cluster changed during each of " + MAX_ROUNDS + " guard checks")
+                    .help("check whether a member is in a crash loop, and whether other runs are in progress");
+        }
+
+        /** Returns false if the host has refused to begin. */
+        private boolean perform(Request request, GuardVerdictExpiry expiry, Allowed allowed)
+                throws Failure, InterruptedException {
+            try {
+                allowed.run(request.found(), checkOnHost(request, expiry));
+                if (request instanceof Request.ForRollback) {
+                    reservations.endRepairs(holder);
+                }
+                return true;
+            } catch (Failure failure) {
+                if (!expiry.isExpired()) {
+                    throw failure;
+                }
+            }
+            if (request instanceof Request.ForAct act) {
+                log.emitDurably(new Event.ActRefused(log.now(), act.place(), act.number()));
+            }
+            return false;
         }
 
         /** Asks the guards and performs their remedies, but interrupts nothing. */
         public void check(Request request) throws Failure, InterruptedException {
-            reserve(request);
-            require(request, verdict(request));
+            var _ = reserve(request.with(DisruptedMembers.of(request.found().serving())));
+            require(request, withMembers(request, ownVerdict(request)));
         }
 
-        private void reserve(Request request) throws Failure, InterruptedException {
-            if (request instanceof Request.ForRollback) {
-                reservations.reserve(request.place(), request.members());
-            } else {
-                Gate.this.reserve(request.place(), request.members());
+        /** Reads the host's uptime meanwhile. */
+        private Request reserve(Request request, TaskHostAccess host) throws Failure, InterruptedException {
+            try (var uptime = Parallel.start(() -> {
+                host.prefetch(List.of(GuardVerdictExpiry.UPTIME), List.of());
+                return host;
+            })) {
+                Request reserved = reserve(request);
+                var _ = uptime.get();
+                return reserved;
             }
         }
 
-        private GuardVerdict verdict(Request request) throws Failure, InterruptedException {
+        private Request reserve(Request request) throws Failure, InterruptedException {
+            return request.found().isEmpty()
+                    ? request
+                    : request.with(waitFor(
+                            request,
+                            () -> reservations.reserve(
+                                    request.place(), request.found(), last -> guards.findAgain(request.with(last)))));
+        }
+
+        private Request findFromScratch(Request request) throws Failure, InterruptedException {
+            return request.with(waitFor(request, () -> guards.disruptedBy(request)));
+        }
+
+        /** Locks the clusters first, because that may take as long as another host's interruption. */
+        private Request findAgain(Request request) throws Failure, InterruptedException {
+            lockClusters(request);
+            return request.with(waitFor(request, () -> guards.findAgain(request)));
+        }
+
+        private boolean confirm(Request request) throws Failure, InterruptedException {
+            return waitFor(request, () -> reservations.confirm(request.found().serving()));
+        }
+
+        /** Precedes a wait for other hosts, which may need these locks. A rollback keeps them to its end. */
+        private void unlock(Request request, boolean keepsPartition) {
+            if (request instanceof Request.ForAct) {
+                clusters.close();
+                if (!keepsPartition) {
+                    partition.close();
+                }
+            }
+        }
+
+        private GuardVerdict ownVerdict(Request request) throws Failure, InterruptedException {
             boolean locksPartition = request instanceof Request.ForAct && partition.isEmpty();
             if (locksPartition) {
                 clusters.close();
@@ -193,22 +276,21 @@ public final class Gate {
             }
             control.expireObservations();
             GuardVerdict own = withRemedies(request, Optional.empty());
-            if (!(own instanceof GuardVerdict.Allowed allowed)) {
+            if (own instanceof GuardVerdict.Allowed allowed) {
+                exclusive = allowed.exclusive();
+                if (locksPartition && !exclusive) {
+                    partition.close();
+                }
+            }
+            return own;
+        }
+
+        /** Adds the verdicts of the members' guards to that of the play and the module. */
+        private GuardVerdict withMembers(Request request, GuardVerdict own) throws Failure, InterruptedException {
+            if (!(own instanceof GuardVerdict.Allowed) || request.members().isEmpty()) {
                 return own;
             }
-            exclusive = allowed.exclusive();
-            if (locksPartition && !exclusive) {
-                partition.close();
-            }
-            if (request.members().isEmpty()) {
-                return own;
-            }
-            if (clusters.isEmpty()) {
-                boolean _ = waitFor(request, () -> {
-                    lockClusters(request.members());
-                    return true;
-                });
-            }
+            lockClusters(request);
             SequencedMap<String, Value> seen = new LinkedHashMap<>(own.seen().fields());
             for (AffectedMember member : request.members()) {
                 GuardVerdict verdict = withRemedies(request, Optional.of(member));
@@ -220,9 +302,9 @@ public final class Gate {
             return new GuardVerdict.Allowed(new Value.MapValue(seen));
         }
 
-        /** A verdict that does not depend on other hosts cannot expire, but other runs must still see its act. */
+        /** A verdict that depends on no other host and on no member cannot expire, but other runs must still see its act. */
         private TaskHostAccess.Check checkOnHost(Request request, GuardVerdictExpiry expiry) {
-            boolean expires = exclusive || !clusters.isEmpty() || request instanceof Request.ForRollback;
+            boolean expires = exclusive || !request.found().isEmpty() || request instanceof Request.ForRollback;
             return (shell, script) -> {
                 GuardVerdictExpiry.Shell fenced = (checked, onExpiry) ->
                         shell.run(reservations.fence(request.place(), request.on(), checked, onExpiry));
@@ -236,7 +318,21 @@ public final class Gate {
 
         /** A rollback locks the clusters of all its requests at once, so that two rollbacks cannot deadlock. */
         public void lockClusters(List<AffectedMember> members) throws InterruptedException {
-            clusters.lockClusters(members);
+            if (!clusters.holdsClusters(members)) {
+                if (clusters.isEmpty()) {
+                    locked.clear();
+                }
+                locked.addAll(members);
+                clusters.close(); // to keep the order of the locks
+                clusters.lockClusters(locked);
+            }
+        }
+
+        private void lockClusters(Request request) throws Failure, InterruptedException {
+            boolean _ = waitFor(request, () -> {
+                lockClusters(request.members());
+                return true;
+            });
         }
 
         /** Whether the module's last verdict relies on other hosts staying up. */
@@ -247,6 +343,7 @@ public final class Gate {
         /** Waits for the members that the host has interrupted so far, which any change may have started again. */
         public void awaitMembers(Request.ForAct ended) throws Failure, InterruptedException {
             if (ended.act().kind().changes()) {
+                reservations.endRepairs(holder);
                 guards.awaitMembers(ended.place());
                 clusters.close();
             }
@@ -254,6 +351,7 @@ public final class Gate {
 
         @Override
         public void close() {
+            reservations.endRepairs(holder);
             release.run();
             clusters.close();
             partition.close();
@@ -349,14 +447,18 @@ public final class Gate {
     private void reportExpiry(Request request, GuardVerdictExpiry expiry, int checks) throws Failure {
         String after = "after " + expiry.validitySeconds() + "s";
         if (checks == MAX_CHECKS) {
-            throw Failure.of(Failure.Kind.REFUSED, request.title() + " is not safe now")
-                    .reason(Request.Reason.NOT_ALLOWED)
+            throw notSafe(request)
                     .why("the hosts responded too slowly: every guard check expired, the last one " + after)
                     .help("find out why the hosts are responding slowly");
         }
         log.progress(
                 request.place(),
                 "the guard check expired " + after + ", before the interruption began; checking again");
+    }
+
+    private static Failure notSafe(Request request) {
+        return Failure.of(Failure.Kind.REFUSED, request.title() + " is not safe now")
+                .reason(Request.Reason.NOT_ALLOWED);
     }
 
     private <T> T waitFor(Request request, RunControl.Wait<T, Failure> wait) throws Failure, InterruptedException {

@@ -17,6 +17,9 @@ import dev.rappel.engine.module.ServiceMember;
 import dev.rappel.engine.plan.RewritingMember;
 import dev.rappel.engine.plan.observe.AffectedMember;
 import dev.rappel.engine.plan.observe.CommandRules;
+import dev.rappel.engine.plan.observe.DisruptedMembers;
+import dev.rappel.engine.plan.observe.DownMember;
+import dev.rappel.engine.plan.observe.DownMemberCluster;
 import dev.rappel.engine.plan.observe.HostSurvey;
 import dev.rappel.engine.plan.observe.MemberFinder;
 import dev.rappel.engine.plan.observe.MemberHosts;
@@ -118,12 +121,52 @@ public final class Guards {
     }
 
     /** Returns the members that an act would take down now. */
-    List<AffectedMember> affectedBy(Attempt<?, ?> attempt, Act act) throws Failure, InterruptedException {
-        List<AffectedMember> members = MemberFinder.guardedTargets(act).isEmpty()
-                ? List.of()
-                : finder(attempt.place().play()).affectedBy(act, hosts.open(attempt), attempt.task(), attempt.ready());
-        MemberFinder.requireAttached(act, members);
+    DisruptedMembers disruptedBy(Attempt<?, ?> attempt, Act act) throws Failure, InterruptedException {
+        if (MemberFinder.guardedTargets(act).isEmpty()) {
+            return DisruptedMembers.of(List.of());
+        }
+        MemberFinder finder = finder(attempt.place().play());
+        DisruptedMembers members = finder.disruptedBy(
+                act,
+                hosts.open(attempt),
+                attempt.ready().privileges(),
+                finder.settings(attempt.task(), attempt.ready()));
+        MemberFinder.requireAttached(act, members.guarded());
         return members;
+    }
+
+    /** See {@link MemberFinder#isRepair}. A guard that fails finds no member. */
+    boolean isRepair(Attempt<?, ?> attempt, Act act) throws Failure, InterruptedException {
+        MemberFinder finder = finder(attempt.place().play());
+        TaskHostAccess host = hosts.open(attempt);
+        try {
+            return finder.isRepair(act, host, attempt.ready().privileges(), finder.settings(attempt.task()));
+        } catch (Failure failure) {
+            if (failure.kind() == Failure.Kind.UNREACHABLE) {
+                throw failure;
+            }
+            return false;
+        }
+    }
+
+    /** Searches for the members of a request from scratch, as after another act. */
+    DisruptedMembers disruptedBy(Request request) throws Failure, InterruptedException {
+        return switch (request) {
+            case Request.ForAct act -> disruptedBy(act.attempt(), act.act());
+            case Request.ForRollback rollback -> disruptedByUndo(rollback.change());
+        };
+    }
+
+    /** See {@link DisruptedMembers#findAgain}. */
+    DisruptedMembers findAgain(Request request) throws Failure, InterruptedException {
+        return RunHosts.retryOnce(() -> switch (request) {
+            case Request.ForAct act -> {
+                DisruptedMembers members = act.found().findAgain(hosts.open(act.attempt()));
+                MemberFinder.requireAttached(act.act(), members.guarded());
+                yield members;
+            }
+            case Request.ForRollback rollback -> rollback.found().findAgain(hosts.open(rollback.change()));
+        });
     }
 
     /** See {@link MemberFinder#mayRewriteConfig}. */
@@ -132,10 +175,15 @@ public final class Guards {
     }
 
     /** Returns the members that reverting a change would take down now. */
-    public List<AffectedMember> affectedByUndo(Entry change) throws Failure, InterruptedException {
+    public DisruptedMembers disruptedByUndo(Entry change) throws Failure, InterruptedException {
         return change.undoTargets().isEmpty()
-                ? List.of()
-                : finder(change.place().play()).affectedByUndo(change, hosts.open(change), settings(change));
+                ? DisruptedMembers.of(List.of())
+                : finder(change.place().play()).disruptedByUndo(change, hosts.open(change), settings(change));
+    }
+
+    /** See {@link DisruptedMembers#guarded}. */
+    public List<AffectedMember> affectedByUndo(Entry change) throws Failure, InterruptedException {
+        return disruptedByUndo(change).guarded();
     }
 
     /** Returns a host's members of the services that a play may interrupt there. A guard that fails finds none. */
@@ -209,6 +257,11 @@ public final class Guards {
 
     ServiceCluster clusterOf(Place place, AffectedMember member) throws Failure, InterruptedException {
         return member.member().cluster(open(place, member)).orElse(ServiceCluster.UNSHARED);
+    }
+
+    /** See {@link DownMemberCluster#find}. */
+    Optional<DownMemberCluster> clusterOf(int play, DownMember member) throws InterruptedException {
+        return DownMemberCluster.find(connections, finder(play), member);
     }
 
     /** Finds the hosts of a member's cluster. */

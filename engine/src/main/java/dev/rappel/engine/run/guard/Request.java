@@ -5,6 +5,7 @@ import dev.rappel.engine.ledger.Place;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.GuardVerdict;
 import dev.rappel.engine.plan.observe.AffectedMember;
+import dev.rappel.engine.plan.observe.DisruptedMembers;
 import dev.rappel.engine.run.state.Attempt;
 import dev.rappel.engine.text.Failure;
 import java.util.List;
@@ -15,8 +16,14 @@ public sealed interface Request {
 
     String on();
 
-    /** The members that it takes down. */
-    List<AffectedMember> members();
+    /** The members that it takes down, as last found. */
+    DisruptedMembers found();
+
+    default List<AffectedMember> members() {
+        return found().guarded();
+    }
+
+    Request with(DisruptedMembers other);
 
     /** Whether the module's own guard has a say. */
     boolean asksModule();
@@ -31,8 +38,13 @@ public sealed interface Request {
     }
 
     /** @param number the zero-based index of the act in its change */
-    record ForAct(Attempt<?, ?> attempt, int number, Act act, List<AffectedMember> members, boolean asksModule)
+    record ForAct(Attempt<?, ?> attempt, int number, Act act, DisruptedMembers found, boolean asksModule)
             implements Request {
+        @Override
+        public ForAct with(DisruptedMembers other) {
+            return new ForAct(attempt, number, act, other, asksModule);
+        }
+
         @Override
         public Place place() {
             return attempt.place();
@@ -58,7 +70,17 @@ public sealed interface Request {
     }
 
     /** Steps that revert a change, in a rollback or an {@code undo}. */
-    record ForRollback(Entry change, List<AffectedMember> members, boolean asksModule) implements Request {
+    record ForRollback(Entry change, DisruptedMembers found, boolean asksModule) implements Request {
+        /** Creates a request that takes no member down. */
+        public ForRollback(Entry change, boolean asksModule) {
+            this(change, DisruptedMembers.of(List.of()), asksModule);
+        }
+
+        @Override
+        public ForRollback with(DisruptedMembers other) {
+            return new ForRollback(change, other, asksModule);
+        }
+
         @Override
         public Place place() {
             return change.place();

@@ -9,10 +9,12 @@ import dev.rappel.engine.module.ServiceCluster;
 import dev.rappel.engine.plan.observe.AffectedMember;
 import dev.rappel.engine.plan.observe.ClaimSurvey;
 import dev.rappel.engine.plan.observe.ClaimingRun;
+import dev.rappel.engine.plan.observe.DownMember;
 import dev.rappel.engine.plan.observe.MemberHosts;
 import dev.rappel.engine.plan.observe.ReservationOutlook;
 import dev.rappel.engine.run.control.RunControl;
 import dev.rappel.engine.run.control.TimeSource;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -31,13 +33,19 @@ import java.util.concurrent.ConcurrentSkipListMap;
  *   <li>It takes the cluster's lease if it can, for the runs that reach no majority or that look at nothing else.
  *   <li>It publishes in its claims which members it interrupts. Such an act starts only while the claim on its host is
  *       held, which that host checks.
+ *   <li>After the guard's verdict it {@linkplain #confirm reads the claims again}, for repairs.
  * </ol>
+ *
+ * <p>A repair is an act on a member that is down. It {@linkplain #join joins} the holder, which may be gone or waiting
+ * for that member. The repair publishes its claims and then checks that the member is still down; the holder checks its
+ * guard and then reads the claims. So if the guard has relied on the member, either the holder sees the repair and waits
+ * for it, or the repair sees the member serve and needs the whole reservation.
  *
  * <p>Another run's reservation is over when that run can begin no act (its claims have expired, or this run has locked its
  * members' hosts), and these hosts show that none is in progress. A host that does not answer shows nothing. Nor does a
  * run end its own reservation without such evidence, unless it has seen the member serve again.
  *
- * <p>Not thread-safe, except for {@link #findOwnBlocker}, {@link #fence} and {@link #blame}.
+ * <p>Not thread-safe, except for {@link #findOwnBlocker}, {@link #covers}, {@link #holds}, {@link #fence} and {@link #blame}.
  */
 final class Reservation {
     /**
@@ -57,6 +65,9 @@ final class Reservation {
                                     + ", release the reservation:\n  " + releaseCommand);
         }
     }
+
+    /** A repair does not wait for a run that has missed more renewals than this. */
+    private static final Duration MAX_LIVE_AGE = HostClaim.RENEWAL.multipliedBy(3);
 
     private static final Blocker UNKNOWN_HOLDER = new Blocker("is reserved by another run", "");
     private static final Blocker UNCONFIRMED = new Blocker("may be reserved: some of its hosts do not answer", "");
@@ -84,9 +95,13 @@ final class Reservation {
     private volatile List<ClaimingRun> predecessors = List.of();
 
     private volatile boolean acted;
-    private boolean uncontested;
+    private volatile boolean uncontested;
     private boolean waiting;
     private boolean everReserved;
+    private volatile boolean repair;
+
+    /** Whether the last {@link #confirm} has failed. */
+    private boolean disputed;
 
     Reservation(RunControl control, Hosts hosts, HostClaim.Cluster id, HostClaim.Owner owner) {
         this.hosts = hosts;
@@ -101,6 +116,9 @@ final class Reservation {
     /** Returns an act that is still in progress for this run, on another host of the member's cluster. */
     Optional<Blocker> findOwnBlocker(AffectedMember member, MemberHosts found) throws InterruptedException {
         for (String host : id.mayBe(member.claimed()) ? found.names() : List.<String>of()) {
+            if (repair && members.containsKey(host) && !busy.contains(host) && !host.equals(member.host())) {
+                return Optional.of(new Blocker("is reserved for the repair of " + host, ""));
+            }
             Optional<ClaimingRun.Work> work =
                     busy.contains(host) && !host.equals(member.host()) ? checkBusy(host) : Optional.empty();
             if (work.isPresent()) {
@@ -113,6 +131,13 @@ final class Reservation {
 
     /** Makes one attempt to reserve the cluster for a member. After success, {@link #isExclusive} tells its strength. */
     Optional<Blocker> acquire(AffectedMember member, MemberHosts found) throws InterruptedException {
+        boolean held = !members.isEmpty();
+        Optional<Blocker> blocker = exclude(member, found);
+        // A repair may have joined since. It could end between the verdict and the confirmation that follows it.
+        return blocker.isEmpty() && held ? confirm(member, found) : blocker;
+    }
+
+    private Optional<Blocker> exclude(AffectedMember member, MemberHosts found) throws InterruptedException {
         boolean first = members.isEmpty();
         if (!first && uncontested && claims.isHeld(member.host())) {
             announce(member);
@@ -130,6 +155,77 @@ final class Reservation {
             release();
         }
         return blocker;
+    }
+
+    /**
+     * Returns what the guard's verdict may have missed: a member that serves now, but is about to go down by another run's
+     * repair or with its host.
+     */
+    Optional<Blocker> confirm(AffectedMember member, MemberHosts found) throws InterruptedException {
+        // A host that has not accepted a claim would only delay the act, unless it can settle a dispute.
+        List<String> names = found.names().stream()
+                .filter(host -> found.cluster().needsReservation() && (disputed || claims.isHeld(host)))
+                .toList();
+        ClaimSurvey survey = survey(member, names);
+        Optional<Blocker> blocker = others(survey).stream()
+                .filter(Reservation::isRepair)
+                .flatMap(run -> blockerOf(run, member).stream())
+                .findFirst()
+                .or(() -> names.stream()
+                        .filter(host -> !host.equals(member.host()) && isShuttingDown(survey, host))
+                        .findFirst()
+                        .map(host -> new Blocker("is about to lose a member: " + host + " is shutting down", "")))
+                .or(() -> Optional.of(UNCONFIRMED)
+                        .filter(_ -> !names.isEmpty()
+                                && isExclusive(found)
+                                && !found.isMajority(survey.listings()::containsKey)));
+        disputed = blocker.isPresent();
+        return blocker;
+    }
+
+    private static boolean isRepair(ClaimingRun run) {
+        return run.claims().stream().anyMatch(claim -> claim.rival().intent().repair());
+    }
+
+    private static boolean isShuttingDown(ClaimSurvey survey, String host) {
+        HostClaim.Listing listing = survey.listings().get(host);
+        return listing != null && listing.jobs().contains(HostClaim.Job.SHUTDOWN);
+    }
+
+    /** Makes one attempt to claim the cluster for a repair. It waits only for a live run that has a member down. */
+    Optional<Blocker> join(AffectedMember member, MemberHosts found) throws InterruptedException {
+        repair = true;
+        ClaimSurvey survey = survey(member, found.names());
+        for (ClaimingRun run : others(survey)) {
+            if (isLive(run) && !isRepair(run) && hasMemberDown(run, survey, found)) {
+                return Optional.of(new Blocker("is reserved by " + run.owner().name(), ""));
+            }
+        }
+        var _ = claims.write(found.names());
+        List<ClaimingRun> over = others(survey).stream()
+                .filter(run -> run.displaced() && run.work().isEmpty())
+                .toList();
+        boolean _ = takeLease(found.cluster(), over);
+        announce(member);
+        succeed(over, member);
+        return Optional.empty();
+    }
+
+    private static boolean isLive(ClaimingRun run) {
+        return run.isActiveWithin(MAX_LIVE_AGE)
+                && run.claims().stream().noneMatch(claim -> claim.rival().state() == HostClaim.State.DISCONNECTED);
+    }
+
+    /** As long as its own member is running, a run may be waiting for the one that needs repair. */
+    private static boolean hasMemberDown(ClaimingRun run, ClaimSurvey survey, MemberHosts found) {
+        List<String> machines = run.claims().stream()
+                .flatMap(claim -> claim.rival().intent().members().stream())
+                .map(HostClaim.Member::machine)
+                .toList();
+        return survey.listings().entrySet().stream()
+                .filter(listing -> machines.contains(listing.getValue().machine()))
+                .map(Map.Entry::getKey)
+                .anyMatch(host -> found.members().getOrDefault(host, 0) == 0 || isShuttingDown(survey, host));
     }
 
     /** A run that is waiting only reads, so that its claims do not make others give way. */
@@ -192,20 +288,12 @@ final class Reservation {
 
     private Optional<Blocker> findBlocker(ClaimSurvey survey, AffectedMember member) {
         for (ClaimingRun run : others(survey)) {
-            String why = "is reserved by " + run.owner().name();
-            if (run.isActiveWithin(HostClaim.EXPIRY)) {
-                if (run.claims().size() == 1 && run.interrupts()) {
-                    suspects.add(run.claims().getFirst().host());
-                }
-                return Optional.of(new Blocker(why, ""));
+            if (run.isActiveWithin(HostClaim.EXPIRY) && run.claims().size() == 1 && run.interrupts()) {
+                suspects.add(run.claims().getFirst().host());
             }
-            // A job on the member's own host cannot take down a second member; this run inherits it.
-            Optional<ClaimingRun.Work> work = run.work().stream()
-                    .filter(one -> one.kind() != ClaimingRun.Work.Kind.JOB
-                            || !one.host().equals(member.host()))
-                    .findFirst();
-            if (work.isPresent()) {
-                return Optional.of(Blocker.of(run.owner(), work.get(), run.releaseCommand()));
+            Optional<Blocker> blocker = blockerOf(run, member);
+            if (blocker.isPresent()) {
+                return blocker;
             }
         }
         suspects.removeIf(
@@ -216,6 +304,18 @@ final class Reservation {
                 .map(work -> new Blocker(
                         "was reserved by another run, which has gone silent: " + work.description(),
                         "if no run is rebooting " + work.host() + ", run this one again"));
+    }
+
+    private static Optional<Blocker> blockerOf(ClaimingRun run, AffectedMember member) {
+        if (run.isActiveWithin(HostClaim.EXPIRY)) {
+            return Optional.of(new Blocker("is reserved by " + run.owner().name(), ""));
+        }
+        // A job on the member's own host cannot take down a second member; this run inherits it.
+        return run.work().stream()
+                .filter(work ->
+                        work.kind() != ClaimingRun.Work.Kind.JOB || !work.host().equals(member.host()))
+                .findFirst()
+                .map(work -> Blocker.of(run.owner(), work, run.releaseCommand()));
     }
 
     /** Returns false if another run holds the lease. One that the cluster cannot grant now is requested again later. */
@@ -244,7 +344,7 @@ final class Reservation {
                 .toList();
         publishedLease = hasLease();
         if (!interrupted.isEmpty()) {
-            claims.publish(new HostClaim.Intent(interrupted, publishedLease));
+            claims.publish(new HostClaim.Intent(interrupted, publishedLease, repair));
         }
     }
 
@@ -274,6 +374,27 @@ final class Reservation {
 
     boolean covers(AffectedMember member) {
         return members.containsKey(member.host());
+    }
+
+    /** Whether a member that is down still has the reservation under which the run has interrupted it. */
+    boolean covers(DownMember member, MemberHosts found) {
+        return members.values().stream().anyMatch(member::is)
+                && uncontested
+                && holds(member.host())
+                && found.cluster().needsReservation()
+                && isExclusive(found);
+    }
+
+    boolean holds(String host) {
+        return claims.isHeld(host);
+    }
+
+    /** Returns the hosts on which the claims would not outlive a kill of the run. */
+    List<String> volatileHosts(MemberHosts found) {
+        return found.names().stream()
+                .filter(host ->
+                        claims.on(host).filter(HostClaim::endsWithSession).isPresent())
+                .toList();
     }
 
     Script fence(String host, Script script, Optional<String> onLapse) {
@@ -318,12 +439,18 @@ final class Reservation {
         return work;
     }
 
-    /** Ends the reservation with the run, or leaves it on the hosts. Returns what may still be in progress there. */
-    List<ClaimingRun.Work> close() throws InterruptedException {
+    /** Ends the interruptions of which nothing is in progress. Returns what may still be. */
+    List<ClaimingRun.Work> finishAll() throws InterruptedException {
         List<ClaimingRun.Work> unfinished = new ArrayList<>();
         for (String host : List.copyOf(members.keySet())) {
             finish(host, false).ifPresent(unfinished::add);
         }
+        return unfinished;
+    }
+
+    /** Ends the reservation with the run, or leaves it on the hosts. Returns what may still be in progress there. */
+    List<ClaimingRun.Work> close() throws InterruptedException {
+        List<ClaimingRun.Work> unfinished = finishAll();
         if (unfinished.isEmpty()) {
             release();
         } else {
@@ -336,6 +463,7 @@ final class Reservation {
     private void release() throws InterruptedException {
         members.clear();
         acted = false;
+        disputed = false;
         // The claims go first: one that says that the run holds the lease must not outlast it.
         claims.release();
         Optional<HeldLease> held = lease;

@@ -10,6 +10,7 @@ import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.Step;
 import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.plan.observe.AffectedMember;
+import dev.rappel.engine.plan.observe.DisruptedMembers;
 import dev.rappel.engine.plan.undo.Reversal;
 import dev.rappel.engine.run.access.RunHosts;
 import dev.rappel.engine.run.access.TaskHostAccess;
@@ -20,9 +21,12 @@ import dev.rappel.engine.run.state.HostAliases;
 import dev.rappel.engine.run.state.RunLog;
 import dev.rappel.engine.text.Failure;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.SequencedMap;
@@ -78,6 +82,10 @@ final class Rollback {
     private final List<Entry> pending;
 
     private final SequencedMap<Entry, List<AffectedMember>> affected = new LinkedHashMap<>();
+
+    /** The changes whose rollback would take down a member that was down when the guards were first asked. */
+    private final Set<Entry> repairs = new HashSet<>();
+
     private final RollbackVerification verification;
     private boolean touched;
 
@@ -129,7 +137,7 @@ final class Rollback {
     private Result revertAlone(Entry guarded, RestoredHostCheck check) throws Failure, InterruptedException {
         String host = guarded.on();
         List<String> partition = guards.partitionOf(guarded.place().play(), host);
-        pass.lockPartition(new Request.ForRollback(guarded, List.of(), true));
+        pass.lockPartition(new Request.ForRollback(guarded, true));
         String stuck = stuckHosts.computeIfAbsent(partition, _ -> host);
         if (!stuck.equals(host)) {
             throw Failure.of(Failure.Kind.STUCK, host + " was not rolled back")
@@ -168,15 +176,21 @@ final class Rollback {
      */
     private void checkGuards() throws Failure, InterruptedException {
         requireDataUsable();
+        Map<Entry, DisruptedMembers> found = new HashMap<>();
         for (Entry change : pending) {
-            affected.put(change, guards.affectedByUndo(change));
+            DisruptedMembers members = guards.disruptedByUndo(change);
+            found.put(change, members);
+            affected.put(change, members.guarded());
+            if (!members.down().isEmpty()) {
+                repairs.add(change);
+            }
         }
         List<AffectedMember> members =
                 affected.values().stream().flatMap(List::stream).toList();
         pass.lockClusters(members);
         for (Entry change : pending) {
             boolean asksModule = change.isGuarded() || (change.disrupts() && change.undo() instanceof Undo.Steps);
-            pass.check(new Request.ForRollback(change, membersOf(change), asksModule));
+            pass.check(new Request.ForRollback(change, Objects.requireNonNull(found.get(change)), asksModule));
         }
         if (!members.isEmpty()) {
             requireDataUsable(); // The answer may have changed while the guards waited or transferred leadership.
@@ -187,12 +201,24 @@ final class Rollback {
         return affected.getOrDefault(change, List.of());
     }
 
+    private boolean hasMembers(Entry change) {
+        return !membersOf(change).isEmpty() || repairs.contains(change);
+    }
+
+    /** Records members that have come back since the guards were first asked, so that they are awaited. */
+    private void interrupting(Entry change, DisruptedMembers members) {
+        affected.put(
+                change,
+                Stream.concat(membersOf(change).stream(), members.guarded().stream())
+                        .toList());
+    }
+
     /** Refuses to separate a member from its data. */
     private void requireDataUsable() throws Failure, InterruptedException {
         for (Entry change : scope.checkpointsFor(pending)) {
             Optional<GuardVerdict.Denied> denied = guards.refusalToRevert(change);
             if (denied.isPresent()) {
-                throw new Request.ForRollback(change, List.of(), false).refusal(denied.get());
+                throw new Request.ForRollback(change, false).refusal(denied.get());
             }
         }
     }
@@ -204,17 +230,16 @@ final class Rollback {
                 continue;
             }
             try {
-                boolean interrupts =
-                        !membersOf(change).isEmpty() && change.restartSteps().isEmpty();
+                boolean interrupts = hasMembers(change) && change.restartSteps().isEmpty();
                 if (!change.undoSteps().isEmpty() && (interrupts || change.isGuarded())) {
                     // An earlier step may have stopped the member.
-                    Request request = new Request.ForRollback(
-                            change, interrupts ? guards.affectedByUndo(change) : List.of(), change.isGuarded());
-                    pass.run(
-                            request,
-                            change.undoSteps(),
-                            hosts.open(change),
-                            check -> run(change, change.undoSteps(), check));
+                    Request request = interrupts
+                            ? new Request.ForRollback(change, guards.disruptedByUndo(change), change.isGuarded())
+                            : new Request.ForRollback(change, true);
+                    pass.run(request, change.undoSteps(), hosts.open(change), (members, check) -> {
+                        interrupting(change, members);
+                        run(change, change.undoSteps(), check);
+                    });
                 } else {
                     run(change, change.undoSteps(), TaskHostAccess.Check.NONE);
                 }
@@ -250,15 +275,16 @@ final class Rollback {
     }
 
     private void restart(Entry change, List<Step> steps) throws Failure, InterruptedException {
-        if (membersOf(change).isEmpty()) {
+        if (!hasMembers(change)) {
             run(change, steps, TaskHostAccess.Check.NONE);
             return;
         }
         pass.run(
-                new Request.ForRollback(change, guards.affectedByUndo(change), false),
+                new Request.ForRollback(change, guards.disruptedByUndo(change), false),
                 steps,
                 hosts.open(change),
-                check -> {
+                (members, check) -> {
+                    interrupting(change, members);
                     if (membersOf(change).stream()
                             .anyMatch(member -> member.member().handoverRewritesConfig())) {
                         verification.requireStillRestored();

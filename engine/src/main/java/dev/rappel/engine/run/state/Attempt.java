@@ -6,6 +6,7 @@ import dev.rappel.engine.ledger.Entry;
 import dev.rappel.engine.ledger.Place;
 import dev.rappel.engine.module.Module;
 import dev.rappel.engine.module.ModuleCall;
+import dev.rappel.engine.module.ResumePoint;
 import dev.rappel.engine.plan.PlayPlan;
 import dev.rappel.engine.plan.resolve.CallResolution;
 import dev.rappel.engine.plan.resolve.ResultJudge;
@@ -71,6 +72,10 @@ public final class Attempt<A extends Record, S> {
 
     public ModuleCall<A> call() {
         return call;
+    }
+
+    public void continueFrom(ResumePoint point) {
+        call = call.resuming(point.toValue());
     }
 
     public void addResult(Value.MapValue returned) {

@@ -16,6 +16,7 @@ import dev.rappel.engine.run.access.RunHosts;
 import dev.rappel.engine.run.access.TaskHostAccess;
 import dev.rappel.engine.run.control.RunControl;
 import dev.rappel.engine.run.control.TimeSource;
+import dev.rappel.engine.run.guard.CommandTurn;
 import dev.rappel.engine.run.guard.Guards;
 import dev.rappel.engine.run.guard.Request;
 import dev.rappel.engine.run.state.Attempt;
@@ -54,14 +55,11 @@ public record ActRunner(RunLog log, RunControl control, RunHosts hosts, Guards g
      * awaited first, or the acts of other hosts would end that answer.
      *
      * @param all the acts of the change
-     * @param inTurn the members that the act may take down without declaring it
      */
-    TaskHostAccess connect(Request.ForAct request, List<Request.ForAct> all, List<AffectedMember> inTurn)
-            throws Failure, InterruptedException {
+    TaskHostAccess connect(Request.ForAct request, List<Request.ForAct> all) throws Failure, InterruptedException {
         Attempt<?, ?> attempt = request.attempt();
         Act act = request.act();
-        TaskHostAccess host =
-                hosts.open(attempt).applying(attempt.changeId(), act.disrupts() ? request.members() : inTurn);
+        TaskHostAccess host = hosts.open(attempt).applying(attempt.changeId());
         if (request.number() == all.size() - 1
                 && !act.disrupts()
                 && !act.steps().isEmpty()
@@ -76,8 +74,17 @@ public record ActRunner(RunLog log, RunControl control, RunHosts hosts, Guards g
         return attempt.module().firstQuery(attempt.call());
     }
 
+    void perform(Request.ForAct request, CommandTurn turn, TaskHostAccess host) throws Failure, InterruptedException {
+        Act act = request.act();
+        boolean anyDown = !request.found().down().isEmpty() || (act.reboots() && turn.hasDownMember());
+        perform(
+                request.attempt(),
+                act,
+                host.interrupting(act.disrupts() ? request.members() : turn.members(), anyDown));
+    }
+
     /** An act that changes nothing can be interrupted and repeated. */
-    <A extends Record> void perform(Attempt<A, ?> attempt, Act act, HostAccess host)
+    private <A extends Record> void perform(Attempt<A, ?> attempt, Act act, HostAccess host)
             throws Failure, InterruptedException {
         attempt.addResult(control.act(
                 attempt.on(),

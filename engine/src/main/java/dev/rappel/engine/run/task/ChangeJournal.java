@@ -8,11 +8,14 @@ import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Change;
 import dev.rappel.engine.module.Disruption;
 import dev.rappel.engine.module.ModuleCall;
+import dev.rappel.engine.module.ResumePoint;
 import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.plan.observe.AffectedMember;
+import dev.rappel.engine.plan.observe.HostObserver;
 import dev.rappel.engine.plan.observe.ImpliedDisruptions;
 import dev.rappel.engine.plan.observe.MemberFinder;
 import dev.rappel.engine.plan.resolve.CallResolution;
+import dev.rappel.engine.run.access.RunHosts;
 import dev.rappel.engine.run.guard.Guards;
 import dev.rappel.engine.run.guard.Request;
 import dev.rappel.engine.run.state.Attempt;
@@ -29,7 +32,8 @@ import java.util.SequencedMap;
 import java.util.stream.Stream;
 
 /** Writes a change to the journal: its undo before its first act, and each act before it starts. */
-public record ChangeJournal(RunLog log, Guards guards, RestartedUnitCheck units, StateRecorder recorder) {
+public record ChangeJournal(
+        RunLog log, RunHosts hosts, Guards guards, RestartedUnitCheck units, StateRecorder recorder) {
 
     <A extends Record, S> void changeStarted(
             Attempt<A, S> attempt, S before, Change.Some<S> needed, List<Request.ForAct> acts)
@@ -54,7 +58,10 @@ public record ChangeJournal(RunLog log, Guards guards, RestartedUnitCheck units,
                     : Optional.empty();
             List<Act> journalled = new ArrayList<>();
             for (Request.ForAct act : acts) {
-                journalled.add(units.withProcesses(attempt, act, before));
+                Optional<ResumePoint> point = HostObserver.at(
+                        () -> hosts.open(attempt), attempt.module().resumePoint(attempt.call(), act.act()));
+                journalled.add(units.withProcesses(attempt, act, before)
+                        .withAddedEffects(point.stream().toList()));
             }
             boolean sideEffects =
                     ready.changesAnything(acts.stream().map(Request.ForAct::act).toList());

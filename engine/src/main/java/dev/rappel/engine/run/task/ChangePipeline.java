@@ -68,6 +68,8 @@ public final class ChangePipeline {
             return new TaskResult.Replayed(replay.outcome());
         } else if (decision instanceof ResumeDecision.Confirm<S> confirm) {
             return verification.confirm(attempt, confirm.state());
+        } else if (decision instanceof ResumeDecision.Continue<S> cutOff) {
+            attempt.continueFrom(cutOff.point());
         }
 
         S before = reading(() -> hosts.observeInterruptibly(attempt, attempt.call()));
@@ -93,13 +95,14 @@ public final class ChangePipeline {
                 TimeSource.Stopwatch watch = runner.begin();
                 try {
                     // Connect first: a verdict would be stale after waiting for a reconnect.
-                    TaskHostAccess host = runner.connect(act, admitted.get(), turn.members());
+                    TaskHostAccess host = runner.connect(act, admitted.get());
                     pass.run(
                             act,
                             host,
-                            check -> { // reserves the cluster, and asks the guards
-                                journal.actStarted(act, pass.isExclusive(), turn.members());
-                                runner.perform(attempt, act.act(), host.checkedBy(check));
+                            (members, check) -> { // reserves the clusters, finds the members, and asks the guards
+                                Request.ForAct allowed = act.with(members);
+                                journal.actStarted(allowed, pass.isExclusive(), turn.members());
+                                runner.perform(allowed, turn, host.checkedBy(check));
                             });
                     runner.awaitEffect(act);
                 } catch (Failure failure) {

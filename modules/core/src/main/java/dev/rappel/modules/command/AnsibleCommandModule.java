@@ -12,6 +12,7 @@ import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.ModuleSpec;
 import dev.rappel.engine.module.ObservationMethod;
 import dev.rappel.engine.module.Remover;
+import dev.rappel.engine.module.ResumePoint;
 import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.ScriptResult;
 import dev.rappel.engine.module.Step;
@@ -21,6 +22,7 @@ import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
 import dev.rappel.modules.ScriptFactory;
 import dev.rappel.modules.command.CommandState.Ran;
+import dev.rappel.modules.host.EarlierReboot;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -80,6 +82,14 @@ public final class AnsibleCommandModule<A extends Record & AnsibleCommand>
 
     @Override
     public ObservationMethod<AnsibleCommandState> observe(ModuleCall<A> call) {
+        return call.resumed().isPresent()
+                        && CommandDisruptions.of(call.args(), Optional.empty())
+                                .onlyReboots(call.args().text())
+                ? EarlierReboot.observe(call, AnsibleCommandState.REBOOT_BEGUN, observeCommand(call))
+                : observeCommand(call);
+    }
+
+    private ObservationMethod<AnsibleCommandState> observeCommand(ModuleCall<A> call) {
         if (call.done().isPresent()) {
             return new ObservationMethod.Known<>(AnsibleCommandState.NEEDED.withResult(
                     CommandResultFormat.read(call.done().get())));
@@ -107,7 +117,7 @@ public final class AnsibleCommandModule<A extends Record & AnsibleCommand>
         boolean unitMissing =
                 unit.isPresent() && !paths.isSkipped() && DisruptedUnitCheck.isMissingEverywhere(host, unit.get());
         AnsibleCommandState state = new AnsibleCommandState(
-                paths.existing(), paths.absent(), script, unit.filter(_ -> unitMissing), Optional.empty());
+                paths.existing(), paths.absent(), script, unit.filter(_ -> unitMissing), Optional.empty(), false);
         boolean runsNow = isReadOnly(args, disruptions) && !state.isSkipped() && !lacksScript(state, args);
         return runsNow ? state.withResult(CommandRunner.run(host, AnsibleCommandScript.run(call, script))) : state;
     }
@@ -198,6 +208,9 @@ public final class AnsibleCommandModule<A extends Record & AnsibleCommand>
 
     @Override
     public Change<AnsibleCommandState> diff(AnsibleCommandState state, ModuleCall<A> call) {
+        if (state.rebootBegun()) {
+            return new Change.Some<>(List.of(EarlierReboot.FINISH), state, AnsibleCommandResult.UNKNOWN);
+        }
         if (state.ran().isPresent() || state.isSkipped()) {
             return new Change.None<>();
         }
@@ -256,11 +269,22 @@ public final class AnsibleCommandModule<A extends Record & AnsibleCommand>
 
     @Override
     public Value.MapValue act(HostAccess host, ModuleCall<A> call, Act act) throws Failure, InterruptedException {
+        if (EarlierReboot.isFinishedBy(act)) {
+            return CommandResultFormat.write(
+                    CommandRunner.finishReboot(host, call, call.args().safety().deadline(), 0));
+        }
         Script script = ((Step.Run) act.steps().getFirst()).script();
+        // The gate refuses a detached reboot on the host of a member that serves.
+        boolean detached = host.interruptsMembers() && act.effects().contains(new Disruption.Detached());
         Ran ran = act.effects().contains(new Disruption.MayReboot())
-                ? CommandRunner.runAndAwaitReboot(host, script, 0)
+                ? CommandRunner.runAndAwaitReboot(host, script, 0, detached)
                 : CommandRunner.run(host, script);
         return CommandResultFormat.write(ran);
+    }
+
+    @Override
+    public ObservationMethod<Optional<ResumePoint>> resumePoint(ModuleCall<A> call, Act act) {
+        return EarlierReboot.resumePoint(act, call.args().safety().deadline());
     }
 
     /**

@@ -32,6 +32,8 @@ record CommandDisruptions(List<DisruptingCommand> found, Optional<String> declar
     /** Matches a command line without branches, so that a stop in it is certain. */
     private static final Pattern UNCONDITIONAL = Pattern.compile("[^;&|\\n]*\\s*");
 
+    private static final Pattern LEADING_SLEEP = Pattern.compile("^sleep \\d+s? *(?:;|&&)");
+
     static void checkDeclared(Optional<String> disrupts) {
         if (disrupts.filter(unit -> !UnitName.isValid(unit)).isPresent()) {
             throw new IllegalArgumentException("`disrupts` takes the name of one unit, `host` or `none`");
@@ -174,6 +176,21 @@ record CommandDisruptions(List<DisruptingCommand> found, Optional<String> declar
     private boolean mayReboot() {
         return declared.equals(Optional.of(WHOLE_HOST))
                 || found.stream().anyMatch(command -> command.action() == DisruptingCommand.Action.SHUTDOWN);
+    }
+
+    /** Whether a new boot shows that the command with this text has done all of its work. */
+    boolean onlyReboots(String text) {
+        return !found.isEmpty()
+                && found.stream().allMatch(command -> command.action() == DisruptingCommand.Action.SHUTDOWN)
+                && UNCONDITIONAL
+                        .matcher(LEADING_SLEEP.matcher(text).replaceFirst(""))
+                        .matches();
+    }
+
+    /** Whether a background job may request a shutdown after the command has returned. */
+    boolean rebootsLater() {
+        return found.stream()
+                .anyMatch(command -> command.detached() && command.action() == DisruptingCommand.Action.SHUTDOWN);
     }
 
     /**

@@ -10,6 +10,7 @@ import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.ModuleSpec;
 import dev.rappel.engine.module.ObservationMethod;
 import dev.rappel.engine.module.Remover;
+import dev.rappel.engine.module.ResumePoint;
 import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.Step;
 import dev.rappel.engine.module.Undo;
@@ -18,6 +19,7 @@ import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
 import dev.rappel.modules.command.CommandState.Need;
 import dev.rappel.modules.command.CommandState.Ran;
+import dev.rappel.modules.host.EarlierReboot;
 import dev.rappel.modules.systemd.UnitName;
 import java.util.List;
 import java.util.Map;
@@ -44,6 +46,14 @@ public final class CommandOrShellModule<A extends Record & CommandOrShellArgumen
 
     @Override
     public ObservationMethod<CommandState> observe(ModuleCall<A> call) {
+        return call.resumed().isPresent()
+                        && disruptions(call.args()).onlyReboots(call.args().text())
+                ? EarlierReboot.observe(
+                        call, new CommandState(new Need.RebootBegun(), Optional.empty()), observeCommand(call))
+                : observeCommand(call);
+    }
+
+    private ObservationMethod<CommandState> observeCommand(ModuleCall<A> call) {
         CommandOptions args = call.args().options();
         if (args.readOnly()) {
             return new ObservationMethod.Direct<>(host -> new CommandState(
@@ -71,7 +81,7 @@ public final class CommandOrShellModule<A extends Record & CommandOrShellArgumen
     @Override
     public CommandState predict(CommandState observed, ModuleCall<A> call, List<Act> earlier) {
         CommandOptions args = call.args().options();
-        if (args.readOnly()) {
+        if (args.readOnly() || observed.need() instanceof Need.RebootBegun) {
             return observed;
         }
         Need need = observed.need();
@@ -146,6 +156,8 @@ public final class CommandOrShellModule<A extends Record & CommandOrShellArgumen
                         "the working directory " + directory + " does not exist",
                         "create it first, or correct `chdir`",
                         Change.Lifted.BY_ACTS);
+            case Need.RebootBegun _ ->
+                new Change.Some<>(List.of(EarlierReboot.FINISH), new CommandState(new Need.No(), state.ran()), RESULT);
             case Need.MissingUnit(String unit) -> DisruptedUnitCheck.blocked(unit);
             case Need.Yes _ -> {
                 Act act = Act.quiet(
@@ -171,11 +183,14 @@ public final class CommandOrShellModule<A extends Record & CommandOrShellArgumen
     }
 
     private static List<Effect> textEffects(CommandOrShellArguments command) {
-        List<String> commandLine = command.commandLine();
+        return disruptions(command).nativeEffects(String.join(" ", command.commandLine()));
+    }
+
+    private static CommandDisruptions disruptions(CommandOrShellArguments command) {
         CommandOptions options = command.options();
-        List<DisruptingCommand> found =
-                DisruptingCommand.inArguments(commandLine, options.stdin().orElse(""));
-        return new CommandDisruptions(found, options.disrupts()).nativeEffects(String.join(" ", commandLine));
+        List<DisruptingCommand> found = DisruptingCommand.inArguments(
+                command.commandLine(), options.stdin().orElse(""));
+        return new CommandDisruptions(found, options.disrupts());
     }
 
     /**
@@ -235,17 +250,26 @@ public final class CommandOrShellModule<A extends Record & CommandOrShellArgumen
     public Value.MapValue act(HostAccess host, ModuleCall<A> call, Act act) throws Failure, InterruptedException {
         CommandOptions options = call.args().options();
         Script script = CommandScript.run(call);
+        int success = options.ok().getFirst();
+        if (EarlierReboot.isFinishedBy(act)) {
+            return CommandResultFormat.write(CommandRunner.finishReboot(host, call, script.deadline(), success));
+        }
         boolean awaitsReboot = options.disruptsHost()
                 || (host.interruptsMembers() && act.effects().contains(new Disruption.MayReboot()));
         Ran ran = CommandResultFormat.trimmed(
                 awaitsReboot
                         ? CommandRunner.runAndAwaitReboot(
-                                host, script, options.ok().getFirst())
+                                host, script, success, disruptions(call.args()).rebootsLater())
                         : CommandRunner.run(host, script));
         if (!options.ok().contains(ran.status())) {
             throw CommandResultFormat.failure(isSecret(call) ? "the command" : "`" + shown(call) + "`", ran);
         }
         return CommandResultFormat.write(ran);
+    }
+
+    @Override
+    public ObservationMethod<Optional<ResumePoint>> resumePoint(ModuleCall<A> call, Act act) {
+        return EarlierReboot.resumePoint(act, CommandScript.run(call).deadline());
     }
 
     @Override

@@ -1,12 +1,15 @@
 package dev.rappel.modules.command;
 
 import dev.rappel.engine.module.HostAccess;
+import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.ScriptResult;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.Countdown;
 import dev.rappel.modules.command.CommandState.Ran;
+import dev.rappel.modules.host.EarlierReboot;
 import dev.rappel.modules.host.PossibleReboot;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 
@@ -32,20 +35,33 @@ final class CommandRunner {
      * current host is down.
      *
      * @param success the status to report if the shutdown kills the command, whose own status is then lost
+     * @param detached whether the command leaves the reboot to a background job
      */
-    static Ran runAndAwaitReboot(HostAccess host, Script script, int success) throws Failure, InterruptedException {
+    static Ran runAndAwaitReboot(HostAccess host, Script script, int success, boolean detached)
+            throws Failure, InterruptedException {
         PossibleReboot reboot = PossibleReboot.on(host, script.deadline());
-        Ran cutOff = new Ran(success, "", "", now(), 0);
+        Ran cutOff = cutOff(success);
         Ran ran;
         try {
             ran = run(host, script);
         } catch (Failure failure) {
-            if (failure.kind() == Failure.Kind.UNREACHABLE && reboot.await()) {
+            if (failure.kind() == Failure.Kind.UNREACHABLE && reboot.await(detached)) {
                 return cutOff;
             }
             throw failure;
         }
-        return reboot.await() && ran.status() > SIGNAL_STATUS_BASE ? cutOff : ran;
+        return reboot.await(detached && ran.status() == success) && ran.status() > SIGNAL_STATUS_BASE ? cutOff : ran;
+    }
+
+    /** Waits for the reboot that the command has begun in an interrupted run. */
+    static Ran finishReboot(HostAccess host, ModuleCall<?> call, Duration deadline, int success)
+            throws Failure, InterruptedException {
+        EarlierReboot.of(call).orElseThrow().await(host, deadline);
+        return cutOff(success);
+    }
+
+    private static Ran cutOff(int success) {
+        return new Ran(success, "", "", now(), 0);
     }
 
     private static String now() {

@@ -17,6 +17,9 @@ public record CommandState(Need need, Optional<Ran> ran) {
         /** The command is skipped because of {@code creates}, {@code removes} or {@code unless}. */
         record No() implements Need {}
 
+        /** An interrupted run has started the command, and the host has rebooted since or is about to. */
+        record RebootBegun() implements Need {}
+
         /** The working directory does not exist. */
         record MissingDirectory(String directory) implements Need {}
 

@@ -6,6 +6,7 @@ import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.ModuleSpec;
 import dev.rappel.engine.module.ObservationMethod;
+import dev.rappel.engine.module.ResumePoint;
 import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.DefaultValue;
@@ -58,13 +59,15 @@ public final class AnsibleRebootModule implements DisruptingModule<AnsibleReboot
 
     private static ModuleCall<RebootArguments> toNative(ModuleCall<Arguments> call) {
         Arguments args = call.args();
-        ModuleCall<RebootArguments> converted = ModuleCall.of(new RebootArguments(
+        ModuleCall<RebootArguments> fresh = ModuleCall.of(new RebootArguments(
                 args.rebootTimeout(),
                 Math.max(0, args.preRebootDelay()) / 60 * 60,
                 Math.max(0, args.postRebootDelay()),
                 args.testCommand(),
                 args.msg(),
                 false));
+        ModuleCall<RebootArguments> converted =
+                call.resumed().map(fresh::resuming).orElse(fresh);
         return call.done().map(converted::done).orElse(converted);
     }
 
@@ -92,6 +95,11 @@ public final class AnsibleRebootModule implements DisruptingModule<AnsibleReboot
     public Value.MapValue act(HostAccess host, ModuleCall<Arguments> call, Act act)
             throws Failure, InterruptedException {
         return reboot.act(host, toNative(call), act);
+    }
+
+    @Override
+    public ObservationMethod<Optional<ResumePoint>> resumePoint(ModuleCall<Arguments> call, Act act) {
+        return reboot.resumePoint(toNative(call), act);
     }
 
     @Override

@@ -1,6 +1,7 @@
 package dev.rappel.modules.host;
 
 import dev.rappel.engine.module.ScriptResult;
+import dev.rappel.engine.module.ShutdownState;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.NameValueParser;
 import java.util.ArrayList;
@@ -15,11 +16,31 @@ import java.util.TreeMap;
  * @param id changes with every boot
  * @param root whether the task's user is root
  * @param system systemd's system state, such as {@code starting}
+ * @param shutdown whether the host is going down
  * @param needs the reasons why the host needs a reboot; empty if there are none or they were not
  *     queried
  * @param units services and mounts by name
  */
-public record BootState(String id, boolean root, String system, List<String> needs, SequencedMap<String, Unit> units) {
+public record BootState(
+        String id,
+        boolean root,
+        String system,
+        Shutdown shutdown,
+        List<String> needs,
+        SequencedMap<String, Unit> units) {
+
+    /** @param schedule identifies the scheduled shutdown; empty if there is none */
+    public record Shutdown(ShutdownState state, String schedule) {
+        /** Whether a shutdown is pending, apart from one that was already scheduled at an earlier time. */
+        boolean isRequestedSince(Shutdown earlier) {
+            return state.isInProgress() || (state == ShutdownState.SCHEDULED && !schedule.equals(earlier.schedule));
+        }
+
+        /** Whether the host has shown that no such shutdown is pending. */
+        boolean isRuledOutSince(Shutdown earlier) {
+            return state != ShutdownState.UNKNOWN && !isRequestedSince(earlier);
+        }
+    }
 
     /**
      * A service or mount unit.
@@ -58,14 +79,15 @@ public record BootState(String id, boolean root, String system, List<String> nee
      * <p>{@code dnf needs-restarting -r} exits with 1 both if a reboot is needed and if the plugin
      * is missing, so its output is checked instead.
      */
-    static final String SCRIPT = """
-        # The boot of a host, and its units
+    static final String SCRIPT = "# The boot of a host, and its units\n" + ShutdownState.FUNCTION + """
         read -r boot < /proc/sys/kernel/random/boot_id && read -r one < /proc/1/stat || exit
         needed=$1
         set -f; set -- ${one##*) }; set +f
         echo "boot=$boot/${20}"
         echo "me=$(id -u)"
         echo "system=$(systemctl is-system-running 2>/dev/null)"
+        echo "shutdown=$(shutdown_state)"
+        echo "schedule=$(sed -n s/^USEC=//p /run/systemd/shutdown/scheduled 2>/dev/null)"
         if [ "$needed" = true ]; then
           for f in /run/reboot-required /run/reboot-needed; do
             [ ! -e "$f" ] || echo "needs=$f exists"
@@ -110,12 +132,27 @@ public record BootState(String id, boolean root, String system, List<String> nee
                 properties.get("boot"),
                 properties.getOrDefault("me", "").equals("0"),
                 properties.getOrDefault("system", ""),
+                new Shutdown(
+                        ShutdownState.parse(properties.getOrDefault("shutdown", "")),
+                        properties.getOrDefault("schedule", "")),
                 needs,
                 all);
     }
 
     BootState withRebootReason(String why) {
-        return new BootState(id, root, system, List.of(why), units);
+        return new BootState(id, root, system, shutdown, List.of(why), units);
+    }
+
+    /**
+     * Returns an earlier boot from what {@link #missing} needs of it.
+     *
+     * @param running the enabled units that were running
+     */
+    static BootState recorded(String id, String schedule, List<String> running, List<String> failed) {
+        SequencedMap<String, Unit> units = new TreeMap<>();
+        running.forEach(name -> units.put(name, new Unit("active", true, true, false, false)));
+        failed.forEach(name -> units.put(name, new Unit("failed", false, false, false, false)));
+        return new BootState(id, true, "", new Shutdown(ShutdownState.UNKNOWN, schedule), List.of(), units);
     }
 
     /** Whether systemd is still booting. */

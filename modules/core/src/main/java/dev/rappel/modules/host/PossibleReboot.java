@@ -2,7 +2,6 @@ package dev.rappel.modules.host;
 
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.text.Failure;
-import dev.rappel.modules.ScriptFactory;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -10,40 +9,30 @@ import java.util.Optional;
 public final class PossibleReboot {
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
 
-    /**
-     * The number of consecutive polls that must find the host running before concluding that it is not rebooting. One
-     * poll is not enough, because logind starts the shutdown only after replying to the request.
-     */
+    /** The number of consecutive polls that must show that no shutdown is pending, in case a request is on its way. */
     private static final int QUIET_POLLS = 3;
-
-    private static final String SCHEDULED = "[ -e /run/systemd/shutdown/scheduled ]";
 
     private final HostAccess host;
     private final BootState before;
-    private final boolean scheduledBefore;
     private final Duration timeout;
 
-    private PossibleReboot(HostAccess host, BootState before, boolean scheduledBefore, Duration timeout) {
+    private PossibleReboot(HostAccess host, BootState before, Duration timeout) {
         this.host = host;
         this.before = before;
-        this.scheduledBefore = scheduledBefore;
         this.timeout = timeout;
     }
 
     /** Records the host's current boot ID. Must be called before the command runs. */
     public static PossibleReboot on(HostAccess host, Duration timeout) throws Failure, InterruptedException {
-        return new PossibleReboot(host, RebootModule.readBootState(host, false), isScheduled(host), timeout);
-    }
-
-    private static boolean isScheduled(HostAccess host) throws Failure, InterruptedException {
-        return host.run(ScriptFactory.reading(SCHEDULED)).ok();
+        return new PossibleReboot(host, RebootModule.readBootState(host, false), timeout);
     }
 
     /**
-     * Waits for a reboot that is in progress or that the command scheduled; returns whether there
-     * was one.
+     * Waits for a reboot, unless systemd and logind show that the command has requested none. Returns whether there was one.
+     *
+     * @param detached whether the command has left the request to a background job, which they know nothing about
      */
-    public boolean await() throws Failure, InterruptedException {
+    public boolean await(boolean detached) throws Failure, InterruptedException {
         RebootWatch watch = new RebootWatch(host, before, timeout, "deadline");
         int quietPolls = 0;
         while (true) {
@@ -53,7 +42,10 @@ public final class PossibleReboot {
                 if (!now.id().equals(before.id())) {
                     break;
                 }
-                pending = pendingShutdown(now);
+                pending = now.shutdown().isRuledOutSince(before.shutdown())
+                        ? Optional.of("the command's background job has not requested the reboot yet")
+                                .filter(_ -> detached)
+                        : Optional.of(now.shutdown().state().description());
             } catch (Failure failure) {
                 pending = Optional.of(RebootWatch.describeOutage(failure));
             }
@@ -69,14 +61,5 @@ public final class PossibleReboot {
         }
         watch.awaitBoot();
         return true;
-    }
-
-    private Optional<String> pendingShutdown(BootState now) throws Failure, InterruptedException {
-        if (now.system().equals("stopping")) {
-            return Optional.of("the host is shutting down");
-        }
-        return !scheduledBefore && isScheduled(host)
-                ? Optional.of("a shutdown is scheduled; `shutdown -c` cancels it")
-                : Optional.empty();
     }
 }

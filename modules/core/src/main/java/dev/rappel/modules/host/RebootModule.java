@@ -7,6 +7,7 @@ import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.ModuleSpec;
 import dev.rappel.engine.module.ObservationMethod;
+import dev.rappel.engine.module.ResumePoint;
 import dev.rappel.engine.module.StepRunner;
 import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.text.Failure;
@@ -19,6 +20,7 @@ import dev.rappel.modules.packages.PlannedPackageChanges;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /** Reboots a host and waits until its services are running again. */
@@ -96,6 +98,12 @@ public final class RebootModule implements DisruptingModule<RebootArguments, Boo
     public Change<BootState> diff(BootState state, ModuleCall<RebootArguments> call) {
         RebootArguments args = call.args();
         boolean done = call.done().filter(d -> d.fields().containsKey(REBOOTED)).isPresent();
+        if (!done
+                && EarlierReboot.of(call)
+                        .filter(earlier -> earlier.hasBegun(state))
+                        .isPresent()) {
+            return new Change.Some<>(List.of(EarlierReboot.FINISH), state, Set.of(REBOOTED, "elapsed"));
+        }
         if (done || (args.onlyIfNeeded() && state.needs().isEmpty())) {
             return new Change.None<>();
         }
@@ -133,8 +141,12 @@ public final class RebootModule implements DisruptingModule<RebootArguments, Boo
             host.pause(Duration.ofSeconds(args.preRebootDelay()));
             return ModuleCall.nothing();
         }
-        RebootWatch watch = new RebootWatch(host, readBootState(host, false), args.timeout(), "reboot_timeout");
+        BootState before = EarlierReboot.isFinishedBy(act)
+                ? EarlierReboot.of(call).orElseThrow().before()
+                : readBootState(host, false);
+        RebootWatch watch = new RebootWatch(host, before, args.timeout(), "reboot_timeout");
         try {
+            // The act has no steps if an interrupted run has requested the reboot.
             StepRunner.run(host, host.name() + " was not rebooted", act.steps());
         } catch (Failure failure) {
             // The host may go down before it responds; the next boot ID shows whether it rebooted.
@@ -151,6 +163,11 @@ public final class RebootModule implements DisruptingModule<RebootArguments, Boo
                 .put(REBOOTED, true)
                 .seconds("elapsed", watch.elapsed())
                 .fields();
+    }
+
+    @Override
+    public ObservationMethod<Optional<ResumePoint>> resumePoint(ModuleCall<RebootArguments> call, Act act) {
+        return EarlierReboot.resumePoint(act, call.args().timeout());
     }
 
     @Override

@@ -17,7 +17,7 @@ import java.util.SequencedMap;
 final class RebootWatch {
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
 
-    /** The time within which the shutdown must begin. */
+    /** After this time, a host that reports no pending shutdown has not accepted the reboot. */
     private static final Duration SHUTDOWN_START_TIMEOUT = Duration.ofSeconds(30);
 
     private final HostAccess host;
@@ -58,10 +58,13 @@ final class RebootWatch {
                 continue;
             }
             if (now.id().equals(before.id())) {
-                if (!now.system().equals("stopping") && elapsed().compareTo(SHUTDOWN_START_TIMEOUT) > 0) {
+                status = now.shutdown().state().description();
+                if (now.shutdown().isRuledOutSince(before.shutdown())
+                        && elapsed().compareTo(SHUTDOWN_START_TIMEOUT) > 0) {
                     throw Failure.of(Failure.Kind.FAILED, host.name() + " did not reboot")
-                            .why("the reboot was requested, but the shutdown has not begun")
-                            .help("check what is blocking the shutdown: systemctl list-jobs; systemd-inhibit --list");
+                            .why("the reboot was requested, but no shutdown is pending")
+                            .help(
+                                    "check what has blocked or cancelled it: journalctl -b -u systemd-logind; systemd-inhibit --list");
                 }
                 continue;
             }

@@ -71,6 +71,16 @@ record FileGuard(GuardDefinition file) implements DeclaredGuard {
     }
 
     @Override
+    public List<String> downUnits(
+            String host, List<Disruption.Target> targets, ScriptResult detected, List<ServiceMember> affected)
+            throws Failure {
+        ServerProcesses processes = ServerProcesses.parse(service(), host, detected);
+        return processes.down().stream()
+                .filter(unit -> ServerProcesses.isAffected(unit, targets, processes.affectedUnits()))
+                .toList();
+    }
+
+    @Override
     public boolean recognizes(List<Disruption.Target> targets, ScriptResult detected) {
         try {
             ServerProcesses processes = ServerProcesses.parse(service(), "", detected);

@@ -59,8 +59,20 @@ public final class KubernetesGuard implements ServiceGuard {
             throws Failure, InterruptedException {
         return MembersOnHost.of(
                 affectedMembers(host, List.of(new Disruption.WholeHost()), settings, detected),
-                member -> member instanceof GuardedApiServer server
-                        && server.before().isUnready());
+                KubernetesGuard::isUnready);
+    }
+
+    @Override
+    public List<String> downUnits(
+            String host, List<Disruption.Target> targets, ScriptResult detected, List<ServiceMember> affected) {
+        return affected.stream()
+                .filter(KubernetesGuard::isUnready)
+                .map(ServiceMember::unit)
+                .toList();
+    }
+
+    private static boolean isUnready(ServiceMember member) {
+        return member instanceof GuardedApiServer server && server.before().isUnready();
     }
 
     @Override

@@ -19,6 +19,7 @@ import dev.rappel.modules.etcd.host.member.HostProblem;
 import dev.rappel.modules.etcd.host.member.MemberDiscovery;
 import dev.rappel.modules.etcd.host.restart.DataMountCheck;
 import dev.rappel.modules.etcd.space.DefragArguments;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -56,7 +57,27 @@ public final class EtcdGuard implements ServiceGuard {
                 }
             }
         }
-        return List.copyOf(query(host, onHost, affected, settings));
+        return List.copyOf(query(host, onHost, affected, settings, true));
+    }
+
+    @Override
+    public List<ServiceMember> affectedMembersNow(
+            HostAccess host, List<Disruption.Target> targets, GuardSettings settings, ScriptResult detected)
+            throws Failure, InterruptedException {
+        HostMembers onHost = HostMembers.read(host.name(), detected);
+        return List.copyOf(query(host, onHost, onHost.affectedBy(targets), settings, false));
+    }
+
+    /** Those are the members that are stopped or have no quorum. */
+    @Override
+    public List<String> downUnits(
+            String host, List<Disruption.Target> targets, ScriptResult detected, List<ServiceMember> affected)
+            throws Failure {
+        return HostMembers.read(host, detected).dependingOn(targets).stream()
+                .map(HostMembers.Member::unit)
+                .filter(unit -> affected.stream().map(ServiceMember::unit).noneMatch(unit::equals))
+                .distinct()
+                .toList();
     }
 
     private static void refuse(Optional<HostProblem> loss) throws Failure {
@@ -74,26 +95,35 @@ public final class EtcdGuard implements ServiceGuard {
         List<HostMembers.Member> active = onHost.members().stream()
                 .filter(member -> member.state() == HostMembers.State.ACTIVE)
                 .toList();
-        List<ServiceMember> serving = query(host, onHost, active, settings).stream()
+        List<ServiceMember> serving = query(host, onHost, active, settings, true).stream()
                 .filter(member -> !member.isKnownNotToServe())
                 .map(ServiceMember.class::cast)
                 .toList();
         return new MembersOnHost(serving, serving.size() < onHost.members().size());
     }
 
-    /** Queries running members, and omits those that are known not to be part of a quorum. */
+    /**
+     * Queries running members, and omits those that are known not to be part of a quorum.
+     *
+     * @param waits whether to wait for an election
+     */
     private static List<GuardedMember> query(
-            HostAccess host, HostMembers onHost, List<HostMembers.Member> members, GuardSettings settings)
+            HostAccess host,
+            HostMembers onHost,
+            List<HostMembers.Member> members,
+            GuardSettings settings,
+            boolean waits)
             throws Failure, InterruptedException {
         boolean alone =
                 onHost.members().stream().filter(HostMembers.Member::isRunning).count() == 1;
         List<GuardedMember> affected = new ArrayList<>();
         for (HostMembers.Member member : members) {
+            EtcdGuardSettings timeouts = settings.fromVariables(EtcdGuardSettings.class, host.name());
             GuardedMember.find(
                             host,
                             member,
                             EtcdGuardSettings.connections(settings, host, member, alone),
-                            settings.fromVariables(EtcdGuardSettings.class, host.name()))
+                            waits ? timeouts : new EtcdGuardSettings(Duration.ZERO, timeouts.startDeadline()))
                     .ifPresent(affected::add);
         }
         return affected;

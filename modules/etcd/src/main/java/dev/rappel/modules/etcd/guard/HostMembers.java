@@ -4,6 +4,7 @@ import dev.rappel.engine.module.Disruption;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.ScriptResult;
+import dev.rappel.engine.module.ShutdownState;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.ScriptFactory;
 import dev.rappel.modules.etcd.cluster.EtcdProcessScript;
@@ -27,9 +28,10 @@ import java.util.stream.Stream;
  * @param contained the units of the members that run in a Docker or Podman container
  */
 record HostMembers(List<Member> members, Set<String> affectedUnits, Set<String> contained) {
-    private static final String SCRIPT = "# Lists the etcd members\n" + ProcessFinder.WITH_MANIFESTS
-            + EtcdProcessScript.EMBEDDED
-            + ScriptFactory.text(HostMembers.class, "members.sh");
+    private static final String SCRIPT =
+            "# Lists the etcd members\n" + ShutdownState.FUNCTION + ProcessFinder.WITH_MANIFESTS
+                    + EtcdProcessScript.EMBEDDED
+                    + ScriptFactory.text(HostMembers.class, "members.sh");
 
     private static final String IF_ANY = ScriptFactory.text(HostMembers.class, "present.sh") + SCRIPT;
 
@@ -132,8 +134,12 @@ record HostMembers(List<Member> members, Set<String> affectedUnits, Set<String> 
 
     /** Returns the running members that disrupting the targets would stop. */
     List<Member> affectedBy(List<Disruption.Target> targets) {
+        return dependingOn(targets).stream().filter(Member::isRunning).toList();
+    }
+
+    /** Like {@link #affectedBy}, with the members that are not running. */
+    List<Member> dependingOn(List<Disruption.Target> targets) {
         return members.stream()
-                .filter(Member::isRunning)
                 .filter(member -> targets.stream().anyMatch(target -> switch (target) {
                     case Disruption.WholeHost _ -> true;
                     case Disruption.Container(String name) ->

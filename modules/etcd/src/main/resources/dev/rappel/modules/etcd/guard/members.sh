@@ -1,5 +1,5 @@
 # shellcheck shell=sh disable=SC2154 # find_supervisor sets supervisor
-# Lists the etcd members of this host. Needs no privileges; the functions of ProcessFinder are loaded before it.
+# Lists the etcd members of this host. Needs no privileges; the functions of ProcessFinder and ShutdownState are loaded before it.
 # $1: the configured unit; $2: containers that are about to be interrupted, separated by spaces; $3…: such units.
 # Output:
 #   member KIND UNIT STATE PIDS [OWNER]
@@ -66,7 +66,7 @@ found=
 member() {
   if [ -z "$found" ]; then
     found=yes halting=
-    if [ -e /run/systemd/shutdown/scheduled ] || [ "$(systemctl is-system-running 2>/dev/null)" = stopping ]; then halting=yes; fi
+    case $(shutdown_state) in SCHEDULED | DELAYED | STOPPING) halting=yes ;; esac
   fi
   if [ -n "$halting" ]; then set -- "$1" "$2" changing "$4" ${5:+"$5"}; fi
   echo "member $*"

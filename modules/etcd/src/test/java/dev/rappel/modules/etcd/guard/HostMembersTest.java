@@ -3,6 +3,7 @@ package dev.rappel.modules.etcd.guard;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rappel.engine.module.Disruption;
+import dev.rappel.engine.module.ScriptResult;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
@@ -55,6 +56,17 @@ final class HostMembersTest {
         assertThat(affected).extracting(HostMembers.Member::pids).containsExactly(List.of("70"));
         assertThat(HostMembers.query(host, affected.getFirst().unit()).members())
                 .isEqualTo(affected);
+    }
+
+    @Test
+    void a_stopped_member_is_down_only_for_the_targets_that_it_depends_on() throws Exception {
+        ScriptResult detected = new ScriptResult(0, "member unit etcd.service stopped -\naffected cron.service\n", "");
+        EtcdGuard guard = new EtcdGuard();
+
+        assertThat(guard.downUnits("h", List.of(new Disruption.WholeHost()), detected, List.of()))
+                .containsExactly("etcd.service");
+        assertThat(guard.downUnits("h", List.of(new Disruption.Unit("cron")), detected, List.of()))
+                .isEmpty();
     }
 
     @Test

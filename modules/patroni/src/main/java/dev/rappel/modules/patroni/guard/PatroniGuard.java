@@ -89,8 +89,20 @@ public final class PatroniGuard implements ServiceGuard {
                 affectedMembers(host, List.of(new Disruption.WholeHost()), settings, detected),
                 member -> member instanceof PatroniMember queried
                         ? queried.before().isDown() || !queried.before().own().isRunning()
-                        : member instanceof UnqueriedMember unqueried
-                                && unqueried.verdict() instanceof GuardVerdict.Allowed);
+                        : servesNobody(member));
+    }
+
+    @Override
+    public List<String> downUnits(
+            String host, List<Disruption.Target> targets, ScriptResult detected, List<ServiceMember> affected) {
+        return affected.stream()
+                .filter(PatroniGuard::servesNobody)
+                .map(ServiceMember::unit)
+                .toList();
+    }
+
+    private static boolean servesNobody(ServiceMember member) {
+        return member instanceof UnqueriedMember unqueried && unqueried.verdict() instanceof GuardVerdict.Allowed;
     }
 
     @Override

@@ -8,6 +8,7 @@ import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.ModuleSpec;
 import dev.rappel.engine.module.ObservationMethod;
+import dev.rappel.engine.module.ResumePoint;
 import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
@@ -62,7 +63,9 @@ public final class MemberRebootModule implements DisruptingModule<MemberRebootAr
     }
 
     private static ModuleCall<RebootArguments> host(ModuleCall<MemberRebootArguments> call) {
-        return new ModuleCall<>(call.args().reboot(), Map.of(), Map.of(), Map.of(), call.secret(), call.done());
+        ModuleCall<RebootArguments> converted =
+                new ModuleCall<>(call.args().reboot(), Map.of(), Map.of(), Map.of(), call.secret(), call.done());
+        return call.resumed().map(converted::resuming).orElse(converted);
     }
 
     private static ModuleCall<MemberRestartArguments> member(ModuleCall<MemberRebootArguments> call) {
@@ -136,13 +139,18 @@ public final class MemberRebootModule implements DisruptingModule<MemberRebootAr
         if (LeadershipTransfer.is(act)) {
             return start.act(host, member(call), act);
         }
-        if (!act.disrupts()) {
+        if (act.kind() == Act.Kind.CHECK) {
             return reboot.act(host, host(call), act);
         }
         Predicate<MemberAlarm> toleratedAlarms = MemberRestartModule.toleratedAlarms(host, member(call));
         Value.MapValue result = reboot.act(host, host(call), act);
         MemberRestartModule.awaitService(host, member(call), act, toleratedAlarms);
         return result;
+    }
+
+    @Override
+    public ObservationMethod<Optional<ResumePoint>> resumePoint(ModuleCall<MemberRebootArguments> call, Act act) {
+        return reboot.resumePoint(host(call), act);
     }
 
     @Override
