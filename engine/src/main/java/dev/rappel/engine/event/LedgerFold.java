@@ -548,8 +548,13 @@ public final class LedgerFold {
         return !isSincePlan(entry) && awaited(entry.place().host()).contains(entry);
     }
 
-    /** Whether a task up to this one has taken down a member that was not back when this one ended. */
-    public synchronized boolean hasMemberDownAfter(String host, TaskIndex task) {
+    /**
+     * Whether a task up to this one has taken down a member that was not back when this one ended.
+     *
+     * @param downWhenPlanned whether the plan found the host's member down. After a failed run, the ledger cannot tell,
+     *     because a rollback or an operator may have started it
+     */
+    public synchronized boolean hasMemberDownAfter(String host, TaskIndex task, boolean downWhenPlanned) {
         Predicate<Entry> upToTask =
                 entry -> entry.place().play() == task.play() && entry.place().task() <= task.task();
         // A resumed run already has the later task that brought the member back.
@@ -557,8 +562,8 @@ public final class LedgerFold {
                 || entries.ofHost(host).reversed().stream()
                         .filter(upToTask.and(entry -> !entry.has(Mark.OUTDATED)))
                         .takeWhile(entry -> !entry.has(Mark.MEMBER_RETURNED))
-                        .anyMatch(entry ->
-                                !isSincePlan(entry) && !entry.interruptions().isEmpty());
+                        .filter(entry -> !isSincePlan(entry) && (downWhenPlanned || carried.isPinned(entry)))
+                        .anyMatch(entry -> !entry.interruptions().isEmpty());
     }
 
     /** Whether this run has started a change, or continues an unfinished one. A refusal is then no longer harmless. */

@@ -143,10 +143,20 @@ final class BatchSchedule {
 
     /** Whether a host that is not held back may have an edit that waits for a later restart. */
     private boolean hasInterruptionAfter(int task) {
-        return plan.rewritingMembers().stream()
-                .anyMatch(member -> flows.containsKey(member.host())
-                        && !queue.isHeldBack(member.host())
-                        && member.tasks().getLast() > task);
+        return hosts.stream()
+                .filter(host -> !queue.isHeldBack(host))
+                .anyMatch(host -> plan.rewritingMembersOn(host).stream()
+                                .anyMatch(member -> member.tasks().getLast() > task)
+                        || wasInterruptedAfter(host, task));
+    }
+
+    /** The plan of a resumed run lacks the finished interruptions, but the hosts had passed them before the kill. */
+    private boolean wasInterruptedAfter(String host, int task) {
+        return log.ledger().open(host).stream()
+                .filter(entry ->
+                        entry.place().play() == plan.number() && entry.place().task() > task)
+                .flatMap(entry -> entry.interruptions().stream())
+                .anyMatch(interruption -> !interruption.undeclared());
     }
 
     /** Releases the hosts of leaders, and runs their tasks up to and including the given one. */
@@ -246,7 +256,8 @@ final class BatchSchedule {
     }
 
     private boolean hasMemberDown(String host, int task) {
-        return log.ledger().hasMemberDownAfter(host, new TaskIndex(plan.number(), task));
+        boolean downWhenPlanned = playbook.interruptions(plan.number()).first().contains(host);
+        return log.ledger().hasMemberDownAfter(host, new TaskIndex(plan.number(), task), downWhenPlanned);
     }
 
     private Optional<Failures> runTask(List<String> due, int number) throws InterruptedException {

@@ -1,5 +1,6 @@
 package dev.rappel.engine.run.state;
 
+import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Handover;
 import dev.rappel.engine.plan.GuardedCluster;
 import dev.rappel.engine.plan.PlannedOutcome;
@@ -24,14 +25,14 @@ public final class PlannedInterruptions {
     private final Map<String, Set<String>> peers = new HashMap<>();
     private final Map<String, Handover> leaders = new HashMap<>();
 
-    /** The hosts on which a task that could not be evaluated at plan time may interrupt a service. */
+    /** The hosts on which the play may interrupt a member that the plan does not know. */
     private final Set<String> undecided = new HashSet<>();
 
     private final Map<String, Integer> lastStart;
     private final Set<String> first = new HashSet<>();
     private final Map<String, Set<String>> services = new HashMap<>();
 
-    PlannedInterruptions(Play play, PlayPlan plan, Modules modules) {
+    PlannedInterruptions(Play play, PlayPlan plan, List<PlayPlan> earlierPlays, Modules modules) {
         this.lastStart = plan.startsFirst();
         first.addAll(lastStart.keySet());
         first.addAll(plan.repairedFirst());
@@ -63,6 +64,31 @@ public final class PlannedInterruptions {
                 undecided.addAll(later);
             }
         }
+        undecided.addAll(startedEarlier(plan, earlierPlays));
+    }
+
+    /**
+     * Returns the hosts on which the plan found no member, although their task interrupts one on other hosts, and where
+     * an earlier play may start one. That member may be the leader by the time of this play.
+     */
+    private Set<String> startedEarlier(PlayPlan plan, List<PlayPlan> earlierPlays) {
+        Set<String> hosts = new HashSet<>();
+        for (TaskPlan task : plan.tasks()) {
+            List<String> disrupted = task.hostPlans().stream()
+                    .filter(hostPlan -> hostPlan.changingActs().anyMatch(Act::disrupts))
+                    .map(TaskPlan.HostPlan::host)
+                    .toList();
+            if (disrupted.stream().anyMatch(services::containsKey)) {
+                hosts.addAll(disrupted);
+            }
+        }
+        hosts.removeIf(host -> services.containsKey(host)
+                || earlierPlays.stream()
+                        .flatMap(earlier -> earlier.tasks().stream())
+                        .flatMap(task -> task.iterations(host).stream())
+                        .noneMatch(outcome -> outcome.isUnpredictable()
+                                || outcome.changingActs().stream().anyMatch(Act::startsService)));
+        return hosts;
     }
 
     /** Whether the play may interrupt this service on the host. */

@@ -71,7 +71,7 @@ public final class RunPlaybook {
         return new Entered(
                 play,
                 HostPartitions.of(play, inventory, values),
-                new PlannedInterruptions(play, plan(number), calls.modules()));
+                new PlannedInterruptions(play, plan(number), plan.plays().subList(0, number), calls.modules()));
     }
 
     private Entered entered(int number) {

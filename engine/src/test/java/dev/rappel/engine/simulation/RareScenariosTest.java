@@ -1,0 +1,75 @@
+package dev.rappel.engine.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.rappel.engine.simulation.Scenario.PlaySpec;
+import dev.rappel.engine.simulation.TaskSpec.Call;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Simulates every kill point of scenarios that few seeds generate. */
+@Tag("full")
+final class RareScenariosTest {
+    private static final List<String> HOSTS = List.of("h1", "h2", "h3");
+
+    @TempDir(factory = SimulationTest.InMemory.class)
+    Path directory;
+
+    @Test
+    void a_host_whose_rollback_has_started_its_member_keeps_its_place_in_the_order() throws Exception {
+        PlaySpec play = play(
+                0,
+                call("t1", "exec", "secretly: stop"),
+                call("t2", "unit", "state: started"),
+                call("t3", "unit", "state: stopped"),
+                call("t4", "unit", "state: started"));
+
+        simulate("h3", false, List.of(play), new Fault(Fault.Kind.TASK_FAILS, "t2", "h2", ""));
+    }
+
+    @Test
+    void a_leader_goes_last_even_if_it_was_down_during_planning() throws Exception {
+        PlaySpec first = play(
+                1,
+                call("t1", "exec", "secretly: stop"),
+                call("t2", "unit", "state: started"),
+                call("t3", "exec", "writes: a"));
+
+        simulate("h3", true, List.of(first, play(1, call("t4", "unit", "state: restarted"))));
+    }
+
+    @Test
+    void a_leader_is_held_back_until_the_others_are_where_they_were_at_the_kill() throws Exception {
+        PlaySpec play = new PlaySpec(
+                0,
+                List.of(
+                        call("t1", "put", "path: a, content: two").with("when: \"inventory_hostname == 'h3'\""),
+                        call("t2", "exec", "item: once"),
+                        call("t3", "put", "path: a, content: two").with("notify: t4")),
+                List.of(call("t4", "unit", "state: restarted")));
+
+        simulate("h1", true, List.of(play));
+    }
+
+    private static Call call(String name, String module, String arguments) {
+        return new Call(name, module, arguments, List.of());
+    }
+
+    private static PlaySpec play(int serial, TaskSpec... tasks) {
+        return new PlaySpec(serial, List.of(tasks), List.of());
+    }
+
+    private void simulate(String leader, boolean rewritesConfig, List<PlaySpec> plays, Fault... faults)
+            throws Exception {
+        Scenario scenario = new Scenario(1, HOSTS, leader, true, true, rewritesConfig, plays, List.of(faults));
+
+        List<Invariant.Violation> violations = new Simulation(scenario, directory)
+                .runUntil(result -> !result.violations().isEmpty())
+                .violations();
+
+        assertThat(violations).isEmpty();
+    }
+}
