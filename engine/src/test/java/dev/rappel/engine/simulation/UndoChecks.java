@@ -1,6 +1,7 @@
 package dev.rappel.engine.simulation;
 
 import dev.rappel.engine.event.Event;
+import java.util.stream.Stream;
 
 /** Checks the state in which an {@code undo} has left the hosts against its verdict. */
 record UndoChecks(Scenario scenario, Trace trace, Invariant.Reporter reporter) {
@@ -39,25 +40,35 @@ record UndoChecks(Scenario scenario, Trace trace, Invariant.Reporter reporter) {
 
     /** An undo restarts a member only to revert a restart, and one that a rollback has reverted no longer counts. */
     private boolean wasRestartedByRollback(String host) {
-        int start = trace.indexesOf(Event.RunStarted.class, EngineAdapter::isUndo)
-                .min()
-                .orElseThrow();
-        return trace.prefix(start)
+        return trace.prefix(undoStart())
                 .operations(host)
                 .anyMatch(operation -> operation.kind() == Operation.Kind.RESTORE_SERVICE);
+    }
+
+    private int undoStart() {
+        return trace.indexesOf(Event.RunStarted.class, EngineAdapter::isUndo)
+                .min()
+                .orElseThrow();
+    }
+
+    /** An undo runs the {@code always} of a block that a kill has cut short, and what that cleanup writes must stay. */
+    private Stream<String> undoneFiles(String host) {
+        return trace.revertibleFiles(host)
+                .filter(path -> trace.from(undoStart())
+                        .operations(host)
+                        .noneMatch(operation -> operation.kind() == Operation.Kind.WRITE && operation.writes(path)));
     }
 
     private void checkRestored(String host) {
         HostState original = trace.initial().host(host);
         HostState now = trace.state().host(host);
-        boolean isRestored =
-                trace.revertibleFiles(host).allMatch(path -> now.file(path).equals(original.file(path)));
+        boolean isRestored = undoneFiles(host).allMatch(path -> now.file(path).equals(original.file(path)));
         // What a command has done to the member cannot be undone.
         boolean isBeyondUndo = trace.operations(host)
                 .anyMatch(operation -> operation.kind() == Operation.Kind.CRASH || operation.isSecretControl());
         boolean runsUndoneFiles = now.isRunning()
                 && !wasRestartedByRollback(host)
-                && trace.revertibleFiles(host).anyMatch(now::isUnloaded);
+                && undoneFiles(host).anyMatch(now::isUnloaded);
         if (!isRestored || (!isBeyondUndo && (!now.isServing() || runsUndoneFiles))) {
             reporter.report(Invariant.UNDO_IS_VERIFIED, host + " is " + now.summary());
         }
