@@ -21,7 +21,8 @@ import java.util.function.LongSupplier;
  * <p>An answer ends with its lifetime, or earlier:
  *
  * <ul>
- *   <li>All answers {@linkplain #expire expire} with an act, a pause and a new lock, and before the guards are asked.
+ *   <li>All answers {@linkplain #expire expire} with an act, a wait, a probe or a user's command on any host, with a
+ *       new lock, and before the guards are asked.
  *   <li>An answer about one host ends when that host {@linkplain #changed may have changed}.
  *   <li>Any other answer ends when any host may have changed. None is shared while an act is in progress, because an act
  *       can change a service through a connection of its own.

@@ -7,7 +7,6 @@ import dev.rappel.engine.module.DeclaredOutput;
 import dev.rappel.engine.module.Handover;
 import dev.rappel.engine.module.Module;
 import dev.rappel.engine.plan.observe.AffectedMember;
-import dev.rappel.engine.plan.observe.HostObserver;
 import dev.rappel.engine.plan.order.HostOrder;
 import dev.rappel.engine.plan.order.HostOrderFactTasks;
 import dev.rappel.engine.plan.order.StrategyHostSorter;
@@ -127,7 +126,7 @@ final class LiveOrder {
     private <A extends Record, S> Optional<Value.MapValue> observe(
             Place place, Task task, CallResolution.Ready<A, S> ready) throws Failure, InterruptedException {
         Module<A, S> module = ready.module();
-        S state = HostObserver.at(() -> hosts.open(place, ready.on(), ready.privileges()), ready.observe());
+        S state = hosts.observe(() -> hosts.open(place, ready.on(), ready.privileges()), module, ready.call());
         Map<String, Value> facts = module.facts(state).fields();
         for (DeclaredOutput fact : task.module().facts()) {
             Optional.ofNullable(facts.get(fact.name()))

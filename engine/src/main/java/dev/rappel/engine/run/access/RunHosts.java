@@ -8,7 +8,9 @@ import dev.rappel.engine.ledger.Place;
 import dev.rappel.engine.module.BackgroundTask;
 import dev.rappel.engine.module.Change;
 import dev.rappel.engine.module.HostAccess;
+import dev.rappel.engine.module.Module;
 import dev.rappel.engine.module.ModuleCall;
+import dev.rappel.engine.module.Probe;
 import dev.rappel.engine.plan.PlannedOutcome;
 import dev.rappel.engine.plan.observe.HostAccessWithPeers;
 import dev.rappel.engine.plan.observe.HostObserver;
@@ -135,8 +137,22 @@ public final class RunHosts {
     /** Observes the state that a call manages, once more if the connection has just broken. */
     public <A extends Record, S> S observe(Attempt<A, S> attempt, ModuleCall<A> call)
             throws Failure, InterruptedException {
-        return retryOnce(
-                () -> HostObserver.at(() -> open(attempt), attempt.module().observe(call)));
+        return retryOnce(() -> observe(() -> open(attempt), attempt.module(), call));
+    }
+
+    /**
+     * Observes the state that a call manages. A user's command or a probe ends the answers that tasks share, about any
+     * host: it may have waited for something, or have shown the user a state that later tasks must see too.
+     */
+    public <A extends Record, S> S observe(HostObserver.Host host, Module<A, S> module, ModuleCall<A> call)
+            throws Failure, InterruptedException {
+        try {
+            return HostObserver.at(host, module.observe(call));
+        } finally {
+            if (module.seesAnything(call) || call.args() instanceof Probe) {
+                control.expireObservations();
+            }
+        }
     }
 
     /** Like {@link #observe}, unless a stop is requested. */

@@ -102,7 +102,9 @@ public final class RunControl {
 
     public Optional<String> ask(Place place, String question, Optional<Duration> deadline)
             throws Failure, InterruptedException {
-        return prompts.answer(place, question, deadline);
+        Optional<String> answer = prompts.answer(place, question, deadline);
+        observations.expire();
+        return answer;
     }
 
     /** @param announce reports the first request; nothing new starts once it has been called */

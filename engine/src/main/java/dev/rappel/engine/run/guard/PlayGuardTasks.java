@@ -6,7 +6,6 @@ import dev.rappel.engine.module.Change;
 import dev.rappel.engine.module.GuardVerdict;
 import dev.rappel.engine.module.Module;
 import dev.rappel.engine.module.ModuleCall;
-import dev.rappel.engine.plan.observe.HostObserver;
 import dev.rappel.engine.plan.resolve.CallResolution;
 import dev.rappel.engine.plan.resolve.RegisteredResultBuilder;
 import dev.rappel.engine.playbook.model.Task;
@@ -101,7 +100,7 @@ record PlayGuardTasks(RunPlaybook playbook, RunHosts hosts, Place place) {
         ModuleCall<A> call = ready.call();
         S state;
         try {
-            state = HostObserver.at(() -> hosts.open(place, ready.on(), ready.privileges()), module.observe(call));
+            state = hosts.observe(() -> hosts.open(place, ready.on(), ready.privileges()), module, call);
         } catch (Failure failure) {
             // An unreachable delegate denies the interruption instead of failing this host.
             if (failure.kind() == Failure.Kind.UNREACHABLE && ready.on().equals(place.host())) {

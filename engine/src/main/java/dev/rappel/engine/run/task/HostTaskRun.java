@@ -88,13 +88,13 @@ public final class HostTaskRun {
         this.play = playbook.play(first.play());
         this.task = playbook.task(first);
         this.lookups = new TaskLookups(
-                first.host(),
-                playbook.lookups(first),
-                this::mayRunLookups,
-                result -> log.emit(new Event.LookupRan(
-                        log.now(), at(results.size(), task.module().name()), result)),
-                log.secrets());
+                first.host(), playbook.lookups(first), this::mayRunLookups, this::lookupRan, log.secrets());
         this.started = evaluation(seen()).withFixedItems();
+    }
+
+    private void lookupRan(String result) {
+        control.expireObservations(); // a lookup may run a user's command
+        log.emit(new Event.LookupRan(log.now(), at(results.size(), task.module().name()), result));
     }
 
     /** A plan without pending work runs without approval, and a loop is evaluated even if its task is skipped. */
@@ -193,6 +193,9 @@ public final class HostTaskRun {
                 TaskResult result = judge(judge, ready, done, number);
                 if (result instanceof TaskResult.Deferred) {
                     return defer(queue);
+                }
+                if (judge.maxAttempts() > 1) {
+                    control.expireObservations(); // a task with `until` is a wait, even if its first attempt passes
                 }
                 if (!(result instanceof TaskResult.Failed failed)
                         || !failed.recourse().mayRetry()
