@@ -301,9 +301,9 @@ final class FakeCluster implements Hosts, ServiceGuard, TimeSource {
             String out = "";
             if (script.text().contains("# The status of a unit")) {
                 out = status(unit(words.getFirst()));
-            } else if (script.text().contains("UnitProcesses.Presence")) {
+            } else if (script.text().contains("Populated=yes")) {
                 processQueries.incrementAndGet();
-                out = processes(unit(words.getFirst()));
+                out = words.stream().map(word -> processes(unit(word))).collect(Collectors.joining());
             } else if (script.text().contains("# Runs a job of a unit")) {
                 job(words.get(1), unit(words.getFirst()));
             } else if (words.contains("systemctl")) {
@@ -350,7 +350,7 @@ final class FakeCluster implements Hosts, ServiceGuard, TimeSource {
         }
 
         private String processes(String unit) {
-            return presence(unit) + " " + activeState(unit) + " " + invocation(unit);
+            return status(unit) + "NRestarts=0\n" + (presence(unit).equals("CGROUP_ONLY") ? "Populated=yes\n" : "");
         }
 
         private String status(String unit) {

@@ -9,6 +9,7 @@ import dev.rappel.engine.ledger.Place;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.GuardVerdict;
 import dev.rappel.engine.module.RollbackRecipe;
+import dev.rappel.engine.module.ServiceInstance;
 import dev.rappel.engine.module.Step;
 import dev.rappel.engine.module.SummaryTable;
 import dev.rappel.engine.module.Undo;
@@ -235,6 +236,14 @@ public sealed interface Event {
 
     /** A service has or may have overwritten a change before loading it, so a resumed run repeats it. */
     record ChangeOverwritten(Instant at, long entry) implements Bookkeeping {}
+
+    /**
+     * These services were seen to run with a change, and must stay up.
+     *
+     * @param restored whether they were seen after its rollback
+     */
+    record ServicesSeen(Instant at, long entry, List<ServiceInstance> services, boolean restored)
+            implements Bookkeeping {}
 
     /** The states of subjects were observed, for a later rollback. */
     record StatesRecorded(Instant at, HostRecord observed) implements Bookkeeping {}

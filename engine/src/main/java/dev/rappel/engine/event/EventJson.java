@@ -129,6 +129,7 @@ public final class EventJson {
                 field("checkpoint").journalOnly());
         event("change_failed", Event.ChangeFailed.class, "entry", omitEmpty("lost"));
         event("change_overwritten", Event.ChangeOverwritten.class, "entry");
+        event("services_seen", Event.ServicesSeen.class, "entry", "services", omitEmpty("restored"));
 
         SCHEMA.record(
                 GuardVerdict.Allowed.class,

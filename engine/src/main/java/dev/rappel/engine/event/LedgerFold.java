@@ -12,6 +12,7 @@ import dev.rappel.engine.ledger.Invocation.Trait;
 import dev.rappel.engine.ledger.Ledger;
 import dev.rappel.engine.ledger.Place;
 import dev.rappel.engine.ledger.PointOfNoReturn;
+import dev.rappel.engine.ledger.ServiceWatch;
 import dev.rappel.engine.ledger.Settlement;
 import dev.rappel.engine.ledger.TaskIndex;
 import dev.rappel.engine.ledger.TaskOutcome;
@@ -125,6 +126,10 @@ public final class LedgerFold {
                                 ? entry.with(Mark.LOST)
                                 : entry.isReverting() ? entry : entry.with(State.FAILED));
             case Event.ChangeOverwritten lost -> entries.update(lost.entry(), entry -> entry.with(Mark.OUTDATED));
+            case Event.ServicesSeen seen -> {
+                ServiceWatch watch = new ServiceWatch(seen.services(), entries.nextId(), seen.restored());
+                entries.update(seen.entry(), entry -> entry.withWatch(Optional.of(watch)));
+            }
             case Event.LookupRan ran -> lookups.add(new Ledger.Lookup(ran.place(), ran.result()));
             case Event.ResultKnown known -> record(known);
             case Event.TaskFailed failed -> fail(failed);

@@ -17,9 +17,11 @@ import dev.rappel.engine.ledger.Invocation;
 import dev.rappel.engine.ledger.Ledger;
 import dev.rappel.engine.ledger.Outline;
 import dev.rappel.engine.ledger.Place;
+import dev.rappel.engine.ledger.ServiceWatch;
 import dev.rappel.engine.ledger.TaskOutcome;
 import dev.rappel.engine.ledger.UndoOptions;
 import dev.rappel.engine.module.ModuleCall;
+import dev.rappel.engine.module.ServiceInstance;
 import dev.rappel.engine.module.WaitCondition;
 import dev.rappel.engine.plan.Plan;
 import dev.rappel.engine.plan.ValueJson;
@@ -61,7 +63,8 @@ final class LedgerJson {
             Optional<Value.MapValue> done,
             List<Interruption> members,
             String reversal,
-            Set<Entry.Mark> marks) {
+            Set<Entry.Mark> marks,
+            Optional<ServiceWatch> watch) {
 
         static StoredProgress of(Entry.Progress now) {
             String reversal = switch (now.state()) {
@@ -70,19 +73,21 @@ final class LedgerJson {
                 default -> now.state().name().toLowerCase(Locale.ROOT);
             };
             State acts = reversal.equals("none") ? now.state() : now.done().isPresent() ? State.DONE : State.FAILED;
-            return new StoredProgress(now.started(), acts, now.done(), now.interruptions(), reversal, now.marks());
+            return new StoredProgress(
+                    now.started(), acts, now.done(), now.interruptions(), reversal, now.marks(), now.watch());
         }
 
         Entry.Progress toProgress() {
             if (reversal.equals("none")) {
-                return new Entry.Progress(started, state, done, members, marks);
+                return new Entry.Progress(started, state, done, members, marks, watch);
             }
             return new Entry.Progress(
                     started,
                     reversal.equals("started") ? State.REVERTING : State.valueOf(reversal.toUpperCase(Locale.ROOT)),
                     done.or(() -> Optional.of(ModuleCall.nothing())).filter(_ -> state == State.DONE),
                     members,
-                    marks);
+                    marks,
+                    watch);
         }
     }
 
@@ -105,11 +110,20 @@ final class LedgerJson {
                 omitEmpty("down"),
                 omitEmpty("undeclared"));
 
+        SCHEMA.record(
+                ServiceInstance.class,
+                "unit",
+                unmasked("invocation"),
+                "restarts",
+                omitEmpty("needs_process"),
+                omitEmpty("failed_dependents"));
+        SCHEMA.record(ServiceWatch.class, "services", "next_entry", omitEmpty("restored"));
+
         StoredField acts = field("acts").using(ActJson.FOR_ROLLBACK.list());
         StoredField marks = field("marks").using(sortedByName(Entry.Mark.class));
         SCHEMA.record(Entry.Intent.class, acts, "undo", omitEmpty("side_effects"), "checkpoint");
         Codec<StoredProgress> progress =
-                SCHEMA.record(StoredProgress.class, "started", "state", "done", "members", "reversal", marks);
+                SCHEMA.record(StoredProgress.class, "started", "state", "done", "members", "reversal", marks, "watch");
         SCHEMA.define(Entry.Progress.class, progress.map(StoredProgress::toProgress, StoredProgress::of));
         SCHEMA.record(Entry.class, "id", inline("place"), "call", "batch", inline("intent"), inline("progress"));
 

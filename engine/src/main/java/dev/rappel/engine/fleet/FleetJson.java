@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.rappel.engine.event.EventJson;
+import dev.rappel.engine.module.ServiceInstance;
 import dev.rappel.engine.plan.Plan;
 import dev.rappel.engine.plan.saved.PlanJson;
 import dev.rappel.engine.text.KnownSecrets;
@@ -13,6 +14,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -50,12 +52,7 @@ public record FleetJson(KnownSecrets secrets) {
     private static ObjectNode write(ClusterBaseline baseline) {
         ObjectNode node = JsonNodeFactory.instance.objectNode();
         ArrayNode services = node.putArray("services");
-        baseline.services()
-                .forEach(service -> services.addObject()
-                        .put("host", service.host())
-                        .put("unit", service.unit())
-                        .put("member", service.member())
-                        .put("restarts", service.restarts()));
+        baseline.services().forEach(service -> write(service, services.addObject()));
         baseline.clusterIds().stream().sorted().forEach(node.putArray("cluster_ids")::add);
         baseline.revision().ifPresent(revision -> node.set("revision", write(revision)));
         baseline.footprint().ifPresent(footprint -> {
@@ -159,16 +156,36 @@ public record FleetJson(KnownSecrets secrets) {
                 readBaseline(node));
     }
 
+    private static void write(RunningService service, ObjectNode node) {
+        ServiceInstance instance = service.instance();
+        node.put("host", service.host())
+                .put("unit", service.unit())
+                .put("member", service.member())
+                .put("restarts", instance.restarts().orElse(0));
+        if (!instance.invocation().isEmpty()) {
+            node.put("invocation", instance.invocation()).put("needs_process", instance.needsProcess());
+            instance.failedDependents().forEach(node.putArray("failed_dependents")::add);
+        }
+    }
+
+    /** The log of an older version has only the number of restarts. */
+    private static RunningService readService(JsonNode node) {
+        String unit = node.path("unit").asText();
+        return new RunningService(
+                node.path("host").asText(),
+                unit,
+                node.path("member").asBoolean(),
+                new ServiceInstance(
+                        Optional.of(unit),
+                        node.path("invocation").asText(),
+                        OptionalInt.of(node.path("restarts").asInt()),
+                        node.path("needs_process").asBoolean(),
+                        texts(node.path("failed_dependents"))));
+    }
+
     private static ClusterBaseline readBaseline(JsonNode node) {
         return new ClusterBaseline(
-                node.path("services")
-                        .valueStream()
-                        .map(service -> new RunningService(
-                                service.path("host").asText(),
-                                service.path("unit").asText(),
-                                service.path("member").asBoolean(),
-                                service.path("restarts").asInt()))
-                        .toList(),
+                node.path("services").valueStream().map(FleetJson::readService).toList(),
                 Set.copyOf(texts(node.path("cluster_ids"))),
                 readRevision(node),
                 node.optional("footprint")

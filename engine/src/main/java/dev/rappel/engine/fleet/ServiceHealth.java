@@ -1,54 +1,44 @@
 package dev.rappel.engine.fleet;
 
 import dev.rappel.engine.Session;
+import dev.rappel.engine.host.Liveness;
 import dev.rappel.engine.host.RunAs;
+import dev.rappel.engine.host.UnitStatus;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Disruption;
 import dev.rappel.engine.module.Parallel;
-import dev.rappel.engine.module.Script;
+import dev.rappel.engine.module.ServiceInstance;
 import dev.rappel.engine.module.ServiceStart;
-import dev.rappel.engine.module.ShellResource;
 import dev.rappel.engine.plan.observe.AffectedMember;
 import dev.rappel.engine.playbook.model.Play;
 import dev.rappel.engine.text.Failure;
-import dev.rappel.engine.value.Value;
-import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * The services on a cluster's hosts at one time: the members that the service guards find healthy, and the active ones
- * among the units of interest.
+ * The services on a cluster's hosts at one time: the members that the service guards find, and the units of interest.
  *
- * @param down the other units of interest
  * @param unhealthy the members that are running, but not known to be healthy
  */
-public record ServiceHealth(
-        List<RunningService> running, Map<RunningService, Condition> down, List<AffectedMember> unhealthy) {
-    private static final Duration TIMEOUT = Duration.ofSeconds(30);
-    private static final String QUERY = ShellResource.text(ServiceHealth.class, "unit-states.sh");
+public record ServiceHealth(List<Observed> units, List<AffectedMember> unhealthy) {
+    /** @param member whether a service guard finds a healthy member in the unit */
+    public record Observed(String host, boolean member, UnitStatus status) {
+        RunningService service() {
+            return new RunningService(host, status.unit(), member, status.instance());
+        }
 
-    /** The condition of a unit, as {@code unit-states.sh} prints it. */
-    public enum Condition {
-        RUNNING,
-        /** Inactive, as is normal for a unit that is absent, runs once or starts on demand. */
-        IDLE,
-        STOPPED,
-        /** Failed, or waiting to be restarted after a crash. */
-        FAILED,
-        UNKNOWN
+        /** A guard is the better witness for a healthy member, which may be a static pod and have no unit. */
+        Liveness liveness(Optional<ServiceInstance> before) {
+            return member && !status.isActive() ? Liveness.UP : Liveness.of(before, status);
+        }
     }
 
     public ServiceHealth {
-        running = List.copyOf(running);
-        down = Map.copyOf(down);
+        units = List.copyOf(units);
         unhealthy = List.copyOf(unhealthy);
     }
 
@@ -58,11 +48,8 @@ public record ServiceHealth(
         HostMembersProbe members = new HostMembersProbe(session, plays);
         List<ServiceHealth> all =
                 new Parallel(session.forks()).map(members.hosts(), host -> observe(members, units, host));
-        Map<RunningService, Condition> down = new HashMap<>();
-        all.forEach(health -> down.putAll(health.down));
         return new ServiceHealth(
-                all.stream().flatMap(health -> health.running.stream()).toList(),
-                down,
+                all.stream().flatMap(health -> health.units.stream()).toList(),
                 all.stream().flatMap(health -> health.unhealthy.stream()).toList());
     }
 
@@ -83,36 +70,21 @@ public record ServiceHealth(
                 .distinct()
                 .toList();
         if (units.isEmpty()) {
-            return new ServiceHealth(List.of(), Map.of(), unhealthy);
+            return new ServiceHealth(List.of(), unhealthy);
         }
-        List<String> states = probe.session()
-                .hosts()
-                .to(name, RunAs.LOGIN)
-                .run(Script.of(
-                                QUERY,
-                                TIMEOUT,
-                                units.stream().map(Value.Text::new).toArray(Value[]::new))
-                        .withImpact(Script.Impact.NONE))
-                .out()
-                .lines()
+        return new ServiceHealth(
+                UnitStatus.query(probe.session().hosts().to(name, RunAs.LOGIN), units).values().stream()
+                        .map(status -> new Observed(name, members.contains(status.unit()), status))
+                        .toList(),
+                unhealthy);
+    }
+
+    /** Returns the healthy members and the other active units. */
+    public List<RunningService> running() {
+        return units.stream()
+                .filter(unit -> unit.liveness(Optional.empty()) == Liveness.UP)
+                .map(Observed::service)
                 .toList();
-        List<RunningService> running = new ArrayList<>();
-        Map<RunningService, Condition> down = new HashMap<>();
-        for (int i = 0; i < Math.min(units.size(), states.size()); i++) {
-            String[] fields = states.get(i).split(" ", 2);
-            Condition condition = Condition.valueOf(fields[0].toUpperCase(Locale.ROOT));
-            RunningService service = new RunningService(
-                    name,
-                    units.get(i),
-                    members.contains(units.get(i)),
-                    fields[1].matches("[0-9]{1,9}") ? Integer.parseInt(fields[1]) : 0);
-            if (service.member() || condition == Condition.RUNNING) {
-                running.add(service);
-            } else {
-                down.put(service, condition);
-            }
-        }
-        return new ServiceHealth(running, down, unhealthy);
     }
 
     /** Returns the units that an act starts or interrupts. An act from a journal has only its subject to show that. */
@@ -122,23 +94,24 @@ public record ServiceHealth(
                         act.effects(ServiceStart.class).map(ServiceStart::target))
                 .flatMap(target -> target instanceof Disruption.Unit(String name) ? Stream.of(name) : Stream.empty());
         return Stream.concat(declared, Stream.of(act.subject()).filter(subject -> subject.matches("[^/]+\\.service")))
-                .map(unit -> new RunningService(host, StartedUnit.shortName(unit), false, 0))
+                .map(unit -> RunningService.named(host, StartedUnit.shortName(unit)))
                 .toList();
     }
 
     /** Returns those of the units that should be running and are not. */
     List<RunningService> downAmong(List<StartedUnit> units) {
         return units.stream()
-                .filter(unit -> is(unit.service(), Condition.FAILED)
-                        || (unit.certain() && is(unit.service(), Condition.STOPPED)))
+                .filter(unit ->
+                        is(unit.service(), Liveness.FAILED) || (unit.certain() && is(unit.service(), Liveness.STOPPED)))
                 .map(StartedUnit::service)
                 .distinct()
                 .toList();
     }
 
-    private boolean is(RunningService service, Condition condition) {
-        return down.entrySet().stream()
-                .anyMatch(unit -> unit.getValue() == condition && service.isSameAs(unit.getKey()));
+    private boolean is(RunningService service, Liveness liveness) {
+        return find(service)
+                .filter(unit -> unit.liveness(Optional.empty()) == liveness)
+                .isPresent();
     }
 
     /**
@@ -148,23 +121,26 @@ public record ServiceHealth(
     public List<RunningService> expectedAfter(List<RunningService> before, List<StartedUnit> started) {
         List<RunningService> members = before.stream()
                 .filter(RunningService::member)
-                .filter(member -> !is(member, Condition.STOPPED) && !is(member, Condition.IDLE))
+                .filter(member -> !is(member, Liveness.STOPPED) && !is(member, Liveness.IDLE))
                 .toList();
         return Stream.concat(
                         recount(members).stream(),
-                        Stream.concat(running.stream(), downAmong(started).stream())
+                        Stream.concat(running().stream(), downAmong(started).stream())
                                 .filter(service -> members.stream().noneMatch(service::isSameAs)))
                 .toList();
     }
 
-    /** Returns the same expectations with the current restart counts, so that a crash is reported only once. */
+    /** Returns the same expectations with the present instances, so that a crash is reported only once. */
     public List<RunningService> recount(List<RunningService> expected) {
         return expected.stream()
-                .map(service -> new RunningService(
-                        service.host(),
-                        service.unit(),
-                        service.member(),
-                        find(service).orElse(service).restarts()))
+                .map(service -> find(service)
+                        .filter(unit -> unit.status().isActive())
+                        .map(unit -> new RunningService(
+                                service.host(),
+                                service.unit(),
+                                service.member(),
+                                unit.status().instance()))
+                        .orElse(service))
                 .toList();
     }
 
@@ -173,13 +149,16 @@ public record ServiceHealth(
         List<String> problems = new ArrayList<>();
         for (RunningService service : expected) {
             String name = service.host() + ": " + service.unit();
-            Optional<RunningService> now = find(service);
-            if (now.isEmpty()) {
-                problems.add(name + " is not running");
-            } else if (service.member() && !now.get().member()) {
-                problems.add(notHealthy(service.host(), service.unit()));
-            } else if (now.get().restarts() > service.restarts()) {
+            Optional<Observed> now = find(service);
+            Liveness liveness = now.map(unit -> unit.liveness(Optional.of(service.instance())))
+                    .orElse(Liveness.UNKNOWN);
+            boolean active = now.filter(unit -> unit.status().isActive()).isPresent();
+            if (service.member() && now.filter(Observed::member).isEmpty()) {
+                problems.add(active ? notHealthy(service.host(), service.unit()) : name + " is not running");
+            } else if (liveness == Liveness.RESPAWNED) {
                 problems.add(name + " has crashed, and systemd has restarted it");
+            } else if (!liveness.isUp()) {
+                problems.add(name + " is not running" + (active ? "; " + liveness.description() : ""));
             }
         }
         return problems;
@@ -189,7 +168,7 @@ public record ServiceHealth(
         return host + ": " + StartedUnit.shortName(unit) + " is running, but is not a healthy member of its cluster";
     }
 
-    private Optional<RunningService> find(RunningService service) {
-        return running.stream().filter(service::isSameAs).findFirst();
+    private Optional<Observed> find(RunningService service) {
+        return units.stream().filter(unit -> service.isSameAs(unit.service())).findFirst();
     }
 }

@@ -45,6 +45,6 @@ public record StartedUnit(String host, String unit, boolean certain) {
     }
 
     public RunningService service() {
-        return new RunningService(host, unit, false, 0);
+        return RunningService.named(host, unit);
     }
 }

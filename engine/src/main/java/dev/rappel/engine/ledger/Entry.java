@@ -42,19 +42,29 @@ public record Entry(long id, Place place, Invocation invocation, int batch, Inte
      * @param started how many of the acts have started
      * @param done what the acts returned; present once the last of them has ended. A rollback keeps it only if the
      *     change was done
+     * @param watch empty until a service was seen to run with the change, and after a run has ended by itself
      */
     public record Progress(
             int started,
             State state,
             Optional<Value.MapValue> done,
             List<Interruption> interruptions,
-
-            Set<Mark> marks) {
+            Set<Mark> marks,
+            Optional<ServiceWatch> watch) {
         public static final Progress NONE = new Progress(0, State.STARTED, Optional.empty(), List.of(), Set.of());
 
         public Progress {
             interruptions = List.copyOf(interruptions);
             marks = Set.copyOf(marks);
+        }
+
+        public Progress(
+                int started,
+                State state,
+                Optional<Value.MapValue> done,
+                List<Interruption> interruptions,
+                Set<Mark> marks) {
+            this(started, state, done, interruptions, marks, Optional.empty());
         }
     }
 
@@ -127,6 +137,10 @@ public record Entry(long id, Place place, Invocation invocation, int batch, Inte
 
     public List<Interruption> interruptions() {
         return progress.interruptions();
+    }
+
+    public Optional<ServiceWatch> watch() {
+        return progress.watch();
     }
 
     public boolean has(Mark mark) {
@@ -304,18 +318,24 @@ public record Entry(long id, Place place, Invocation invocation, int batch, Inte
     }
 
     public Entry withStarted(int count, List<Interruption> members) {
-        return with(new Progress(count, state(), progress.done(), members, progress.marks()));
+        return with(new Progress(count, state(), progress.done(), members, progress.marks(), watch()));
     }
 
     public Entry withDone(Value.MapValue done) {
-        return with(new Progress(progress.started(), State.DONE, Optional.of(done), interruptions(), progress.marks()));
+        return with(new Progress(
+                progress.started(), State.DONE, Optional.of(done), interruptions(), progress.marks(), watch()));
     }
 
     public Entry with(State other) {
         Optional<Value.MapValue> done = other.hasReached(State.REVERTING)
                 ? progress.done().or(() -> Optional.of(ModuleCall.nothing())).filter(_ -> hasSucceeded())
                 : progress.done();
-        return with(new Progress(progress.started(), other, done, interruptions(), progress.marks()));
+        return with(new Progress(progress.started(), other, done, interruptions(), progress.marks(), watch()));
+    }
+
+    public Entry withWatch(Optional<ServiceWatch> other) {
+        return with(
+                new Progress(progress.started(), state(), progress.done(), interruptions(), progress.marks(), other));
     }
 
     public Entry with(Mark mark) {
@@ -328,7 +348,12 @@ public record Entry(long id, Place place, Invocation invocation, int batch, Inte
 
     private Entry withMarks(Stream<Mark> marks) {
         return with(new Progress(
-                progress.started(), state(), progress.done(), interruptions(), marks.collect(Collectors.toSet())));
+                progress.started(),
+                state(),
+                progress.done(),
+                interruptions(),
+                marks.collect(Collectors.toSet()),
+                watch()));
     }
 
     private Entry with(Progress other) {

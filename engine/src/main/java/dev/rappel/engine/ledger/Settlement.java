@@ -61,6 +61,8 @@ public final class Settlement {
                     : entry.with(entry.hasSucceeded() ? State.DONE : State.FAILED)
                             .with(Mark.COMMITTED);
         }
+        // After a failure, an operator may stop or kill a service to repair it, which is no reason for a rollback.
+        settled = settled.withWatch(Optional.empty());
         boolean outdated = isRepeated(entry.place()) || (settled.state() == State.FAILED && hasFailed(entry.place()));
         return Optional.of(outdated ? settled.with(Mark.OUTDATED) : settled);
     }

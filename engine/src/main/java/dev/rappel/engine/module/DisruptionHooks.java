@@ -64,4 +64,12 @@ public interface DisruptionHooks<A extends Record, S> {
     default Optional<String> process(S state, ModuleCall<A> call) {
         return Optional.empty();
     }
+
+    /**
+     * Like {@link #process}. A module whose service is a systemd unit overrides this method instead, so that the engine
+     * queries the unit itself, and can tell a crash from a restart on request. Has no side effects.
+     */
+    default Optional<ServiceInstance> service(S state, ModuleCall<A> call) {
+        return process(state, call).map(ServiceInstance::ofProcess);
+    }
 }

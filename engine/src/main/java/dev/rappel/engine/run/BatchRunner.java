@@ -7,9 +7,11 @@ import dev.rappel.engine.ledger.Place;
 import dev.rappel.engine.run.control.RunControl;
 import dev.rappel.engine.run.rollback.HostFailure;
 import dev.rappel.engine.run.state.RunLog;
+import dev.rappel.engine.run.state.RunPlaybook;
 import dev.rappel.engine.run.task.StartedServicesCheck;
 import dev.rappel.engine.run.task.StateRecorder;
 import dev.rappel.engine.text.Failure;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -26,6 +28,7 @@ import java.util.stream.Collectors;
 record BatchRunner(
         RunLog log,
         RunControl control,
+        RunPlaybook playbook,
         BatchSchedule.Factory schedules,
         RecoveryRunner recovery,
         StartedServicesCheck services,
@@ -36,9 +39,6 @@ record BatchRunner(
         control.beginBatch(batch);
         BatchSchedule schedule = schedules.create(play, batch);
         Optional<BatchSchedule.Failures> failures = schedule.run();
-        if (failures.isEmpty()) {
-            services.settle(batch);
-        }
         List<String> unfinished = batch.stream()
                 .filter(host -> failures.isPresent()
                         && !(schedule.isDone(host) && log.ledger().awaited(host).isEmpty()))
@@ -58,6 +58,7 @@ record BatchRunner(
         // This commits a host's changes, and those of other hosts that it depends on.
         finished.forEach(host -> log.emit(new Event.HostDone(log.now(), play, host)));
         if (failures.isEmpty()) {
+            services.settle(batch);
             return List.of();
         }
         Set<Long> stillOpen = open(unfinished).stream().map(Entry::id).collect(Collectors.toSet());
@@ -82,14 +83,43 @@ record BatchRunner(
 
     /** Rolls back the hosts on which a service has crashed after they had finished the play. */
     List<HostFailure> rollBackCrashed(int play, List<String> hosts) throws InterruptedException {
-        Map<String, Failure> crashed = services.findCrashed(hosts);
-        return crashed.isEmpty()
-                ? List.of()
-                : recovery.fail(
-                        play,
-                        Place.REMOVED,
-                        crashed.entrySet().stream()
-                                .map(host -> new BatchFailure.HostState(
-                                        host.getKey(), Optional.of(host.getValue()), true, List.of())));
+        Map<String, Failure> failures = services.findCrashed(hosts);
+        List<BatchFailure.HostState> crashed = failures.entrySet().stream()
+                .filter(host -> host.getValue().kind() != Failure.Kind.UNREACHABLE)
+                .map(host -> new BatchFailure.HostState(host.getKey(), Optional.of(host.getValue()), true, List.of()))
+                .toList();
+        return crashed.isEmpty() ? report(failures) : recovery.fail(play, Place.REMOVED, crashed.stream());
+    }
+
+    /** Checks the services before the verdict of a run. The last play has just done so for its own hosts. */
+    List<HostFailure> checkAtEnd() throws InterruptedException {
+        Set<String> checked = playbook.plan().plays().reversed().stream()
+                .limit(1)
+                .flatMap(last -> playbook.play(last.number()).hosts().stream())
+                .collect(Collectors.toSet());
+        List<HostFailure> crashed = report(services.findCrashed(playbook.hosts().stream()
+                .filter(Predicate.not(checked::contains))
+                .toList()));
+        return crashed.isEmpty() ? report(services.findFailedMembers(playbook.hosts())) : crashed;
+    }
+
+    /** A lost host is not known to be up, but a playbook with {@code ignore_unreachable} expects to lose hosts. */
+    private List<HostFailure> report(Map<String, Failure> failures) {
+        List<HostFailure> reported = new ArrayList<>();
+        failures.forEach((host, failure) -> {
+            if (failure.kind() != Failure.Kind.UNREACHABLE) {
+                reported.add(new HostFailure(host, failure));
+            } else if (!ignoresUnreachable()) {
+                log.emit(new Event.HostLost(log.now(), host, failure));
+                reported.add(new HostFailure(host, failure));
+            }
+        });
+        return reported;
+    }
+
+    private boolean ignoresUnreachable() {
+        return playbook.plan().plays().stream()
+                .flatMap(play -> playbook.play(play.number()).tasks().stream())
+                .anyMatch(task -> !task.results().ignoreUnreachable().isEmpty());
     }
 }

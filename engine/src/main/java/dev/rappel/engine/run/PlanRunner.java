@@ -159,7 +159,7 @@ public final class PlanRunner {
         private final ClusterReservations reservations;
         private final UnloadedEdits edits;
         private final HostPrecheck precheck;
-        private final StartedServicesCheck services;
+        private final BatchRunner batches;
         private final RecoveryRunner recovery;
         private final PlayRunner playRunner;
         private final HostLocks locks;
@@ -195,8 +195,8 @@ public final class PlanRunner {
             Approvals approvals = new Approvals(log, playbook);
             precheck = new HostPrecheck(
                     log, control, playbook, hosts, approvals, new IdentityProbe(inventory, calls, connections));
-            services = new StartedServicesCheck(log, control);
             RestartedUnitCheck units = new RestartedUnitCheck(log, control, hosts, guards);
+            StartedServicesCheck services = new StartedServicesCheck(log, control, hosts, guards, units);
             StateRecorder recorder = new StateRecorder(log, playbook, hosts);
             ChangePipeline pipeline = new ChangePipeline(
                     hosts,
@@ -213,7 +213,7 @@ public final class PlanRunner {
                     log, control, playbook, tasks, handover, new BatchQueue(log, guards, playbook.plan(play), batch));
             recovery = new RecoveryRunner(
                     log, control, playbook, schedules, new HostRollback(log, control, hosts, guards, gate), recorder);
-            BatchRunner batches = new BatchRunner(log, control, schedules, recovery, services, recorder);
+            batches = new BatchRunner(log, control, playbook, schedules, recovery, services, recorder);
             playRunner = new PlayRunner(
                     log, control, playbook, hosts, new LiveOrder(log, control, playbook, hosts, guards), batches);
             locks = new HostLocks(log, control, connections, machines, hosts, reservations);
@@ -299,7 +299,7 @@ public final class PlanRunner {
                 }
                 playbook.leave(number);
             }
-            return HostFailure.of(services.findCrashed(playbook.hosts()));
+            return batches.checkAtEnd();
         }
 
         /** Finishes a rollback that was killed, or runs an {@code undo}, which stops at the first host that fails. */

@@ -1,6 +1,7 @@
 package dev.rappel.engine.run;
 
 import dev.rappel.engine.event.Event;
+import dev.rappel.engine.ledger.Ledger;
 import dev.rappel.engine.module.Parallel;
 import dev.rappel.engine.plan.order.HostOrder;
 import dev.rappel.engine.plan.order.StrategyHostSorter;
@@ -50,7 +51,33 @@ record PlayRunner(
         if (failures.isEmpty() && roll.stopped().get()) {
             throw new InterruptedException();
         }
-        return failures.isEmpty() ? batches.rollBackCrashed(number, play.hosts()) : failures;
+        return failures.isEmpty() && !wasFinished(number) ? batches.rollBackCrashed(number, play.hosts()) : failures;
+    }
+
+    /**
+     * Whether a killed run had gone on to a later play. The checks of this play had passed then, and a crash must not
+     * roll it back from under the later one.
+     */
+    private boolean wasFinished(int play) {
+        return playbook.plan().resumed().batches().stream().anyMatch(batch -> batch.pinned() && batch.play() > play);
+    }
+
+    /** Whether a killed run had finished this batch and started no other, so that it may have been in its soak time. */
+    private boolean wasSoaking(int play, List<String> partition, List<String> batch) {
+        Ledger killed = playbook.plan().resumed();
+        // A resumed run starts the earlier batches again, so only the first start of each counts.
+        List<List<String>> started = killed.batches().stream()
+                .filter(other -> other.pinned() && other.play() == play && partition.containsAll(other.hosts()))
+                .map(Ledger.Batch::hosts)
+                .distinct()
+                .toList();
+        return !wasFinished(play)
+                && !started.isEmpty()
+                && started.getLast().containsAll(batch)
+                && killed.entries().stream()
+                        .anyMatch(entry -> killed.isPinned(entry)
+                                && entry.place().play() == play
+                                && batch.contains(entry.place().host()));
     }
 
     private List<HostFailure> runPartition(Roll roll, String partition) {
@@ -95,11 +122,17 @@ record PlayRunner(
             failures = runBatch(roll, name, batch);
             remaining.removeAll(Set.copyOf(batch));
             done.addAll(batch);
-            failures = failures.isEmpty()
-                    ? new SoakTime(log, control, hosts, play)
-                            .watch(batch, roll.strategy().soak())
-                    : failures;
-            if (failures.isEmpty() && !remaining.isEmpty()) {
+            // An unchanged batch has no soak time, so that a repeated run quickly gets to where the last one stopped.
+            if (failures.isEmpty()
+                    && roll.strategy().soak().isPositive()
+                    && (batch.stream().anyMatch(host -> log.ledger().hasChanged(host, play))
+                            || wasSoaking(play, all, batch))) {
+                failures = new SoakTime(log, control, hosts, play)
+                        .watch(batch, roll.strategy().soak());
+            }
+            // A resumed run first gets to where the killed one was, and then checks the same hosts.
+            boolean caughtUp = number + 1 >= rules.resumed().size() && !wasFinished(play);
+            if (failures.isEmpty() && !remaining.isEmpty() && caughtUp) {
                 int from = Math.max(0, done.size() - Math.max(size, RECENT_HOSTS));
                 failures = batches.rollBackCrashed(play, done.subList(from, done.size()));
             }
@@ -131,6 +164,7 @@ record PlayRunner(
                         control.settings().prompt().answer("Continue with " + names + "? [y/N]", Optional.empty()))
                 .filter(reply -> reply.strip().matches("(?i)y|yes"))
                 .isPresent();
+        control.expireObservations();
         log.emit(new Event.BatchConfirmed(log.now(), play, batch, yes));
         if (!yes) {
             throw Failure.of(Failure.Kind.INTERRUPTED, "stopped before " + names + " at your request");

@@ -8,9 +8,9 @@ import dev.rappel.engine.run.access.RunHosts;
 import dev.rappel.engine.run.control.RunControl;
 import dev.rappel.engine.run.rollback.HostFailure;
 import dev.rappel.engine.run.state.RunLog;
+import dev.rappel.engine.run.state.SoakTimer;
 import dev.rappel.engine.text.Failure;
 import java.time.Duration;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
@@ -21,7 +21,6 @@ import java.util.function.Function;
  * connection would survive a change that breaks logins.
  */
 record SoakTime(RunLog log, RunControl control, RunHosts hosts, int play) {
-    private static final Duration PROBE_INTERVAL = Duration.ofSeconds(10);
     private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(15);
 
     /**
@@ -31,19 +30,11 @@ record SoakTime(RunLog log, RunControl control, RunHosts hosts, int play) {
     private static final String LOGIN_HELP =
             "login succeeded before the change; check the sshd and PAM logs on the host from an open session or the console";
 
-    /**
-     * Returns the hosts that became unreachable. The last batch is monitored too, because it may be the only one. An
-     * unchanged one is not, so that a repeated run quickly reaches the point where the previous run stopped.
-     */
+    /** Returns the hosts that became unreachable. The last batch is monitored too, because it may be the only one. */
     List<HostFailure> watch(List<String> batch, Duration time) throws InterruptedException {
-        if (time.isZero() || batch.stream().noneMatch(host -> log.ledger().hasChanged(host, play))) {
-            return List.of();
-        }
-        log.emit(new Event.SoakStarted(log.now(), play, time));
-        for (Duration remaining = time; remaining.isPositive(); remaining = remaining.minus(PROBE_INTERVAL)) {
-            boolean first = remaining.equals(time);
-            Duration next = Collections.min(List.of(remaining, PROBE_INTERVAL));
-            control.runInterruptibly(() -> control.pause(next));
+        SoakTimer timer = new SoakTimer(log, control, play, time);
+        for (int checks = 0; timer.awaitCheck(); checks++) {
+            boolean first = checks == 0;
             Map<String, Failure> lost = control.failuresOf(batch, host -> {
                 probe(host, this::ping, "then the connection was lost", Failure::help);
                 if (first) {

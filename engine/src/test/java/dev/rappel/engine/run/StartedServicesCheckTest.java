@@ -69,6 +69,26 @@ final class StartedServicesCheckTest {
     }
 
     @Test
+    void a_host_that_cannot_be_checked_is_not_done() throws Exception {
+        trial.hosts.onPut = (host, _) -> {
+            if (host.equals("h2")) {
+                trial.hosts.isGone("h1");
+            }
+        };
+        Event.RunEnded end = trial.run(ROLL.replace(", soak: 8s", ""));
+        assertThat(end.failure().orElseThrow().kind()).isEqualTo(Failure.Kind.UNREACHABLE);
+        assertThat(trial.standing(end, "h1")).isNotEqualTo(Event.HostStatus.DONE);
+        assertThat(trial.hosts.done()).containsExactly("h1 put unit=new", "h2 put unit=new");
+    }
+
+    @Test
+    void a_service_on_a_delegate_outside_the_play_is_checked() throws Exception {
+        trial.onPause = () -> trial.hosts.of("h2").remove("pid");
+        Event.RunEnded end = trial.run(ROLL.replace("h1:h2", "h1") + "      delegate_to: h2\n");
+        assertThat(end.failure().orElseThrow().kind()).isEqualTo(Failure.Kind.PUT_BACK);
+    }
+
+    @Test
     void a_restart_by_a_later_task_is_not_a_crash() throws Exception {
         trial.hosts.onPut = (host, key) -> {
             if (key.equals("b")) {

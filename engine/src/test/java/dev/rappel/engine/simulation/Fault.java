@@ -23,7 +23,15 @@ record Fault(Kind kind, String task, String host, String file) {
         /** Somebody edits a file after the task's step. */
         HAND_EDIT,
         /** The member crashes after the task's step. */
-        CRASH
+        CRASH,
+        /** The member, which has been restarted, crashes after the task's step on another host. */
+        LATE_CRASH,
+        /** Like {@link #LATE_CRASH}, but systemd restarts the member at once. */
+        LATE_RESPAWN;
+
+        boolean isLate() {
+            return this == LATE_CRASH || this == LATE_RESPAWN;
+        }
     }
 
     /** Whether this fault strikes only once, and has done so. */
@@ -35,7 +43,7 @@ record Fault(Kind kind, String task, String host, String file) {
                         .map(Event.TaskFailed::place)
                         .anyMatch(place ->
                                 place.host().equals(host) && place.title().equals(task));
-            case CONNECTION_DROPS, HOST_LOST, HAND_EDIT, CRASH ->
+            case CONNECTION_DROPS, HOST_LOST, HAND_EDIT, CRASH, LATE_CRASH, LATE_RESPAWN ->
                 past.operations(host)
                         .anyMatch(operation -> operation.kind().isExternal()
                                 && operation.task().equals(task));

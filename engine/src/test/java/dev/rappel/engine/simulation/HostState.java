@@ -14,14 +14,17 @@ import java.util.stream.Collectors;
  * @param backups the IDs of the changes whose backup exists
  * @param saved the contents that undo steps have saved because they had been modified
  * @param loaded the service files as the running member has loaded them; empty if it is down
- * @param invocation the number of the member's latest start
  */
 record HostState(
-        Map<String, String> files,
-        List<String> backups,
-        List<String> saved,
-        Map<String, String> loaded,
-        int invocation) {
+        Map<String, String> files, List<String> backups, List<String> saved, Map<String, String> loaded, Unit unit) {
+    /**
+     * What systemd knows about the member.
+     *
+     * @param invocation the number of its latest start
+     * @param restarts how often systemd has restarted it since it was last started on request
+     */
+    record Unit(int invocation, int restarts, boolean failed) {}
+
     static final String BINARY = "bin";
 
     /** The service file that a {@linkplain ClusterState#rewritesConfig rewriting} member overwrites. */
@@ -49,11 +52,15 @@ record HostState(
 
     static HostState initial() {
         Map<String, String> files = Map.of(CONFIG, "old", "b", "old", BINARY, OLD_BINARY);
-        return new HostState(files, List.of(), List.of(), files, 1);
+        return new HostState(files, List.of(), List.of(), files, new Unit(1, 0, false));
     }
 
     String file(String path) {
         return files.getOrDefault(path, ABSENT);
+    }
+
+    int invocation() {
+        return unit.invocation();
     }
 
     boolean isRunning() {
@@ -86,7 +93,7 @@ record HostState(
         Map<String, String> changed = new HashMap<>(files);
         changed.put(path, content);
         changed.remove(path, ABSENT);
-        return new HostState(Map.copyOf(changed), backups, saved, loaded, invocation);
+        return new HostState(Map.copyOf(changed), backups, saved, loaded, unit);
     }
 
     /** Returns the state after the member, if it is running, has overwritten its configuration with what it has loaded. */
@@ -95,24 +102,33 @@ record HostState(
     }
 
     HostState withBackup(String change) {
-        return new HostState(files, Lists.append(backups, change), saved, loaded, invocation);
+        return new HostState(files, Lists.append(backups, change), saved, loaded, unit);
     }
 
     HostState withoutBackup(String change) {
         return new HostState(
-                files, backups.stream().filter(other -> !other.equals(change)).toList(), saved, loaded, invocation);
+                files, backups.stream().filter(other -> !other.equals(change)).toList(), saved, loaded, unit);
     }
 
     HostState withSavedCopyOf(String path) {
-        return new HostState(files, backups, Lists.append(saved, file(path)), loaded, invocation);
+        return new HostState(files, backups, Lists.append(saved, file(path)), loaded, unit);
     }
 
     HostState stopped() {
-        return new HostState(files, backups, saved, Map.of(), invocation);
+        return new HostState(files, backups, saved, Map.of(), new Unit(invocation(), unit.restarts(), false));
+    }
+
+    HostState crashed() {
+        return new HostState(files, backups, saved, Map.of(), new Unit(invocation(), unit.restarts(), true));
+    }
+
+    /** Returns the state after systemd has restarted the crashed member. To keep the checks simple, it loads no edit. */
+    HostState respawned() {
+        return new HostState(files, backups, saved, loaded, new Unit(invocation() + 1, unit.restarts() + 1, false));
     }
 
     HostState started() {
-        return new HostState(files, backups, saved, serviceFiles(), invocation + 1);
+        return new HostState(files, backups, saved, serviceFiles(), new Unit(invocation() + 1, 0, false));
     }
 
     /** Describes what a command can see and an operator cares about: the files, and what the member runs with. */

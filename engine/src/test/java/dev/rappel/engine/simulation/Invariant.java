@@ -18,6 +18,12 @@ enum Invariant {
     LEADER_TRANSFERS_FIRST,
     /** A host finishes a play only once the member that it has started or restarted serves, even after a rescue. */
     DONE_IS_VERIFIED,
+    /** No run succeeds if a member that it has started has crashed since, even if the run was killed in between. */
+    CRASH_FAILS_THE_RUN,
+    /** No run succeeds unless each batch that has changed something has had its whole soak time. */
+    BATCH_IS_SOAKED,
+    /** No observation is shared across a user's command or a probe, on whichever host that has run. */
+    ANSWERS_FOLLOW_PROBES,
     /** No run succeeds after it has started a member without an edit that a task had made before. */
     RESTART_LOADS_EDITS,
     /** A killed and resumed run has the exit code of the same run without the kill. */

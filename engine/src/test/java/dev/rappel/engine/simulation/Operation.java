@@ -27,6 +27,10 @@ record Operation(
         TIDY,
         HAND_EDIT,
         CRASH,
+        /** The member has crashed, and systemd has restarted it. */
+        RESPAWN,
+        /** A query has got a shared answer from before the latest command or probe. */
+        STALE_ANSWER,
         DISCONNECT;
 
         /** Whether a task does this to reach its desired state. */
@@ -44,7 +48,7 @@ record Operation(
 
         /** Whether this happens to the host without the engine's doing. */
         boolean isExternal() {
-            return this == HAND_EDIT || this == CRASH || this == DISCONNECT;
+            return this == HAND_EDIT || this == CRASH || this == RESPAWN || this == DISCONNECT;
         }
     }
 

@@ -9,6 +9,9 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Simulates every kill point of scenarios that few seeds generate. */
 @Tag("full")
@@ -52,6 +55,41 @@ final class RareScenariosTest {
                 List.of(call("t4", "unit", "state: restarted")));
 
         simulate("h1", true, List.of(play));
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"LATE_CRASH", "LATE_RESPAWN"})
+    void a_kill_does_not_hide_a_crash(Fault.Kind kind) throws Exception {
+        PlaySpec play = play(1, call("t1", "unit", "state: restarted"));
+
+        simulate("h3", false, List.of(play), new Fault(kind, "t1", "h1", ""));
+    }
+
+    @Test
+    void a_command_does_not_hide_a_crash() throws Exception {
+        PlaySpec play = play(0, call("t1", "unit", "state: restarted"), call("t2", "exec", "item: once"));
+
+        simulate("h3", false, List.of(play), new Fault(Fault.Kind.CRASH, "t2", "h3", ""));
+    }
+
+    @Test
+    void a_kill_does_not_cut_the_soak_short() throws Exception {
+        simulate(
+                "h3",
+                false,
+                List.of(play(2, call("t1", "put", "path: a, content: one")).withSoak()));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"query, 'path: a'", "probe, 'as_act: false'"})
+    void a_probe_on_one_host_ends_the_answers_of_the_others(String module, String arguments) throws Exception {
+        PlaySpec play = play(
+                0,
+                call("t1", "unit", "state: started"),
+                call("t2", module, arguments).with("when: \"inventory_hostname == 'h1'\""),
+                call("t3", "unit", "state: started"));
+
+        simulate("h3", false, List.of(play));
     }
 
     private static Call call(String name, String module, String arguments) {

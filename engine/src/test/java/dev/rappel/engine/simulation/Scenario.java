@@ -23,11 +23,22 @@ record Scenario(
         boolean rewritesConfig,
         List<PlaySpec> plays,
         List<Fault> faults) {
-    /** @param serial the batch size; 0 for a play without {@code serial} */
-    record PlaySpec(int serial, List<TaskSpec> tasks, List<TaskSpec> handlers) {
+    /**
+     * @param serial the batch size; 0 for a play without {@code serial}
+     * @param soaks whether each batch has a soak time; needs {@code serial}
+     */
+    record PlaySpec(int serial, boolean soaks, List<TaskSpec> tasks, List<TaskSpec> handlers) {
+        PlaySpec(int serial, List<TaskSpec> tasks, List<TaskSpec> handlers) {
+            this(serial, false, tasks, handlers);
+        }
+
+        PlaySpec withSoak() {
+            return new PlaySpec(serial, serial > 0, tasks, handlers);
+        }
+
         String yaml() {
             return "- hosts: all\n"
-                    + (serial == 0 ? "" : "  serial: " + serial + "\n")
+                    + (serial == 0 ? "" : "  strategy: {serial: " + serial + (soaks ? ", soak: 1s" : "") + "}\n")
                     + section("tasks", tasks)
                     + section("handlers", handlers);
         }
@@ -46,9 +57,9 @@ record Scenario(
 
         Stream<List<PlaySpec>> simplifications() {
             return Stream.of(
-                            TaskSpec.simplify(tasks).map(fewer -> new PlaySpec(serial, fewer, handlers)),
-                            TaskSpec.simplify(handlers).map(fewer -> new PlaySpec(serial, tasks, fewer)),
-                            Stream.of(new PlaySpec(1, tasks, handlers)).filter(_ -> serial != 1))
+                            TaskSpec.simplify(tasks).map(fewer -> new PlaySpec(serial, soaks, fewer, handlers)),
+                            TaskSpec.simplify(handlers).map(fewer -> new PlaySpec(serial, soaks, tasks, fewer)),
+                            Stream.of(new PlaySpec(1, soaks, tasks, handlers)).filter(_ -> serial != 1))
                     .flatMap(Function.identity())
                     .map(List::of);
         }
@@ -66,7 +77,7 @@ record Scenario(
                         .map(simpler -> with(simpler, faults)));
     }
 
-    private Scenario with(List<PlaySpec> otherPlays, List<Fault> otherFaults) {
+    Scenario with(List<PlaySpec> otherPlays, List<Fault> otherFaults) {
         return new Scenario(seed, hosts, leader, retainsBackups, rollsBack, rewritesConfig, otherPlays, otherFaults);
     }
 

@@ -43,7 +43,25 @@ final class ScenarioGenerator {
         do {
             scenario = generator.scenario();
         } while (generator.taskCount > maxTasks);
-        return scenario;
+        return generator.withLateEvents(scenario);
+    }
+
+    /** Sometimes adds soak times, and the crash of a member that has already been checked. */
+    private Scenario withLateEvents(Scenario scenario) {
+        List<Scenario.PlaySpec> plays = scenario.plays().stream()
+                .map(play -> chance(25) ? play.withSoak() : play)
+                .toList();
+        if (!chance(20)) {
+            return scenario.with(plays, scenario.faults());
+        }
+        String task = pick(plays.getLast().calls().toList()).name();
+        Fault crash = new Fault(
+                oneOf(Fault.Kind.LATE_CRASH, Fault.Kind.LATE_RESPAWN),
+                task,
+                scenario.hosts().getFirst(),
+                "");
+        // Another fault would mostly end the run first.
+        return scenario.with(plays, chance(75) ? List.of(crash) : Lists.append(scenario.faults(), crash));
     }
 
     private Scenario scenario() {
@@ -69,7 +87,10 @@ final class ScenarioGenerator {
             faults.add(new Fault(oneOf(Fault.Kind.TASK_FAILS, Fault.Kind.TASK_FAILS_ONCE), task, host, ""));
         }
         if (chance(45)) {
-            faults.add(new Fault(oneOf(Fault.Kind.values()), pick(tasks), chance(60) ? host : pick(HOSTS), file()));
+            List<Fault.Kind> kinds = Stream.of(Fault.Kind.values())
+                    .filter(kind -> !kind.isLate())
+                    .toList();
+            faults.add(new Fault(pick(kinds), pick(tasks), chance(60) ? host : pick(HOSTS), file()));
         }
         return List.copyOf(faults);
     }

@@ -2,7 +2,9 @@ package dev.rappel.engine.simulation;
 
 import dev.rappel.engine.host.ChangeId;
 import dev.rappel.engine.host.Hosts;
+import dev.rappel.engine.host.Observations;
 import dev.rappel.engine.host.RunAs;
+import dev.rappel.engine.host.UnitStatus;
 import dev.rappel.engine.module.ConnectionCache;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.Script;
@@ -29,6 +31,7 @@ import java.util.stream.Stream;
 final class SimulatedCluster implements Hosts {
     private static final String SCRIPT = "simulate $" + ChangeId.VARIABLE;
     private static final String RESTORE_UNIT = ShellResource.compact(SubjectQuery.class, "restore-unit.sh");
+    private static final String UNIT_STATUS = ShellResource.compact(UnitStatus.class, "unit-status.sh");
     private static final ScriptResult OK = output("");
     private static final ScriptResult FAILED = new ScriptResult(1, "", "simulated failure");
 
@@ -76,7 +79,11 @@ final class SimulatedCluster implements Hosts {
     private final List<Fault> faults;
     private final Consumer<Operation> recorder;
     private final Set<String> lostHosts = new HashSet<>();
+    private final Observations observations = new Observations();
     private ClusterState state;
+
+    /** How many commands and probes have run. */
+    private int probes;
 
     /** @param faults the faults that are still to strike */
     SimulatedCluster(ClusterState state, boolean retainsBackups, List<Fault> faults, Consumer<Operation> recorder) {
@@ -112,6 +119,31 @@ final class SimulatedCluster implements Hosts {
         return Failure.of(Failure.Kind.UNREACHABLE, host + " does not answer");
     }
 
+    private record Answer(ScriptResult result, int probesBefore) {}
+
+    /** Shares the member's status until the engine ends that answer, as a real connection shares etcd's discovery. */
+    private ScriptResult runShared(String host, Script script) throws Failure, InterruptedException {
+        requireReachable(host);
+        if (script.text().endsWith(SCRIPT) && Verb.STATUS.isOf(script)) {
+            Answer answer = observations.about(host).share(Verb.STATUS, Duration.ofDays(1), () -> answer(host, script));
+            checkAge(host, answer);
+            return answer.result();
+        } else if (script.impact() instanceof Script.Impact.Any) {
+            observations.changed(host);
+        }
+        return run(host, script);
+    }
+
+    private synchronized Answer answer(String host, Script script) throws Failure {
+        return new Answer(run(host, script), probes);
+    }
+
+    private synchronized void checkAge(String host, Answer answer) {
+        if (answer.probesBefore() < probes) {
+            record(Operation.Kind.STALE_ANSWER, host, "");
+        }
+    }
+
     private synchronized ScriptResult run(String host, Script script) throws Failure {
         requireReachable(host);
         List<String> words = script.parameters().stream()
@@ -125,12 +157,22 @@ final class SimulatedCluster implements Hosts {
                 .run(Verb.valueOf(words.getFirst()));
     }
 
-    /** Answers the engine's scripts that read the uptime, observe subjects and restore a unit. */
+    /** Answers the engine's scripts that read the uptime, observe subjects and units, and restore a unit. */
     private ScriptResult runOwnScript(String host, String text, List<String> words) {
         HostState now = state.host(host);
         if (text.equals(RESTORE_UNIT)) {
             return new Invocation(host, "", "", List.of())
                     .restoreService(words.get(1).equals("stop"));
+        }
+        if (text.equals(UNIT_STATUS)) {
+            String state = now.isRunning() ? "active" : now.unit().failed() ? "failed" : "inactive";
+            return output("--\nActiveState=%s\nMainPID=%d\nInvocationID=%d\nNRestarts=%d\n"
+                    .formatted(
+                            state,
+                            now.isRunning() ? 7 : 0,
+                            now.invocation(),
+                            now.unit().restarts())
+                    .repeat(words.size()));
         }
         String active = now.isRunning() ? "active" : "failed";
         StringBuilder states = new StringBuilder(words.isEmpty() ? "1000\n" : "");
@@ -166,6 +208,9 @@ final class SimulatedCluster implements Hosts {
         }
 
         ScriptResult run(Verb verb) throws Failure {
+            if (verb == Verb.COMMAND || verb == Verb.QUERY || verb == Verb.PROBE) {
+                probes++;
+            }
             return switch (verb) {
                 case READ -> output(before.file(subject()));
                 case QUERY -> taskFails() ? FAILED : output(before.file(subject()));
@@ -177,7 +222,7 @@ final class SimulatedCluster implements Hosts {
                     change(Operation.Kind.WRITE, taskFails() ? before : before.withFile(subject(), arguments.get(1)));
                 case COMMAND -> command();
                 case START -> change(Operation.Kind.START, taskFails() ? before : start());
-                case RESTART -> change(Operation.Kind.RESTART, taskFails() ? before.stopped() : start());
+                case RESTART -> change(Operation.Kind.RESTART, taskFails() ? before.crashed() : start());
                 case STOP -> change(Operation.Kind.STOP, taskFails() ? before : before.stopped());
                 case INSPECT_FILE -> output(finding(inspectFile()));
                 case RESTORE_FILE -> restoreFile();
@@ -205,7 +250,7 @@ final class SimulatedCluster implements Hosts {
         private HostState start() {
             boolean fails = before.serviceFiles().containsValue(HostState.FAILS_TO_START)
                     || !state.canReadData(before.file(HostState.BINARY));
-            return fails ? before.stopped() : before.started();
+            return fails ? before.crashed() : before.started();
         }
 
         private UndoInspection.Status inspectFile() {
@@ -267,7 +312,7 @@ final class SimulatedCluster implements Hosts {
         private ScriptResult change(Operation.Kind kind, HostState after) throws Failure {
             ScriptResult result = finish(kind, !taskFails() && (!kind.isStart() || after.isRunning()), after);
             for (Fault fault : List.copyOf(faults)) {
-                if (isDue(fault)) {
+                if (fault.kind().isLate() ? isLateDue(fault) : isDue(fault)) {
                     strike(fault);
                 }
             }
@@ -275,12 +320,13 @@ final class SimulatedCluster implements Hosts {
         }
 
         private void strike(Fault fault) throws Failure {
-            HostState now = state.host(host);
+            HostState now = state.host(fault.host());
             switch (fault.kind()) {
                 case TASK_FAILS, TASK_FAILS_ONCE, UNDO_FAILS -> {}
                 case HAND_EDIT ->
                     external(fault, Operation.Kind.HAND_EDIT, now.withFile(fault.file(), HostState.EDITED));
-                case CRASH -> external(fault, Operation.Kind.CRASH, now.stopped());
+                case CRASH, LATE_CRASH -> external(fault, Operation.Kind.CRASH, now.crashed());
+                case LATE_RESPAWN -> external(fault, Operation.Kind.RESPAWN, now.respawned());
                 case CONNECTION_DROPS, HOST_LOST -> {
                     external(fault, Operation.Kind.DISCONNECT, now);
                     if (fault.kind() == Fault.Kind.HOST_LOST) {
@@ -293,7 +339,7 @@ final class SimulatedCluster implements Hosts {
 
         private void external(Fault fault, Operation.Kind kind, HostState after) {
             faults.remove(fault);
-            apply(kind, host, task, fault.file(), true, after);
+            apply(kind, fault.host(), task, fault.file(), true, after);
         }
 
         private ScriptResult finish(Operation.Kind kind, boolean succeeded, HostState after) {
@@ -309,6 +355,13 @@ final class SimulatedCluster implements Hosts {
             return faults.stream().anyMatch(fault -> fault.kind() == kind && isDue(fault));
         }
 
+        private boolean isLateDue(Fault fault) {
+            return fault.task().equals(task)
+                    && !fault.host().equals(host)
+                    && state.host(fault.host()).isRunning()
+                    && state.host(fault.host()).invocation() > 1;
+        }
+
         private boolean isDue(Fault fault) {
             return fault.task().equals(task) && fault.host().equals(host);
         }
@@ -317,6 +370,12 @@ final class SimulatedCluster implements Hosts {
     @Override
     public void lock(String host, String holder) throws Failure {
         requireReachable(host);
+        observations.expire();
+    }
+
+    @Override
+    public Observations observations() {
+        return observations;
     }
 
     @Override
@@ -329,8 +388,8 @@ final class SimulatedCluster implements Hosts {
             }
 
             @Override
-            public ScriptResult run(Script script) throws Failure {
-                return SimulatedCluster.this.run(host, script);
+            public ScriptResult run(Script script) throws Failure, InterruptedException {
+                return runShared(host, script);
             }
 
             @Override

@@ -138,6 +138,7 @@ final class Simulation {
                 return;
             }
             new OrderChecks(trace.lastRun(), reporterFor(trace)).check();
+            new CrashChecks(scenario, trace, reporterFor(trace)).check();
             new EditChecks(scenario, trace, reporterFor(trace)).check();
             if (trace.events(Event.RunEnded.class).count() == 1 && !trace.wasRefused()) {
                 new OutcomeChecks(scenario, trace, reporterFor(trace)).check();

@@ -42,6 +42,9 @@ final class StepChecks {
                         checkAvailability(operation, state);
                     }
                     checkUndo(operation, state);
+                    if (operation.kind() == Operation.Kind.STALE_ANSWER) {
+                        reporter.report(Invariant.ANSWERS_FOLLOW_PROBES, operation.toString());
+                    }
                     if (operation.kind().isChange()) {
                         checkChange(operation, runningActs.get(operation.host()), plan, trace.prefix(i));
                     }

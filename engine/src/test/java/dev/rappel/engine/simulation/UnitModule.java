@@ -6,10 +6,12 @@ import dev.rappel.engine.module.Disruption;
 import dev.rappel.engine.module.Effect;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.ObservationMethod;
+import dev.rappel.engine.module.ServiceInstance;
 import dev.rappel.engine.module.ServiceStart;
 import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.simulation.SimulatedCluster.Verb;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -95,9 +97,11 @@ final class UnitModule extends SimulatedModule<UnitModule.Arguments, UnitModule.
     }
 
     @Override
-    public Optional<String> process(Status status, ModuleCall<Arguments> call) {
+    public Optional<ServiceInstance> service(Status status, ModuleCall<Arguments> call) {
+        Map<String, String> properties = Map.of("MainPID", "7", "InvocationID", String.valueOf(status.invocation()));
         return status.isRunning() && !call.args().state().equals("stopped")
-                ? Optional.of("process " + status.invocation())
+                ? Optional.of(
+                        ServiceInstance.ofUnit(SimulatedGuard.UNIT.name(), name -> properties.getOrDefault(name, "")))
                 : Optional.empty();
     }
 

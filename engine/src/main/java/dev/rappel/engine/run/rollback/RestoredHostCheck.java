@@ -1,10 +1,15 @@
 package dev.rappel.engine.run.rollback;
 
 import dev.rappel.engine.event.Event;
+import dev.rappel.engine.host.Liveness;
 import dev.rappel.engine.host.ProbeResult;
+import dev.rappel.engine.host.UnitStatus;
+import dev.rappel.engine.ledger.Entry;
 import dev.rappel.engine.ledger.HostRecord;
 import dev.rappel.engine.ledger.Place;
+import dev.rappel.engine.ledger.ServiceWatch;
 import dev.rappel.engine.ledger.Subjects;
+import dev.rappel.engine.module.ServiceInstance;
 import dev.rappel.engine.module.WaitCondition;
 import dev.rappel.engine.plan.undo.Reversal;
 import dev.rappel.engine.plan.undo.SubjectQuery;
@@ -12,15 +17,14 @@ import dev.rappel.engine.run.access.RunHosts;
 import dev.rappel.engine.run.control.RunControl;
 import dev.rappel.engine.run.control.TimeSource;
 import dev.rappel.engine.run.state.RunLog;
+import dev.rappel.engine.run.state.SoakTimer;
 import dev.rappel.engine.text.Failure;
 import java.time.Duration;
-import java.util.Collections;
-import java.util.HashMap;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -29,16 +33,12 @@ import java.util.stream.Stream;
  */
 final class RestoredHostCheck {
     private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
-    private static final Duration SOAK_INTERVAL = Duration.ofSeconds(10);
     private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(5);
 
     private final RunLog log;
     private final RunControl control;
     private final RunHosts hosts;
     private final List<Reversal.Expected> expected;
-
-    /** The InvocationID with which each unit was first seen, by machine and name. */
-    private final Map<List<String>, String> invocations = new HashMap<>();
 
     RestoredHostCheck(RunLog log, RunControl control, RunHosts hosts, Reversal reversal) {
         this.log = log;
@@ -64,9 +64,8 @@ final class RestoredHostCheck {
 
     private void soak(Reversal.Expected machine) throws Failure, InterruptedException {
         Place place = machine.change().place();
-        log.emit(new Event.SoakStarted(log.now(), place.play(), machine.soak()));
-        for (Duration left = machine.soak(); left.isPositive(); left = left.minus(SOAK_INTERVAL)) {
-            pause(Collections.min(List.of(left, SOAK_INTERVAL)));
+        SoakTimer timer = new SoakTimer(log, control, place.play(), machine.soak());
+        while (unlessStopped(timer::awaitCheck)) {
             requireStates();
         }
         hosts.logIn(machine.change().on());
@@ -95,67 +94,78 @@ final class RestoredHostCheck {
                     place,
                     "waiting for %s, as before the run (%ds of %ds)"
                             .formatted(condition.subject(), waited / 10 * 10, condition.timeout()));
-            pause(POLL_INTERVAL);
+            boolean _ = unlessStopped(() -> {
+                control.runInterruptibly(() -> control.pause(POLL_INTERVAL));
+                return true;
+            });
         }
     }
 
-    private void pause(Duration time) throws Failure {
+    private static boolean unlessStopped(RunControl.Wait<Boolean, Failure> wait) throws Failure {
         try {
-            control.runInterruptibly(() -> control.pause(time));
+            return wait.end();
         } catch (InterruptedException stopped) {
             throw Failure.of(Failure.Kind.STUCK, "the changes were reverted, but the check was stopped on request");
         }
     }
 
-    /** Also notices a service that has crashed since the last call, even if systemd has started it again. */
+    /** Also notices a service that has crashed since the first call, even if systemd has started it again. */
     void requireStates() throws Failure, InterruptedException {
         for (Reversal.Expected machine : expected) {
-            List<String> subjects = Stream.of(
+            List<String> subjects = Stream.concat(
                             machine.packages().stream().map(Subjects.PackageChange::subject),
-                            machine.running().stream().map(SubjectQuery::unit),
                             machine.ranBefore().stream().limit(1).map(_ -> SubjectQuery.UNITS))
-                    .flatMap(Function.identity())
                     .toList();
-            if (subjects.isEmpty()) {
-                continue;
-            }
-            Map<String, HostRecord.State> now = RunHosts.retryOnce(
-                    () -> SubjectQuery.observe(hosts.open(machine.change()), subjects, log.secrets()));
+            Map<String, HostRecord.State> now = subjects.isEmpty()
+                    ? Map.of()
+                    : RunHosts.retryOnce(
+                            () -> SubjectQuery.observe(hosts.open(machine.change()), subjects, log.secrets()));
             Optional<Subjects.PackageChange> unrestored = machine.findUnrestored(now);
             if (unrestored.isPresent()) {
                 throw Failure.of(Failure.Kind.STUCK, unrestored.get().subject() + " is not as before the run")
                         .why("all rollback steps completed");
             }
-            String on = machine.change().on();
-            for (String unit : machine.running()) {
-                HostRecord.State state = Objects.requireNonNull(now.get(SubjectQuery.unit(unit)));
-                String active = state.get("ActiveState");
-                if (!active.matches("active|reloading|refreshing")) {
-                    throw down(
-                            on,
-                            unit,
-                            state.get("SubState").startsWith("auto-restart")
-                                    ? "it keeps crashing"
-                                    : "its state is " + active);
-                } else if (!invocations
-                        .computeIfAbsent(List.of(on, unit), _ -> state.get("InvocationID"))
-                        .equals(state.get("InvocationID"))) {
-                    throw down(on, unit, "it has exited since the rollback, and was started again");
-                }
-            }
-            for (String unit : machine.ranBefore()) {
-                if (Objects.requireNonNull(now.get(SubjectQuery.UNITS))
-                        .get(unit)
-                        .equals("failed")) {
-                    throw down(on, unit, "it has failed");
-                }
-            }
+            // A unit that the run has not touched may have been stopped since, and matters only if it has failed.
+            Stream<String> failed = machine.ranBefore().stream()
+                    .filter(unit -> Objects.requireNonNull(now.get(SubjectQuery.UNITS))
+                            .get(unit)
+                            .equals("failed"));
+            requireUp(
+                    machine.change(),
+                    Stream.concat(machine.running().stream(), failed).distinct().toList());
         }
     }
 
-    private static Failure down(String on, String unit, String why) {
-        return Failure.of(Failure.Kind.STUCK, unit + " ran before the run, and does not now")
-                .why(why)
-                .help("see its log on %s: journalctl -u %s".formatted(on, unit));
+    /** Journals how the units were first seen, so that a kill does not hide a crash. */
+    private void requireUp(Entry change, List<String> units) throws Failure, InterruptedException {
+        if (units.isEmpty()) {
+            return;
+        }
+        List<ServiceInstance> seen = log.ledger().entries(change.place().host()).stream()
+                .filter(entry -> entry.id() == change.id())
+                .flatMap(entry -> entry.watch().stream())
+                .filter(ServiceWatch::restored)
+                .flatMap(watch -> watch.services().stream())
+                .toList();
+        List<ServiceInstance> all = new ArrayList<>(seen);
+        for (UnitStatus status : RunHosts.retryOnce(() -> UnitStatus.query(hosts.open(change), units))
+                .values()) {
+            Optional<ServiceInstance> before = seen.stream()
+                    .filter(service -> service.name().equals(status.unit()))
+                    .findFirst();
+            Liveness liveness = Liveness.of(before.orElseGet(() -> ServiceInstance.anyOf(status.unit())), status);
+            if (!liveness.isUp()) {
+                Failure down = status.failure(status.unit() + " ran before the run, and is not up now", liveness);
+                throw Failure.of(Failure.Kind.STUCK, down.what())
+                        .why(down.why())
+                        .help("see its log on %s: journalctl -u %s".formatted(change.on(), status.unit()))
+                        .evidence(down.evidence());
+            } else if (before.isEmpty()) {
+                all.add(status.instance());
+            }
+        }
+        if (all.size() > seen.size()) {
+            log.emit(new Event.ServicesSeen(log.now(), change.id(), all, true));
+        }
     }
 }

@@ -2,11 +2,14 @@ package dev.rappel.engine.run.task;
 
 import dev.rappel.engine.command.InferredEffects;
 import dev.rappel.engine.command.UserCommand;
+import dev.rappel.engine.host.Liveness;
+import dev.rappel.engine.host.UnitStatus;
 import dev.rappel.engine.ledger.Entry;
 import dev.rappel.engine.ledger.HadProcesses;
 import dev.rappel.engine.ledger.Interruption;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Disruption;
+import dev.rappel.engine.module.ServiceInstance;
 import dev.rappel.engine.module.ServiceStart;
 import dev.rappel.engine.module.UnitController;
 import dev.rappel.engine.plan.observe.CommandRules;
@@ -49,8 +52,8 @@ public record RestartedUnitCheck(RunLog log, RunControl control, RunHosts hosts,
             Optional<String> invocation = runningInvocation(attempt, before);
             if (invocation.isEmpty()) {
                 invocation = Optional.of(query(attempt, unit))
-                        .filter(UnitProcesses::exist)
-                        .map(UnitProcesses::invocation);
+                        .filter(UnitStatus::hasProcesses)
+                        .map(status -> status.get("InvocationID"));
             }
             invocation.ifPresent(id -> running.add(new HadProcesses(unit, id)));
         }
@@ -91,7 +94,7 @@ public record RestartedUnitCheck(RunLog log, RunControl control, RunHosts hosts,
                 .anyMatch(act -> act.effects(HadProcesses.class).findAny().isPresent());
     }
 
-    private static <A extends Record, S> Optional<String> runningInvocation(Attempt<A, S> attempt, S state) {
+    static <A extends Record, S> Optional<String> runningInvocation(Attempt<A, S> attempt, S state) {
         return attempt.module() instanceof UnitController<A, S> controller
                 ? controller.runningInvocation(state)
                 : Optional.empty();
@@ -115,59 +118,79 @@ public record RestartedUnitCheck(RunLog log, RunControl control, RunHosts hosts,
             Optional<HadProcesses> before,
             boolean restarted)
             throws Failure, InterruptedException {
-        UnitProcesses now = query(attempt, new Disruption.Unit(member.unit()));
+        UnitStatus now = query(attempt, new Disruption.Unit(member.unit()));
         // A command's start may be conditional.
         boolean started = restarted
                 || (act.startsService() && !(attempt.module() instanceof UserCommand.Source<?, ?>))
-                || before.filter(now::hasStartedSince).isPresent();
-        if (started && !now.exist()) {
-            throw UnitExit.query(hosts.open(attempt), member.unit())
-                    .notBack(member, act.disrupts() ? "restart" : "start");
+                || before.filter(earlier -> hasStartedSince(earlier, now)).isPresent();
+        if (started && !now.hasProcesses()) {
+            throw notBack(member, now, act.disrupts() ? "restart" : "start");
         }
+    }
+
+    static Failure notBack(Interruption.Member member, UnitStatus status, String event) {
+        return status.failure(
+                "%s did not come back on %s after the %s".formatted(member.service(), member.host(), event));
+    }
+
+    /** Whether the unit was started again, and has not simply been stopped since. */
+    private static boolean hasStartedSince(HadProcesses before, UnitStatus now) {
+        return !now.get("ActiveState").equals("inactive")
+                && !now.get("InvocationID").equals(before.invocation());
     }
 
     /** Fails the start of a member that was already down, if its unit has failed again. */
     private void verifyRepair(Attempt<?, ?> attempt, Disruption.Unit unit) throws Failure, InterruptedException {
-        UnitProcesses now = query(attempt, unit);
-        if (!now.failed()) {
-            return;
-        }
-
-        if (!guards.survey(attempt).down().isEmpty()) {
-            throw UnitExit.query(hosts.open(attempt), unit.name()).failure(unit.name() + " failed after its start");
+        UnitStatus now = query(attempt, unit);
+        if (Liveness.of(Optional.empty(), now) == Liveness.FAILED
+                && !guards.survey(attempt).down().isEmpty()) {
+            throw now.failure(unit.name() + " failed after its start");
         }
     }
 
     /** @param restarted whether the unit was started for certain; a command may have stopped it or left it alone */
     private void verify(Attempt<?, ?> attempt, HadProcesses before, boolean restarted)
             throws Failure, InterruptedException {
-        Duration limit = guards.settings(RestartWatch.class, attempt).duration();
+        Duration limit = restartWatch(attempt);
         if (!limit.isPositive()) {
             return;
         }
-        UnitProcesses now = query(attempt, before.unit());
-        if (!restarted && !now.hasStartedSince(before)) {
+        UnitStatus now = query(attempt, before.unit());
+        if (!restarted && !hasStartedSince(before, now)) {
             return;
         }
         String name = before.unit().name();
-        if (now.presence() == UnitProcesses.Presence.CGROUP_ONLY) {
+        if (isUnsupervised(now)) {
             log.progress(
                     attempt.place(),
                     "%s has no main PID; watching its processes for %s (%s)"
                             .formatted(name, DurationText.print(limit), RestartWatch.VARIABLE));
         }
         TimeSource.Stopwatch watch = control.stopwatch();
-        while (now.presence() == UnitProcesses.Presence.CGROUP_ONLY
-                && watch.elapsed().compareTo(limit) < 0) {
+        while (isUnsupervised(now) && watch.elapsed().compareTo(limit) < 0) {
             control.pause(POLL_INTERVAL);
             now = query(attempt, before.unit());
         }
-        if (now.presence() == UnitProcesses.Presence.NONE) {
-            throw UnitExit.query(hosts.open(attempt), name)
-                    .failure(name + " has no process after its restart")
+        if (Liveness.of(ServiceInstance.anyOf(name).needingProcess(), now).isDown()) {
+            throw now.failure(name + " has no process after its restart")
                     .help("check the service's log and journalctl -u %s; if it is meant to exit, set %s=0s"
                             .formatted(name, RestartWatch.VARIABLE));
         }
+    }
+
+    private static boolean isUnsupervised(UnitStatus status) {
+        return status.hasProcesses() && !status.hasMainProcess();
+    }
+
+    private Duration restartWatch(Attempt<?, ?> attempt) throws Failure {
+        return guards.settings(RestartWatch.class, attempt).duration();
+    }
+
+    /** Whether a unit without a main PID is a daemon, and not a job that has left a process behind for a moment. */
+    boolean mustKeepProcess(Attempt<?, ?> attempt, UnitStatus now) throws Failure {
+        return now.hasProcesses()
+                && lastSeenRunning(attempt, new Disruption.Unit(now.unit())).isPresent()
+                && restartWatch(attempt).isPositive();
     }
 
     private Optional<HadProcesses> lastSeenRunning(Attempt<?, ?> attempt, Disruption.Unit unit) {
@@ -204,7 +227,7 @@ public record RestartedUnitCheck(RunLog log, RunControl control, RunHosts hosts,
                 .toList();
     }
 
-    private UnitProcesses query(Attempt<?, ?> attempt, Disruption.Unit unit) throws Failure, InterruptedException {
-        return UnitProcesses.query(hosts.open(attempt), unit);
+    private UnitStatus query(Attempt<?, ?> attempt, Disruption.Unit unit) throws Failure, InterruptedException {
+        return UnitStatus.query(hosts.open(attempt), unit.name());
     }
 }

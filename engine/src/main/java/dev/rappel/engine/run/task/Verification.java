@@ -1,6 +1,8 @@
 package dev.rappel.engine.run.task;
 
 import dev.rappel.engine.event.LedgerFold;
+import dev.rappel.engine.host.Liveness;
+import dev.rappel.engine.host.UnitStatus;
 import dev.rappel.engine.ledger.Entry;
 import dev.rappel.engine.ledger.Interruption;
 import dev.rappel.engine.ledger.Place;
@@ -42,8 +44,8 @@ public record Verification(
         try {
             S after = onlyInformed(attempt, before, done) ? before : observeConverged(attempt);
             if (change.isPresent()) {
-                watch(attempt, change.get(), after);
                 verifyUnits(attempt, change.get(), after);
+                services.watch(attempt, change.get(), after);
             }
             result = succeeded(attempt, change, after, change.isPresent());
         } catch (AttemptFailure failure) {
@@ -85,7 +87,6 @@ public record Verification(
     /** @param change what the ledger has for the call. If its task has not ended, nothing has verified it yet */
     private <A extends Record, S> TaskResult unchanged(Attempt<A, S> attempt, Optional<Entry> change, S state)
             throws Failure, AttemptFailure, InterruptedException {
-        change.ifPresent(entry -> watch(attempt, entry, state));
         if (change.isPresent() && attempt.ready().history().outcome().isEmpty()) {
             try {
                 verifyUnits(attempt, change.get(), state);
@@ -93,6 +94,9 @@ public record Verification(
                 log.markFailed(change.get());
                 throw failure;
             }
+        }
+        if (change.isPresent()) {
+            services.watch(attempt, change.get(), state);
         }
         return succeeded(attempt, change, state, false);
     }
@@ -160,18 +164,6 @@ public record Verification(
                 failure, attempt.hasInterruptedMember(log.ledger()) ? Recourse.RETRY : Recourse.RETRY_OR_TOLERATE);
     }
 
-    private <A extends Record, S> void watch(Attempt<A, S> attempt, Entry change, S state) {
-        Module<A, S> module = attempt.module();
-        services.watch(change, module.process(state, attempt.call()), () -> {
-            S now = hosts.observe(attempt, attempt.call());
-            return new StartedServicesCheck.Running(
-                    module.process(now, attempt.call()),
-                    module.diff(now, attempt.call()) instanceof Change.Blocked<S> blocked
-                            ? Optional.of(blocked)
-                            : Optional.empty());
-        });
-    }
-
     private static <A extends Record, S> TaskResult succeeded(
             Attempt<A, S> attempt, Optional<Entry> change, S state, boolean changed) {
         Module<A, S> module = attempt.module();
@@ -201,9 +193,9 @@ public record Verification(
             }
             Interruption.Member member = interruption.member();
             Disruption.Unit unit = new Disruption.Unit(member.unit());
-            UnitExit exit =
-                    UnitExit.query(hosts.open(change.place(), member.host(), interruption.user()), member.unit());
-            Failure notBack = exit.notBack(member, reboots ? "reboot" : "restart");
+            UnitStatus status =
+                    UnitStatus.query(hosts.open(change.place(), member.host(), interruption.user()), member.unit());
+            Failure notBack = RestartedUnitCheck.notBack(member, status, reboots ? "reboot" : "restart");
             if (unit.equals(Disruption.NESTED_SYSTEMS)) {
                 notBack = notBack.why("it ran in a container with its own systemd")
                         .help("start that container");
@@ -211,7 +203,9 @@ public record Verification(
             boolean named = change.acts().stream()
                     .flatMap(act -> act.effects(Disruption.class))
                     .anyMatch(disruption -> disruption.target().equals(unit));
-            if (exit.hasFailed() || named || !mayBeStartedLater(change.place())) {
+            if (Liveness.of(Optional.empty(), status) == Liveness.FAILED
+                    || named
+                    || !mayBeStartedLater(change.place())) {
                 throw notBack;
             }
             log.report(change.place(), notBack.what() + "; a later task must start it");

@@ -7,6 +7,7 @@ import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.ModuleSpec;
 import dev.rappel.engine.module.ObservationMethod;
 import dev.rappel.engine.module.Script;
+import dev.rappel.engine.module.ServiceInstance;
 import dev.rappel.engine.module.StepRunner;
 import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.module.UnitController;
@@ -27,9 +28,6 @@ import java.util.stream.Stream;
 /** Brings a systemd unit into the desired state. */
 public record SystemdModule(ModuleSpec<SystemdArguments> spec) implements UnitController<SystemdArguments, UnitState> {
     private static final Duration QUERY_TIMEOUT = Duration.ofMinutes(2);
-
-    /** The number of InvocationID digits shown to distinguish invocations. */
-    private static final int INVOCATION_ID_DIGITS = 8;
 
     private static String unit(ModuleCall<SystemdArguments> call) {
         return UnitChangePlanner.unit(call.args());
@@ -188,40 +186,18 @@ public record SystemdModule(ModuleSpec<SystemdArguments> spec) implements UnitCo
                 : Duration.ZERO;
     }
 
-    /**
-     * Returns an identifier of the running instance, which is the main PID, or the InvocationID for a unit without a
-     * main process, such as an init script. A socket- or timer-activated service may exit when idle and restart with
-     * a new PID, so for such a service the identifier changes only on failure.
-     */
+    /** A service that a socket or a timer starts may be idle. */
     @Override
-    public Optional<String> process(UnitState state, ModuleCall<SystemdArguments> call) {
-        if (isStarted(call) && state.onDemand()) {
-            String restarts = state.get("NRestarts");
-            return Optional.of(state.unit())
-                    .filter(_ -> state.alive() || state.get("Result").equals("success"))
-                    .map(unit -> restarts.matches("[1-9][0-9]*") ? "restart " + restarts + " of " + unit : unit);
-        }
-        if (!isStarted(call) || !state.alive()) {
-            return Optional.empty();
-        }
-        return Optional.of(state.get("MainPID"))
-                .filter(pid -> pid.matches("[1-9][0-9]*"))
-                .map("process "::concat)
-                .or(() -> Optional.of(state.get("InvocationID"))
-                        .filter(id -> id.length() > INVOCATION_ID_DIGITS)
-                        .map(id ->
-                                state.unit() + " " + id.substring(0, INVOCATION_ID_DIGITS) + failedDependents(state)));
+    public Optional<ServiceInstance> service(UnitState state, ModuleCall<SystemdArguments> call) {
+        boolean idle = state.onDemand() && state.get("Result").equals("success");
+        return isStarted(call) && (state.alive() || idle)
+                ? Optional.of(ServiceInstance.ofUnit(state.id(), state::get))
+                : Optional.empty();
     }
 
     @Override
     public Optional<String> runningInvocation(UnitState state) {
         return state.runningInvocation();
-    }
-
-    /** Lists the unit's failed dependents. If a unit only groups other units, its dependents do the actual work. */
-    private static String failedDependents(UnitState state) {
-        String fallen = state.get("fallen");
-        return fallen.isEmpty() ? "" : " without " + fallen;
     }
 
     private static boolean isStarted(ModuleCall<SystemdArguments> call) {

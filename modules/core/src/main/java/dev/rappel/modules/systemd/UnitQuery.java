@@ -209,7 +209,7 @@ final class UnitQuery {
         """;
 
     /** Prints the state of a unit. $1 unit, then drop-in names. */
-    static final String OBSERVE = "# How a unit is\n" + COMMON + DependentUnits.SCRIPT + FAILED_DEPENDENTS + """
+    static final String OBSERVE = "# How a unit is\n" + COMMON + DependentUnits.SCRIPT + """
         load || exit
         recall
         stamps
@@ -253,12 +253,6 @@ final class UnitQuery {
         echo "UnitFileState=$enabled"
         case $state/$needed in active/?* | activating/?* | reloading/?*)
           dependents "$u" | while IFS=' ' read -r d way; do echo "with:$d=$way"; done ;;
-        esac
-        # Those that had failed before may be mended at any time, which is no trouble.
-        case ${pid:-0}/$needed in
-        0/?*) echo "fallen=$(failed_dependents | while IFS=' ' read -r d at; do
-            [ "$at" -lt "${entered:-0}" ] || echo "$d"
-          done | sort | paste -s -d ' ')" ;;
         esac
         # Seen at a good moment, a service that ends again and again looks like any other.
         if [ "$restarts" -ge 2 ] && [ "$state" != inactive ] && [ "$state" != failed ] &&

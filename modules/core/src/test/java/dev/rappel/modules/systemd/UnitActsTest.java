@@ -8,6 +8,7 @@ import dev.rappel.engine.module.Change;
 import dev.rappel.engine.module.Disruption;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.Script;
+import dev.rappel.engine.module.ServiceInstance;
 import dev.rappel.engine.module.ServiceStart;
 import dev.rappel.engine.module.Step;
 import dev.rappel.engine.module.Undo;
@@ -20,6 +21,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -115,13 +117,12 @@ final class UnitActsTest {
     @Test
     void the_process_that_a_task_keeps_running_is_named_and_may_still_be_starting() {
         UnitState runs = unit("active", "enabled", false).with("MainPID", "812");
-        assertThat(module.process(runs, RUNS)).contains("process 812");
-        assertThat(module.process(runs, RESTS)).isEmpty();
-        UnitState forked = runs.with("MainPID", "0").with("InvocationID", "5a".repeat(16));
-        assertThat(module.process(forked, RUNS)).contains("app.service 5a5a5a5a");
-        assertThat(module.process(forked.with("fallen", "app@1.service"), RUNS))
-                .contains("app.service 5a5a5a5a without app@1.service");
-        assertThat(module.process(forked.with("ActiveState", "inactive"), RUNS)).isEmpty();
+        assertThat(module.service(runs.with("InvocationID", "5a").with("NRestarts", "2"), RUNS))
+                .contains(new ServiceInstance(Optional.of("app.service"), "5a", OptionalInt.of(2), true, List.of()));
+        assertThat(module.service(runs, RESTS)).isEmpty();
+        UnitState forked = runs.with("MainPID", "0");
+        assertThat(module.service(forked, RUNS).orElseThrow().needsProcess()).isFalse();
+        assertThat(module.service(forked.with("ActiveState", "inactive"), RUNS)).isEmpty();
         assertThat(module.settlingTime(runs, RUNS)).isZero();
         assertThat(module.settlingTime(runs.with("ActiveState", "activating"), RUNS))
                 .isEqualTo(Duration.ofMinutes(3));
@@ -149,13 +150,10 @@ final class UnitActsTest {
                 .with("MainPID", "812");
         UnitState idle = runs.with("ActiveState", "inactive").with("MainPID", "0");
         assertThat(module.diff(idle, done)).isEqualTo(new Change.None<UnitState>());
-        assertThat(module.process(idle, done))
-                .isEqualTo(module.process(runs, done))
-                .isPresent();
+        assertThat(module.service(idle, done)).isPresent();
         UnitState failed = idle.with("ActiveState", "failed").with("Result", "exit-code");
         assertThat(module.diff(failed, done)).isInstanceOf(Change.Blocked.class);
-        assertThat(module.process(failed, done)).isEmpty();
-        assertThat(module.process(runs.with("NRestarts", "1"), done)).isNotEqualTo(module.process(runs, done));
+        assertThat(module.service(failed, done)).isEmpty();
     }
 
     @Test

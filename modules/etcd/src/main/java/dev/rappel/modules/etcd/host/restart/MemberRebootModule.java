@@ -9,6 +9,7 @@ import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.ModuleSpec;
 import dev.rappel.engine.module.ObservationMethod;
 import dev.rappel.engine.module.ResumePoint;
+import dev.rappel.engine.module.ServiceInstance;
 import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
@@ -162,6 +163,11 @@ public final class MemberRebootModule implements DisruptingModule<MemberRebootAr
     @Override
     public Optional<String> process(State state, ModuleCall<MemberRebootArguments> call) {
         return start.process(state.member(), member(call));
+    }
+
+    @Override
+    public Optional<ServiceInstance> service(State state, ModuleCall<MemberRebootArguments> call) {
+        return start.service(state.member(), member(call));
     }
 
     /** Gives the reason if the host is not rebooted. */

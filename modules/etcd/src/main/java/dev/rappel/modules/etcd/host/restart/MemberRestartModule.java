@@ -10,6 +10,7 @@ import dev.rappel.engine.module.ModuleSpec;
 import dev.rappel.engine.module.ObservationMethod;
 import dev.rappel.engine.module.Parallel;
 import dev.rappel.engine.module.ScriptResult;
+import dev.rappel.engine.module.ServiceInstance;
 import dev.rappel.engine.module.ServiceStart;
 import dev.rappel.engine.module.Step;
 import dev.rappel.engine.module.Undo;
@@ -39,6 +40,7 @@ import dev.rappel.modules.etcd.host.member.MemberScripts;
 import dev.rappel.modules.etcd.host.member.MemberTimeouts;
 import dev.rappel.modules.etcd.host.member.PlannedMemberStart;
 import dev.rappel.modules.etcd.host.member.RestartBlockers;
+import dev.rappel.modules.etcd.host.member.Supervisor;
 import dev.rappel.modules.etcd.host.options.OptionsModule;
 import dev.rappel.modules.etcd.host.options.PeerUrlCheck;
 import dev.rappel.modules.etcd.leadership.LeadershipTransfer;
@@ -463,6 +465,17 @@ public final class MemberRestartModule implements DisruptingModule<MemberRestart
     @Override
     public Optional<String> process(RestartNeed state, ModuleCall<MemberRestartArguments> call) {
         return state.member().process().map(process -> "process " + process.pid());
+    }
+
+    /** The unit shows a crash only if it has a main process, which a pod or a detached container does not give it. */
+    @Override
+    public Optional<ServiceInstance> service(RestartNeed state, ModuleCall<MemberRestartArguments> call) {
+        DiscoveredMember member = state.member();
+        ServiceInstance unit = ServiceInstance.ofUnit(member.unit(), member::property);
+        boolean inUnit = member.supervisor().equals(Supervisor.UNIT)
+                || member.supervisor().equals(Supervisor.CONTAINER_UNIT);
+        return process(state, call)
+                .map(process -> inUnit && unit.needsProcess() ? unit : ServiceInstance.ofProcess(process));
     }
 
     /** With {@code read_only}, lists the changed files or warns about a wrapper script. */

@@ -1,0 +1,144 @@
+package dev.rappel.e2e.commands;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.rappel.engine.event.Event;
+import dev.rappel.engine.platform.LocalCommand;
+import dev.rappel.testkit.LabName;
+import dev.rappel.testkit.LabTest;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What counts as a crash on a real systemd. Each test kills Rappel in the soak time, and continues with {@code resume}. */
+@LabTest
+@Tag("commands")
+@Tag("slow")
+final class ServiceCrashIT {
+    private static final String RESPAWNING = "[Service]\nExecStart=/bin/sleep infinity\nRestart=always\nRestartSec=0";
+
+    @TempDir
+    private static Path directory;
+
+    private static Site site;
+
+    @BeforeAll
+    static void up() throws Exception {
+        site = Site.up(LabName.of("crash"), 1, directory);
+        site.write("hosts.yml", site.inventory());
+    }
+
+    @AfterAll
+    static void down() throws Exception {
+        site.down();
+    }
+
+    @Test
+    void a_crash_that_systemd_has_hidden_is_rolled_back() throws Exception {
+        install("hidden", RESPAWNING);
+        restartUntilSoak("hidden");
+        crash("hidden");
+
+        resume(8, "hidden.service has stopped since it was started", "it has crashed");
+        assertThat(site.on("host1", "find /etc -name hidden.conf")).isEmpty();
+    }
+
+    @Test
+    void a_restart_on_request_is_no_crash_and_the_soak_is_repeated() throws Exception {
+        install("requested", RESPAWNING);
+        restartUntilSoak("requested");
+        crash("requested");
+        String _ = site.on("host1", "systemctl restart requested");
+
+        resume(0, "Done");
+        assertThat(site.journal()).hasAtLeastOneElementOfType(Event.SoakStarted.class);
+    }
+
+    @Test
+    void a_unit_that_groups_others_is_down_if_one_of_them_fails() throws Exception {
+        install("part", "[Unit]\nPartOf=group.service\n[Service]\nExecStart=/bin/sleep infinity");
+        install("group", "[Service]\nType=oneshot\nRemainAfterExit=yes\nExecStart=/bin/true");
+        restartUntilSoak("group");
+        String _ = site.on("host1", "systemctl kill -s KILL part");
+
+        resume(8, "a unit that depends on it has failed: part.service");
+    }
+
+    @Test
+    void a_daemon_without_a_main_pid_is_down_if_its_cgroup_is_empty() throws Exception {
+        install(
+                "forked",
+                "[Service]\nType=forking\nGuessMainPID=no\nRemainAfterExit=yes\nExecStart=/bin/sh -c 'sleep infinity &'");
+        restartUntilSoak("forked");
+        String _ = site.on("host1", "systemctl kill -s KILL forked");
+
+        resume(8, "it has no process left");
+    }
+
+    @Test
+    void a_crash_after_an_undo_is_found_by_the_resumed_undo() throws Exception {
+        install("undone", RESPAWNING);
+        restartUntilSoak("undone");
+        resume(0, "Done");
+        killInSoak("undo", "-y");
+        crash("undone");
+
+        resume(9, "undone.service ran before the run", "it has crashed");
+    }
+
+    private static void install(String name, String unit) throws Exception {
+        String _ = site.on("host1", """
+            cat >/etc/systemd/system/%1$s.service <<'END'
+            %2$s
+            END
+            systemctl daemon-reload && systemctl start %1$s
+            """.formatted(name, unit));
+    }
+
+    private static void crash(String name) throws Exception {
+        String _ = site.on("host1", """
+            systemctl kill -s KILL %1$s
+            until [ "$(systemctl show --value -p NRestarts %1$s)" = 1 ] && systemctl -q is-active %1$s; do sleep 0.1; done
+            """.formatted(name));
+    }
+
+    private static void restartUntilSoak(String name) throws Exception {
+        site.write(name + ".yml", """
+            - hosts: host1
+              become: true
+              vars: {rappel_restart_watch: 1s}
+              strategy: {serial: 1, soak: 3s}
+              tasks:
+                - copy: {content: new, dest: /etc/%1$s.conf, mode: "0644"}
+                - systemd: {name: %1$s.service, state: restarted}
+            """.formatted(name));
+        killInSoak("run", "-y", name + ".yml", "-i", "hosts.yml");
+    }
+
+    private static void killInSoak(String... arguments) throws Exception {
+        Path output = Files.createTempFile(directory, "output", ".txt");
+        String[] json = Stream.concat(Stream.of(arguments), Stream.of("--json")).toArray(String[]::new);
+        Process rappel = site.started(output, json);
+        try {
+            while (!Files.readString(output).contains("\"soak_started\"")) {
+                assertThat(rappel.isAlive()).as(Files.readString(output)).isTrue();
+                TimeUnit.MILLISECONDS.sleep(30);
+            }
+        } finally {
+            rappel.destroyForcibly().waitFor();
+        }
+    }
+
+    private static void resume(int status, String... texts) throws Exception {
+        LocalCommand.Result result = site.rappel("resume", "-y").run();
+        String output = result.out() + result.err();
+        assertThat(result.status()).as(output).isEqualTo(status);
+        assertThat(output.replaceAll("\\s+", " ")).contains(texts);
+    }
+}

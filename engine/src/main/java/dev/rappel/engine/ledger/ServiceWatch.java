@@ -1,0 +1,17 @@
+package dev.rappel.engine.ledger;
+
+import dev.rappel.engine.module.ServiceInstance;
+import java.util.List;
+
+/**
+ * The services that must stay up after a change, or after its rollback. A killed run leaves it to the resumed one.
+ *
+ * @param services as they were last seen; none if a later command has stopped them
+ * @param nextEntry the entries with lower IDs had started by then
+ * @param restored whether they were seen after the rollback
+ */
+public record ServiceWatch(List<ServiceInstance> services, long nextEntry, boolean restored) {
+    public ServiceWatch {
+        services = List.copyOf(services);
+    }
+}
