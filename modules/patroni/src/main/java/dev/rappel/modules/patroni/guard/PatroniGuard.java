@@ -21,6 +21,7 @@ import dev.rappel.modules.patroni.host.Postmaster;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Keeps every Patroni cluster with a member on a disrupted host from failing over or losing its last replica. */
 public final class PatroniGuard implements ServiceGuard {
@@ -94,10 +95,17 @@ public final class PatroniGuard implements ServiceGuard {
 
     @Override
     public List<String> downUnits(
-            String host, List<Disruption.Target> targets, ScriptResult detected, List<ServiceMember> affected) {
-        return affected.stream()
-                .filter(PatroniGuard::servesNobody)
-                .map(ServiceMember::unit)
+            String host, List<Disruption.Target> targets, ScriptResult detected, List<ServiceMember> affected)
+            throws Failure {
+        HostInstances instances = HostInstances.read(host, detected);
+        Stream<String> stopped = instances.stoppedUnits().stream()
+                .filter(unit -> instances.isAffected(Optional.of(unit), targets))
+                // Its PostgreSQL may still serve.
+                .filter(unit -> affected.stream().map(ServiceMember::unit).noneMatch(unit::equals));
+        return Stream.concat(
+                        stopped,
+                        affected.stream().filter(PatroniGuard::servesNobody).map(ServiceMember::unit))
+                .distinct()
                 .toList();
     }
 

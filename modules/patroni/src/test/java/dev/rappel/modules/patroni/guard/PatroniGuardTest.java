@@ -192,6 +192,16 @@ final class PatroniGuardTest {
     }
 
     @Test
+    void a_stopped_unit_is_down_for_the_targets_that_it_depends_on() throws Exception {
+        String stopped = "enabled patroni.service inactive\nuser 0\n";
+        ScriptResult affected = new ScriptResult(0, stopped + "affected patroni.service\n", "");
+
+        assertThat(guard.downUnits("a", List.of(UNIT), affected, List.of())).containsExactly("patroni.service");
+        assertThat(guard.downUnits("a", List.of(new Disruption.Unit("cron")), new ScriptResult(0, stopped, ""), List.of()))
+                .isEmpty();
+    }
+
+    @Test
     void a_delayed_replica_is_never_a_candidate() throws Exception {
         cluster.c.postmaster += DELAY;
         cluster.c.listing.putObject("tags").put("failover_priority", 5);
