@@ -59,8 +59,12 @@ final class ConcurrentRunsTest {
             Scenario scenario =
                     new Scenario(seed, HOSTS, oneOf(HOSTS, random), true, true, false, List.of(), List.of());
             SharedSite site = new SharedSite(ClusterState.initial(scenario), seed % 3 == 1 ? 12 : 0, random.split());
-            if (seed % 2 == 0) {
-                site.crash(oneOf(LIMITS, random).getFirst(), 1 + random.nextInt(MAX_RETURN_ODDS));
+            // The narrowest race: a guard waits for the member, and sees it return during its repair.
+            boolean race = seed % 4 == 0;
+            if (race) {
+                site.crash("h1", 2, true);
+            } else if (seed % 2 == 0) {
+                site.crash(oneOf(LIMITS, random).getFirst(), 1 + random.nextInt(MAX_RETURN_ODDS), false);
             }
             if (seed % 5 == 0) {
                 site.shutDown("h5", Duration.ofSeconds(random.nextInt(90)));
@@ -73,7 +77,7 @@ final class ConcurrentRunsTest {
                         "- {hosts: '%s', vars: {rappel_reservation_timeout: 30m}, tasks: [%s]}"
                                 .formatted(String.join(",", hosts), oneOf(TASKS, random)),
                         Files.createDirectories(directory.resolve(name)));
-                SiteRun.Profile profile = profile(hosts, random);
+                SiteRun.Profile profile = profile(hosts, race || random.nextInt(4) == 0, random);
                 site.scheduler.add(name, Duration.ofMillis(random.nextInt(random.nextBoolean() ? 1_000 : 60_000)));
                 operators.add(() -> operate(site, engine, profile));
             }
@@ -90,14 +94,14 @@ final class ConcurrentRunsTest {
         return choices.get(random.nextInt(choices.size()));
     }
 
-    private static SiteRun.Profile profile(List<String> hosts, SplittableRandom random) {
+    private static SiteRun.Profile profile(List<String> hosts, boolean patient, SplittableRandom random) {
         SiteRun.Fault fault = oneOf(List.of(SiteRun.Fault.values()), random);
         Set<String> unreachable = new HashSet<>();
         if (random.nextInt(4) == 0) {
             unreachable.add(oneOf(HOSTS, random));
             unreachable.removeAll(hosts);
         }
-        return new SiteRun.Profile(hosts, unreachable, random.nextBoolean(), random.nextInt(4) == 0, fault);
+        return new SiteRun.Profile(hosts, unreachable, random.nextBoolean(), patient, fault);
     }
 
     /** Runs a playbook; if that is killed, perhaps resumes it or runs it again. Returns whether the run had to wait. */

@@ -42,6 +42,7 @@ final class SharedSite {
     private Duration leaseEnd = Duration.ZERO;
     private boolean alarm;
     private int returnOdds;
+    private boolean returnsDuringAct;
     private String shuttingDown = "";
     private Duration shutdownEnd = Duration.ZERO;
     private Duration lastInterruption = Duration.ofDays(-1);
@@ -90,11 +91,16 @@ final class SharedSite {
         this.random = random;
     }
 
-    /** Stops a member before any run starts. It returns at one in this many steps. */
-    void crash(String host, int odds) {
+    /**
+     * Stops a member before any run starts. It returns at one in this many steps.
+     *
+     * @param duringAct whether it returns only while an act on its host is about to take effect
+     */
+    void crash(String host, int odds, boolean duringAct) {
         runExternally(host, Verb.STOP);
         returning.add(host);
         returnOdds = odds;
+        returnsDuringAct = duringAct;
     }
 
     /** Lets logind delay a reboot that no run has requested. The member serves meanwhile. */
@@ -174,7 +180,8 @@ final class SharedSite {
         }
         returning.removeIf(host -> cluster.state().host(host).isRunning());
         for (String host : returning) {
-            if (random.nextInt(returnOdds) == 0) {
+            if (random.nextInt(returnOdds) == 0
+                    && (!returnsDuringAct || slowActsOn(host).findAny().isPresent())) {
                 runExternally(host, Verb.START);
             }
         }

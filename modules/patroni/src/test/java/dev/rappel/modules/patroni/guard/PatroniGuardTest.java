@@ -197,7 +197,8 @@ final class PatroniGuardTest {
         ScriptResult affected = new ScriptResult(0, stopped + "affected patroni.service\n", "");
 
         assertThat(guard.downUnits("a", List.of(UNIT), affected, List.of())).containsExactly("patroni.service");
-        assertThat(guard.downUnits("a", List.of(new Disruption.Unit("cron")), new ScriptResult(0, stopped, ""), List.of()))
+        assertThat(guard.downUnits(
+                        "a", List.of(new Disruption.Unit("cron")), new ScriptResult(0, stopped, ""), List.of()))
                 .isEmpty();
     }
 
