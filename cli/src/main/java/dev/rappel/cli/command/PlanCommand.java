@@ -17,6 +17,7 @@ import dev.rappel.engine.fleet.Shard;
 import dev.rappel.engine.plan.Plan;
 import dev.rappel.engine.plan.saved.PlanFile;
 import dev.rappel.engine.plan.saved.PlanJson;
+import dev.rappel.engine.platform.OutputFile;
 import dev.rappel.engine.report.PlanText;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.text.KnownSecrets;
@@ -98,11 +99,14 @@ public final class PlanCommand implements Callable<Integer> {
     public Integer call() throws Failure, InterruptedException {
         KnownSecrets secrets = StateDirectory.ofThisUser().newSecrets();
         CommandOutput output = CommandOutput.of(spec, connectionOptions.json(), secrets);
-        return output.reportingFailures(() -> call(output));
+        // The saved plan must be all that a pipeline reads.
+        CommandOutput shown = out != null && !noSave && OutputFile.isStandardOutput(out)
+                ? new CommandOutput(output.err(), output.err(), output.json(), secrets)
+                : output;
+        return shown.reportingFailures(() -> call(shown));
     }
 
     private int call(CommandOutput output) throws Failure, InterruptedException {
-        KnownSecrets secrets = output.secrets();
         Optional<SavedPlan> old = SavedPlan.among(files);
         if (old.isPresent()) {
             throw Failure.of(Failure.Kind.USAGE, old.get().file() + " is already a plan")
@@ -125,7 +129,7 @@ public final class PlanCommand implements Callable<Integer> {
             return switch (planning.plan(files, fleetOptions.single(options))) {
                 case PlanCreation.Result.Failed failed -> failed.code().number();
                 case PlanCreation.Result.Created made -> {
-                    Optional<Path> saved = save(made.plan(), secrets);
+                    Optional<Path> saved = save(made.plan(), output);
                     show(made, saved, output);
                     UnfinishedRunWarning.print(made.plan(), output);
                     yield (made.isBlockedByUnreachableHost() ? ExitCode.UNREACHABLE : code(made.plan(), detailed))
@@ -135,12 +139,13 @@ public final class PlanCommand implements Callable<Integer> {
         }
     }
 
-    private Optional<Path> save(Plan plan, KnownSecrets secrets) throws Failure {
+    /** Returns the file that the plan can be run from. */
+    private Optional<Path> save(Plan plan, CommandOutput output) throws Failure {
         Optional<Path> file = destination(plan.id(), plan.mayChange() && !plan.blocked());
-        if (file.isPresent()) {
-            PlanFile.write(plan, file.get(), secrets);
-        }
-        return file;
+        return file.isPresent()
+                        && SavedPlan.report(PlanFile.write(plan, file.get(), output.secrets()), file.get(), output)
+                ? file
+                : Optional.empty();
     }
 
     /** @param worthSaving whether the plan is saved even without {@code --out} */

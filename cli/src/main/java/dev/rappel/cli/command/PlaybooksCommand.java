@@ -108,7 +108,8 @@ public final class PlaybooksCommand implements Callable<Integer> {
             }
             for (Map.Entry<Path, byte[]> copy : copies.entrySet()) {
                 Path to = copy.getKey();
-                if (Files.exists(to) && !Arrays.equals(Files.readAllBytes(to), copy.getValue())) {
+                if (Files.exists(to)
+                        && !(Files.isRegularFile(to) && Arrays.equals(Files.readAllBytes(to), copy.getValue()))) {
                     throw Failure.of(
                                     Failure.Kind.REFUSED,
                                     to + " already exists with different content; nothing was copied")

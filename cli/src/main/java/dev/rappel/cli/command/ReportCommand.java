@@ -6,14 +6,15 @@ import dev.rappel.cli.session.RunHistory;
 import dev.rappel.cli.terminal.ExitCode;
 import dev.rappel.engine.event.RecordedRun;
 import dev.rappel.engine.fleet.RecordedFleet;
+import dev.rappel.engine.platform.AtomicFile;
+import dev.rappel.engine.platform.OutputFile;
 import dev.rappel.engine.report.FleetReport;
 import dev.rappel.engine.report.HtmlReport;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.text.KnownSecrets;
 import java.io.IOException;
-import java.nio.file.Files;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -67,18 +68,17 @@ public final class ReportCommand implements Callable<Integer> {
     private int write(String run, String page) throws Failure {
         Path file = out == null ? Path.of("report-" + run + ".html") : out;
         try {
-            if (!Files.exists(file)) {
-                // Owner-only, like the journal: the report contains diffs of configuration files.
-                Files.createFile(
-                        file, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
-            }
-            Path _ = Files.writeString(file, page);
+            // Owner-only, like the journal: the report contains diffs of configuration files.
+            OutputFile.of(file).overwrite(page.getBytes(StandardCharsets.UTF_8), AtomicFile.PRIVATE);
         } catch (IOException e) {
             throw Failure.of(Failure.Kind.REFUSED, "cannot write the report to " + file)
-                    .because(e)
+                    .why(OutputFile.reason(e))
+                    .cause(e)
                     .help("choose another path with --out FILE");
         }
-        spec.commandLine().getOut().println("report of " + run + ": " + file);
+        if (!OutputFile.isStandardOutput(file)) {
+            spec.commandLine().getOut().println("report of " + run + ": " + file);
+        }
         return ExitCode.DONE.number();
     }
 

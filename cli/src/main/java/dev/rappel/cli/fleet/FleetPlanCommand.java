@@ -1,6 +1,7 @@
 package dev.rappel.cli.fleet;
 
 import dev.rappel.cli.session.ConnectingCommandOptions;
+import dev.rappel.cli.session.SavedPlan;
 import dev.rappel.cli.terminal.CommandOutput;
 import dev.rappel.cli.terminal.ExitCode;
 import dev.rappel.engine.fleet.ClusterPlans;
@@ -53,8 +54,7 @@ public record FleetPlanCommand(
             boolean hasChanges = !plan.groups().isEmpty();
             view.plan(plan, plans, Optional.empty(), true);
             Optional<Path> file = destination.of(request.plan().id(), hasChanges);
-            if (file.isPresent()) {
-                plans.save(request, file.get());
+            if (file.isPresent() && SavedPlan.report(plans.save(request, file.get()), file.get(), output)) {
                 view.saved(file.get());
             }
             return FleetState.outcome(plan.records().stream()

@@ -8,6 +8,7 @@ import dev.rappel.engine.module.Gauge;
 import dev.rappel.engine.plan.ClusterSelection;
 import dev.rappel.engine.plan.Plan;
 import dev.rappel.engine.plan.planner.ObservedResult;
+import dev.rappel.engine.platform.OutputFile;
 import dev.rappel.engine.playbook.model.Play;
 import dev.rappel.engine.registry.Modules;
 import dev.rappel.engine.report.FailureText;
@@ -105,8 +106,8 @@ public final class CommandMetrics {
             return true;
         } catch (IOException e) {
             Failure failure = Failure.of(Failure.Kind.FAILED, "cannot write the metrics to " + textfile.file())
-                    .why(e.getClass().getSimpleName() + " " + e.getMessage())
-                    .help("its directory must exist, be writable and have free space");
+                    .why(OutputFile.reason(e))
+                    .help("name a file in a directory that exists, is writable and has free space");
             new FailureText(OutputCapabilities.err(output.secrets()))
                     .lines("rappel: ", failure)
                     .forEach(output.err()::println);

@@ -1,19 +1,17 @@
 package dev.rappel.cli.metrics;
 
 import dev.rappel.engine.module.Gauge;
+import dev.rappel.engine.platform.AtomicFile;
+import dev.rappel.engine.platform.OutputFile;
 import java.io.FileInputStream;
-import java.io.FileOutputStream;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
@@ -32,22 +30,9 @@ record Textfile(Path file) {
         return name.endsWith(SUFFIX) ? name.substring(0, name.length() - SUFFIX.length()) : name;
     }
 
-    /** Replaces the file atomically. It is readable by all, because the collector runs as another user. */
+    /** Replaces a regular file atomically. It is readable by all, because the collector runs as another user. */
     void write(List<Gauge.Sample> samples) throws IOException {
-        // The collector ignores files with another suffix.
-        Path temporary = Files.createTempFile(
-                Objects.requireNonNullElse(file.toAbsolutePath().getParent(), file), ".rappel-", ".tmp");
-        try {
-            // Not a channel, which fails in a command that has been interrupted.
-            try (FileOutputStream out = new FileOutputStream(temporary.toFile())) {
-                out.write(format(samples).getBytes(StandardCharsets.UTF_8));
-                out.getFD().sync();
-            }
-            Files.setPosixFilePermissions(temporary, PosixFilePermissions.fromString("rw-r--r--"));
-            Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
-        } finally {
-            Files.deleteIfExists(temporary);
-        }
+        OutputFile.of(file).replace(format(samples).getBytes(StandardCharsets.UTF_8), AtomicFile.PUBLIC);
     }
 
     /** The format requires each metric in one block, and each series once: its last sample counts. */
@@ -83,8 +68,14 @@ record Textfile(Path file) {
     /** Returns the samples that an earlier command wrote for a gauge of integers; none if the file is unreadable. */
     List<Gauge.Sample> read(Gauge gauge) {
         String text;
-        try (FileInputStream in = new FileInputStream(file.toFile())) {
-            text = new String(in.readAllBytes(), StandardCharsets.UTF_8);
+        try {
+            Optional<Path> regular = OutputFile.of(file).regularFile();
+            if (regular.isEmpty()) {
+                return List.of(); // Reading a pipe or a terminal would block.
+            }
+            try (FileInputStream in = new FileInputStream(regular.get().toFile())) {
+                text = new String(in.readAllBytes(), StandardCharsets.UTF_8);
+            }
         } catch (IOException missing) {
             return List.of();
         }

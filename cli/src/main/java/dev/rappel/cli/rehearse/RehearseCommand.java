@@ -8,10 +8,12 @@ import dev.rappel.cli.session.StateDirectory;
 import dev.rappel.cli.terminal.CommandOutput;
 import dev.rappel.cli.terminal.ExitCode;
 import dev.rappel.cli.terminal.SignalHandling;
+import dev.rappel.engine.platform.OutputFile;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.DurationText;
 import dev.rappel.lab.twin.Bundle;
 import dev.rappel.lab.twin.TwinBuilder;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -123,7 +125,7 @@ public final class RehearseCommand implements Callable<Integer> {
             checkUsage();
             options.markRehearsal();
             try {
-                return (capture == null ? rehearse(output) : capture(capture, output)).number();
+                return (capture == null ? rehearse(output) : capture(bundleFile(capture), output)).number();
             } catch (ReportedFailure reported) {
                 return reported.code().number();
             }
@@ -141,6 +143,21 @@ public final class RehearseCommand implements Callable<Integer> {
             throw usage("--from takes the hosts from the bundle, so it cannot be combined with -i or --members");
         } else if (rate < 1) {
             throw usage("--rate must be at least 1");
+        }
+    }
+
+    /** Returns the file behind any links. A bundle is not written in order, so it cannot go to a stream. */
+    private static Path bundleFile(Path named) throws Failure {
+        try {
+            Path file = OutputFile.of(named)
+                    .regularFile()
+                    .orElseThrow(() -> usage("--capture needs a regular file, which " + named + " is not"));
+            return Files.isSymbolicLink(named) ? file : named;
+        } catch (IOException e) {
+            throw Failure.of(Failure.Kind.USAGE, "cannot write the bundle to " + named)
+                    .why(OutputFile.reason(e))
+                    .help("choose another path with --capture FILE")
+                    .cause(e);
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.rappel.cli.session;
 
+import dev.rappel.cli.terminal.CommandOutput;
 import dev.rappel.engine.fleet.ClusterPlans;
 import dev.rappel.engine.inventory.InventoryVariable;
 import dev.rappel.engine.module.ServiceGuard;
@@ -48,6 +49,17 @@ public record SavedPlan(Path file, Plan plan) {
             }
         }
         return Optional.empty();
+    }
+
+    /** Warns if a plan was written without its secrets, and returns whether {@code rappel run} can read it back. */
+    public static boolean report(PlanFile.Written written, Path file, CommandOutput output) {
+        if (written == PlanFile.Written.STREAM_WITHOUT_SECRETS) {
+            output.err()
+                    .println("warning: the plan's secrets were not saved, because " + file
+                            + " is not a regular file; pass them again to run it");
+            output.err().flush();
+        }
+        return written == PlanFile.Written.FILE;
     }
 
     /**

@@ -124,11 +124,10 @@ public final class ClusterPlans implements AutoCloseable {
         return line;
     }
 
-    /** Saves the plans, atomically replacing any existing file. */
-    public synchronized void save(FleetRequest request, Path destination) throws Failure {
+    public synchronized PlanFile.Written save(FleetRequest request, Path destination) throws Failure {
         ObjectNode header = mapper.createObjectNode().put("kind", KIND).put("format", FleetJson.FORMAT);
         header.setAll(new FleetJson(secrets).write(request));
-        PlanFile.write(destination, secrets, out -> {
+        return PlanFile.write(destination, secrets, out -> {
             out.accept(header + "\n");
             for (String cluster : request.clusters()) {
                 Position position = positions.get(cluster);

@@ -1,6 +1,7 @@
 package dev.rappel.engine.platform;
 
 import dev.rappel.engine.text.Failure;
+import java.io.FileOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -8,7 +9,10 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
 
-/** Writes local files atomically, through a temporary file and a rename. Missing directories are created. */
+/**
+ * Writes Rappel's own files atomically, through a temporary file and a rename. Missing directories are created. For a
+ * path that a user has named, use {@link OutputFile}.
+ */
 public final class AtomicFile {
 
     public static final String PUBLIC = "rw-r--r--";
@@ -38,14 +42,23 @@ public final class AtomicFile {
 
     /** Writes a file with a mode such as {@link #PUBLIC}, for callers that report errors themselves. */
     public static void write(Path file, byte[] content, String mode) throws IOException {
-        Path directory = Files.createDirectories(file.toAbsolutePath().getParent());
+        Files.createDirectories(file.toAbsolutePath().getParent());
+        replace(file, content, mode);
+    }
+
+    /** Like {@link #write}, in a directory that exists. */
+    static void replace(Path file, byte[] content, String mode) throws IOException {
         Path part = Files.createTempFile(
-                directory,
+                file.toAbsolutePath().getParent(),
                 "." + file.getFileName(),
                 ".part",
                 PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(PRIVATE)));
         try {
-            Files.write(part, content);
+            // Not a channel, which fails in a thread that has been interrupted.
+            try (FileOutputStream out = new FileOutputStream(part.toFile())) {
+                out.write(content);
+                out.getFD().sync();
+            }
             Files.setPosixFilePermissions(part, PosixFilePermissions.fromString(mode));
             Files.move(part, file, StandardCopyOption.ATOMIC_MOVE);
         } finally {

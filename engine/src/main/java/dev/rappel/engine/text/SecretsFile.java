@@ -36,8 +36,20 @@ public final class SecretsFile {
         this.secrets = secrets;
     }
 
+    /** For a document that is a symbolic link, the file beside its target takes precedence. */
     private static Path beside(Path document) {
-        return document.resolveSibling(document.getFileName() + ".secrets");
+        Path file = document.resolveSibling(document.getFileName() + ".secrets");
+        try {
+            Path ofTarget = Files.isSymbolicLink(document) ? beside(document.toRealPath()) : file;
+            return Files.exists(ofTarget) ? ofTarget : file;
+        } catch (IOException dangling) {
+            return file;
+        }
+    }
+
+    /** Whether a part of a document refers to values that belong in such a file. */
+    public static boolean isNeededFor(String sealedText) {
+        return Seal.allIn(sealedText).stream().anyMatch(Seal::kept);
     }
 
     /** Follows a document that has been moved. Any file of the document that it replaces is removed. */

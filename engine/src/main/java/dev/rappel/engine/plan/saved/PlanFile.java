@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.rappel.engine.plan.Plan;
+import dev.rappel.engine.platform.OutputFile;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.text.KnownSecrets;
 import dev.rappel.engine.text.SecretsFile;
@@ -13,7 +14,6 @@ import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
-import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -21,12 +21,23 @@ import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /** Reads and writes plan files. They are written atomically and readable only by their owner. */
 public final class PlanFile {
     private static final long MAX_BYTES = 256L << 20;
 
     private PlanFile() {}
+
+    /** Where a plan has been written to. */
+    public enum Written {
+        /** A regular file, which can be run. */
+        FILE,
+        /** A device, a pipe or a file descriptor. */
+        STREAM,
+        /** A stream, although the plan refers to secrets that belong in a file beside it. */
+        STREAM_WITHOUT_SECRETS
+    }
 
     public interface Content {
         void writeTo(Output out) throws IOException;
@@ -37,14 +48,41 @@ public final class PlanFile {
         void accept(String part) throws IOException;
     }
 
-    /** Writes a plan, atomically replacing any existing file. */
-    public static void write(Plan plan, Path file, KnownSecrets secrets) throws Failure {
+    /** See {@link #write(Path, KnownSecrets, Content)}. */
+    public static Written write(Plan plan, Path file, KnownSecrets secrets) throws Failure {
         String text = new PlanJson(secrets.sealing()).write(plan).toPrettyString() + "\n";
-        write(file, secrets, out -> out.accept(text));
+        return write(file, secrets, out -> out.accept(text));
     }
 
-    /** Writes a plan of any kind, atomically replacing any existing file, and then its {@link SecretsFile}. */
-    public static void write(Path file, KnownSecrets secrets, Content content) throws Failure {
+    /**
+     * Writes a plan of any kind. A regular file is replaced atomically, and so is its {@link SecretsFile}. A stream gets
+     * only the plan.
+     */
+    public static Written write(Path file, KnownSecrets secrets, Content content) throws Failure {
+        try {
+            OutputFile output = OutputFile.of(file);
+            if (output.regularFile().isEmpty()) {
+                return stream(output, content);
+            }
+            replace(output.regularFile().get(), secrets, content);
+            return Written.FILE;
+        } catch (IOException e) {
+            throw writeFailure(file, e);
+        }
+    }
+
+    private static Written stream(OutputFile output, Content content) throws IOException {
+        AtomicBoolean lacksSecrets = new AtomicBoolean();
+        try (OutputStream out = output.openStream()) {
+            content.writeTo(part -> {
+                lacksSecrets.compareAndSet(false, SecretsFile.isNeededFor(part));
+                out.write(part.getBytes(StandardCharsets.UTF_8));
+            });
+        }
+        return lacksSecrets.get() ? Written.STREAM_WITHOUT_SECRETS : Written.STREAM;
+    }
+
+    private static void replace(Path file, KnownSecrets secrets, Content content) throws IOException {
         Path temp = file.resolveSibling("." + file.getFileName() + ".part");
         SecretsFile kept = new SecretsFile(temp, secrets);
         try {
@@ -65,7 +103,7 @@ public final class PlanFile {
             SecretsFile.move(temp, file);
         } catch (IOException e) {
             discard(temp);
-            throw writeFailure(file, e);
+            throw e;
         }
     }
 
@@ -88,11 +126,8 @@ public final class PlanFile {
         } else if (directory != null && !Files.isDirectory(directory)) {
             return failure.why("no such directory: " + directory).help("create it: mkdir -p " + directory);
         }
-        String why = switch (e) {
-            case AccessDeniedException _ -> "no permission to write to " + directory;
-            case FileSystemException f when f.getReason() != null -> String.valueOf(f.getReason());
-            default -> String.valueOf(e.getMessage());
-        };
+        String why =
+                e instanceof AccessDeniedException ? "no permission to write to " + directory : OutputFile.reason(e);
         return failure.why(why).help("choose another path with --out FILE");
     }
 

@@ -4,6 +4,7 @@ import dev.rappel.engine.module.Effect;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.Sha256;
+import dev.rappel.engine.platform.OutputFile;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.QueryModule;
 import dev.rappel.modules.ScriptFactory;
@@ -12,6 +13,7 @@ import dev.rappel.modules.file.path.HostQueries;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -29,7 +31,9 @@ record FetchTransfer(HostPath source, String sha256, Path local) implements Effe
 
     void run(HostAccess host, FetchArguments args) throws Failure, InterruptedException, IOException {
         boolean exists = Files.exists(local);
-        Path target = exists ? local.toRealPath() : local;
+        Path target = OutputFile.of(local)
+                .regularFile()
+                .orElseThrow(() -> new FileSystemException(local.toString(), null, "not a regular file"));
         Path directory = Files.createDirectories(Objects.requireNonNull(target.getParent()));
         // The umask applies to these permissions.
         Path part = Files.createTempFile(
