@@ -1,5 +1,6 @@
 package dev.rappel.engine.module;
 
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -13,5 +14,15 @@ public interface UnitController<A extends Record, S> extends Module<A, S> {
      */
     default Optional<String> runningInvocation(S state) {
         return Optional.empty();
+    }
+
+    /**
+     * Whether a task that the plan cannot evaluate yet may interrupt its unit, which is the argument {@code name}. Called
+     * only if the task {@link #mayDisrupt(Map)}.
+     *
+     * @param arguments the value of each argument if it is a known scalar, and otherwise its source text
+     */
+    default boolean mayInterruptUnit(Map<String, String> arguments) {
+        return true;
     }
 }

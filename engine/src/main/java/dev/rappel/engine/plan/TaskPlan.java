@@ -62,10 +62,20 @@ public record TaskPlan(
      * @param host the host that the task runs for
      * @param iterations one outcome per iteration
      * @param allowance what the task may do for this host
+     * @param interruptions empty also in the plan of a rollback, and in one that an older version has saved
      */
-    public record HostPlan(String host, List<PlannedOutcome> iterations, Allowance allowance) {
+    public record HostPlan(
+            String host,
+            List<PlannedOutcome> iterations,
+            Allowance allowance,
+            List<ExpectedInterruption> interruptions) {
         public HostPlan {
             iterations = List.copyOf(iterations);
+            interruptions = List.copyOf(interruptions);
+        }
+
+        public HostPlan(String host, List<PlannedOutcome> iterations, Allowance allowance) {
+            this(host, iterations, allowance, List.of());
         }
 
         /** Creates a plan that has no allowance yet. */
@@ -78,7 +88,20 @@ public record TaskPlan(
         }
 
         public HostPlan withAllowance(Allowance other) {
-            return new HostPlan(host, iterations, other);
+            return new HostPlan(host, iterations, other, interruptions);
+        }
+
+        public HostPlan withInterruptions(List<ExpectedInterruption> others) {
+            return new HostPlan(host, iterations, allowance, others);
+        }
+
+        /** Counts the interruptions that are certain. Without a list of them, the acts decide. */
+        public long certainInterruptions() {
+            return interruptions.isEmpty()
+                    ? changingActs().filter(ExpectedInterruption::isDeclaredBy).count()
+                    : interruptions.stream()
+                            .filter(ExpectedInterruption::certain)
+                            .count();
         }
 
         /** Whether every iteration is known later. If a loop's list is unknown, its iterations share one outcome. */

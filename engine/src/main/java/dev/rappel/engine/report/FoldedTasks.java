@@ -52,6 +52,8 @@ final class FoldedTasks {
                         || outcome instanceof PlannedOutcome.Skipped
                         || outcome.equals(new PlannedOutcome.Same()));
         if (!onlyLater
+                || task.hostPlans().stream()
+                        .anyMatch(host -> !host.interruptions().isEmpty())
                 || task.module().isEmpty()
                 || INTERRUPTING.matcher(task.module()).matches()
                 || (task.where().contains("/handlers/") && task.module().matches(".*(command|shell)"))) {

@@ -16,6 +16,7 @@ import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -23,6 +24,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.SequencedSet;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -163,9 +165,9 @@ public final class PlanText {
         }
         StringBuilder end = new StringBuilder("Plan: ");
         end.append(QuantityText.count(changing(plan), "host")).append(" to change, ");
-        end.append(QuantityText.count(restarts(plan), "restart")).append(", ");
+        end.append(restarts(plan)).append(", ");
         end.append(blocked).append(" blocked.");
-        end.append(uncertainties(plan));
+        end.append(commandsOnMembers(plan)).append(uncertainties(plan));
         StringBuilder line =
                 new StringBuilder(style.paint(TextStyle.BOLD, String.join("\n", style.wrap(0, "", end.toString()))));
         if (plan.plays().stream().anyMatch(PlanText::risksOutage)) {
@@ -480,10 +482,33 @@ public final class PlanText {
                 && acts.changingActs().stream().allMatch(act -> act.kind() == Act.Kind.CHANGE && !act.disrupts());
     }
 
-    private static long restarts(Plan plan) {
-        return plan.outcomes()
-                .flatMap(o -> o instanceof PlannedOutcome.Acts acts ? acts.acts().stream() : Stream.of())
-                .filter(a -> a.kind() == Act.Kind.INTERRUPT || a.disrupts())
-                .count();
+    /** A task counts once for each host and target, although a handler is copied to each flush. */
+    private static String restarts(Plan plan) {
+        long certain = 0;
+        Set<List<Object>> possible = new HashSet<>();
+        for (TaskPlan task :
+                plan.plays().stream().flatMap(play -> play.tasks().stream()).toList()) {
+            for (TaskPlan.HostPlan host : task.hostPlans()) {
+                certain += host.certainInterruptions();
+                host.interruptions().stream()
+                        .filter(interruption -> !interruption.certain())
+                        .forEach(interruption ->
+                                possible.add(List.of(task.where(), host.host(), interruption.targets())));
+            }
+        }
+        return QuantityText.count(certain, "restart")
+                + (possible.isEmpty() ? "" : ", " + QuantityText.count(possible.size(), "possible restart"));
+    }
+
+    /** A command that declares nothing may interrupt any member on its host. */
+    private static String commandsOnMembers(Plan plan) {
+        List<String> services = plan.plays().stream()
+                .flatMap(play -> play.turns().stream())
+                .map(CommandTurns::service)
+                .distinct()
+                .toList();
+        return services.isEmpty()
+                ? ""
+                : " Commands may interrupt " + String.join(" and ", services) + ", one member at a time.";
     }
 }

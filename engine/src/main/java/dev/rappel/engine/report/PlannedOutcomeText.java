@@ -2,6 +2,7 @@ package dev.rappel.engine.report;
 
 import dev.rappel.engine.ledger.HiddenContent;
 import dev.rappel.engine.module.Act;
+import dev.rappel.engine.plan.ExpectedInterruption;
 import dev.rappel.engine.plan.PlannedOutcome;
 import dev.rappel.engine.plan.TaskPlan;
 import dev.rappel.engine.text.TerminalCapabilities.TextStyle;
@@ -10,6 +11,7 @@ import dev.rappel.engine.value.Value;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** Renders the planned outcome of a task on a host, as lines that start with a symbol. */
 record PlannedOutcomeText(OutputSanitizer style, boolean verbose) {
@@ -22,6 +24,29 @@ record PlannedOutcomeText(OutputSanitizer style, boolean verbose) {
      * @param margin the number of cells that the caller puts before each line
      */
     List<String> lines(TaskPlan task, TaskPlan.HostPlan host, int margin) {
+        List<String> lines = new ArrayList<>(outcomes(task, host, margin));
+        // Such an act has its own mark, and the play's heading names its guard.
+        boolean marked = host.changingActs().anyMatch(act -> act.kind() == Act.Kind.INTERRUPT);
+        host.interruptions().stream()
+                .filter(interruption -> !(marked && interruption.certain()))
+                .distinct()
+                .forEach(interruption -> lines.addAll(interruption(interruption, margin)));
+        return lines;
+    }
+
+    private List<String> interruption(ExpectedInterruption interruption, int margin) {
+        String targets = interruption.targets().stream()
+                .map(target -> target.equals(ExpectedInterruption.HOST) ? "the host's services" : target)
+                .collect(Collectors.joining(", "));
+        String guard =
+                interruption.guards().isEmpty() ? "no guard" : "guard: " + String.join(", ", interruption.guards());
+        return style.wrap(
+                margin,
+                style.paint(TextStyle.WARNING, interruption.certain() ? "!" : "!?") + " ",
+                style.line((interruption.certain() ? "interrupts " : "may interrupt ") + targets + "; " + guard));
+    }
+
+    private List<String> outcomes(TaskPlan task, TaskPlan.HostPlan host, int margin) {
         if (task.onFailure() && host.iterations().stream().noneMatch(PlannedOutcome.Blocked.class::isInstance)) {
             for (PlannedOutcome outcome : host.iterations()) {
                 if (outcome instanceof PlannedOutcome.Later(String because)) {

@@ -93,6 +93,9 @@ public final class DisruptionPlanner {
     private final Map<AffectedMember.ClusterKey, List<Stop>> stoppedByCluster = new HashMap<>();
     private final Map<Disruption.Target, Set<String>> startedOn = new HashMap<>();
 
+    /** The services whose members each step that has been examined interrupts. */
+    private final Map<Place, List<String>> services = new ConcurrentHashMap<>();
+
     public DisruptionPlanner(CallResolver resolver, Parallel parallel, ReservationOutlook reservations) {
         this.resolver = resolver;
         this.parallel = parallel;
@@ -119,6 +122,11 @@ public final class DisruptionPlanner {
             return plan;
         }
         return new PlaySimulation(plan, finder, partitions, steps, access).run(order);
+    }
+
+    /** Returns the services whose guards have found a member among what a step's acts interrupt. */
+    List<String> servicesInterruptedBy(Place step) {
+        return services.getOrDefault(step, List.of());
     }
 
     private boolean mayInterrupt(PlayPlan plan, PlannedStep step) {
@@ -298,6 +306,13 @@ public final class DisruptionPlanner {
                     }
                 }
                 findings.put(call.place(), found);
+                services.put(
+                        call.place(),
+                        found.stream()
+                                .flatMap(finding -> finding.members().stream())
+                                .map(AffectedMember::service)
+                                .distinct()
+                                .toList());
             }
             return true;
         }

@@ -92,6 +92,18 @@ public record PlannedStep(
         return call().map(CallResolution.Ready::on).orElse(host());
     }
 
+    /** The host that the task runs on, also if its arguments are known later; empty if its delegate is. */
+    public Optional<String> knownTarget() {
+        if (call().isPresent() || task().delegateTo().isEmpty()) {
+            return Optional.of(on());
+        }
+        return TemplatedValueEvaluator.evaluate(task().delegateTo().get(), evaluation.names())
+                                instanceof EvaluationResult.Known(Value.Text(String delegate))
+                        && evaluation.play().names().host(delegate).isPresent()
+                ? Optional.of(delegate)
+                : Optional.empty();
+    }
+
     Optional<CallResolution.Ready<?, ?>> call() {
         return resolution instanceof CallResolution.Ready<?, ?> ready ? Optional.of(ready) : Optional.empty();
     }
@@ -109,7 +121,7 @@ public record PlannedStep(
     }
 
     /** Returns this step as it would be if its conditions were true. */
-    PlannedStep ignoringConditions(CallResolver calls) {
+    public PlannedStep ignoringConditions(CallResolver calls) {
         return call().isPresent()
                 ? this
                 : new PlannedStep(place, evaluation, calls.ignoringConditions(evaluation), acts, onPath);
@@ -117,9 +129,22 @@ public record PlannedStep(
 
     /** Returns the commands that the task runs. If its arguments are known later, their source text stands in. */
     List<UserCommand> commands() {
-        if (resolution instanceof CallResolution.Ready<?, ?> ready) {
-            return commands(ready);
-        }
+        return resolution instanceof CallResolution.Ready<?, ?> ready ? commands(ready) : commandsInArguments();
+    }
+
+    /** Whether the task runs a command line of the user's, in either language. */
+    public boolean isCommand(CallResolver calls) {
+        return calls.module(task()) instanceof UserCommand.Source<?, ?>
+                || task().module().argument("cmd").isPresent();
+    }
+
+    /** Like {@link #commands}, but also for a native module, which does not list them. */
+    public List<UserCommand> commandLines() {
+        List<UserCommand> listed = commands();
+        return listed.isEmpty() ? commandsInArguments() : listed;
+    }
+
+    private List<UserCommand> commandsInArguments() {
         return Stream.of("cmd", "argv")
                 .flatMap(name -> argument(name).stream())
                 .map(source -> UserCommand.ofScript(source, argument("chdir").orElse(""), Map.of()))
@@ -188,7 +213,7 @@ public record PlannedStep(
     }
 
     /** Returns an argument's value if it is a known scalar, and otherwise its source with the known variables filled in. */
-    private Optional<String> argument(String name) {
+    public Optional<String> argument(String name) {
         return Optional.ofNullable(task().arguments().get(name))
                 .map(written -> TemplatedValueEvaluator.evaluate(written, evaluation.names())
                                 instanceof EvaluationResult.Known(Value.Scalar value)

@@ -5,6 +5,7 @@ import dev.rappel.engine.host.RunAs;
 import dev.rappel.engine.inventory.Host;
 import dev.rappel.engine.inventory.Inventory;
 import dev.rappel.engine.ledger.Place;
+import dev.rappel.engine.ledger.TaskIndex;
 import dev.rappel.engine.ledger.TaskOutcome;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.HostAccess;
@@ -17,6 +18,7 @@ import dev.rappel.engine.plan.PlayPlan;
 import dev.rappel.engine.plan.TaskPlan;
 import dev.rappel.engine.plan.disruption.DisruptionPlanner;
 import dev.rappel.engine.plan.disruption.FailurePaths;
+import dev.rappel.engine.plan.disruption.InterruptionForecast;
 import dev.rappel.engine.plan.disruption.LockstepReview;
 import dev.rappel.engine.plan.disruption.PlannedStep;
 import dev.rappel.engine.plan.disruption.TurnPlanner;
@@ -98,6 +100,8 @@ public final class Planner {
     private final PredictedValues predicted;
     private final LockstepReview lockstep;
     private final LocalWrites localWrites;
+    private final SideEffectWork sideEffectWork;
+    private final InterruptionForecast interruptions;
 
     /** The steps of the current play, in the order of its tasks. */
     private final List<PlannedStep> steps = new ArrayList<>();
@@ -108,6 +112,9 @@ public final class Planner {
     private final ProvisionalValues provisional = new ProvisionalValues();
     private final List<ObservedResult> observedResults = new ArrayList<>();
     private final Queue<SkippedCall> skipped = new ConcurrentLinkedQueue<>();
+
+    /** The tasks whose changes trigger the current one. */
+    private volatile List<TaskIndex> follows = List.of();
 
     // What the tasks before the current one do.
     private volatile boolean changes;
@@ -143,6 +150,8 @@ public final class Planner {
         this.reservations = new ReservationOutlook(hosts, parallel);
         this.disruptions = new DisruptionPlanner(calls, parallel, reservations);
         this.turns = new TurnPlanner(calls, parallel);
+        this.sideEffectWork = new SideEffectWork(calls);
+        this.interruptions = new InterruptionForecast(calls, parallel, disruptions);
     }
 
     /**
@@ -226,7 +235,8 @@ public final class Planner {
                 .withAddedWarnings(List.copyOf(warnings));
         plan = disruptions.guard(
                 plan, finder, partitions, commands.steps(), access, partition -> tiers(play, partition));
-        return PredictedLedger.mark(lockstep.review(plan, steps, finder, interrupted, partitions, access), steps);
+        plan = PredictedLedger.mark(lockstep.review(plan, steps, finder, interrupted, partitions, access), steps);
+        return interruptions.addTo(plan, new MemberFinder(calls, play, values), access);
     }
 
     /** Finds the hosts that match the strategy's {@code last} condition, if that is known. */
@@ -269,6 +279,7 @@ public final class Planner {
                 .toList();
 
         predicted.add(play, task, hosts(executors));
+        follows = FollowUps.followedBy(plays, number);
         List<TaskEvaluation> started = hosts(executors).stream()
                 .map(host -> new TaskEvaluation(play, task, host, values.bindings(host.name())).withFixedItems())
                 .toList();
@@ -331,7 +342,7 @@ public final class Planner {
                 task.span().at(),
                 hostIterations.stream().noneMatch(host -> host.mayChangeHost),
                 task.isRescue(),
-                FollowUps.followedBy(plays, number),
+                follows,
                 executors.stream()
                         .filter(host -> calls.isChangedEarlier(task, host))
                         .toList(),
@@ -501,6 +512,8 @@ public final class Planner {
                 || (outcome instanceof PlannedOutcome.Same && step.isProbe())) {
             own.steps.add(step);
         }
+        boolean afterSideEffect = sideEffectWork.add(step, outcome, plays, follows);
+        interruptions.add(step, outcome, afterSideEffect);
         recordResult(step.task(), step.host(), call);
         own.results.add(call);
         own.removals.addAll(new PossibleRemovals(calls, predicted)

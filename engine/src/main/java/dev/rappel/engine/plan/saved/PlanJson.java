@@ -19,6 +19,7 @@ import dev.rappel.engine.plan.AdHocTask;
 import dev.rappel.engine.plan.AllowancePlanner;
 import dev.rappel.engine.plan.ClusterSelection;
 import dev.rappel.engine.plan.CommandTurns;
+import dev.rappel.engine.plan.ExpectedInterruption;
 import dev.rappel.engine.plan.GuardedCluster;
 import dev.rappel.engine.plan.HostIdentity;
 import dev.rappel.engine.plan.Plan;
@@ -78,8 +79,9 @@ public final class PlanJson {
         SCHEMA.variant("blocked", PlannedOutcome.Blocked.class, "what", "why", "help");
         SCHEMA.tagged(PlannedOutcome.class, "outlook");
         AllowanceJson.declareIn(SCHEMA);
-        Codec<TaskPlan.HostPlan> host =
-                SCHEMA.record(TaskPlan.HostPlan.class, unmasked("host"), "turns", omitEmpty("allowance"));
+        SCHEMA.record(ExpectedInterruption.class, "certain", "targets", unmasked("guards"));
+        Codec<TaskPlan.HostPlan> host = SCHEMA.record(
+                TaskPlan.HostPlan.class, unmasked("host"), "turns", omitEmpty("allowance"), omitEmpty("interruptions"));
         SCHEMA.define(
                 TaskPlan.HostPlan.class, host.map(AllowanceJson::restorePlannedActs, AllowanceJson::omitPlannedActs));
         SCHEMA.record(TaskIndex.class, "play", "task");

@@ -17,6 +17,7 @@ import dev.rappel.modules.ResultBuilder;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -145,5 +146,10 @@ public final class AnsibleSystemdModule implements UnitController<AnsibleSystemd
     @Override
     public boolean mayDisrupt(Set<String> argumentNames) {
         return argumentNames.contains("state");
+    }
+
+    @Override
+    public boolean mayInterruptUnit(Map<String, String> arguments) {
+        return !"started".equals(arguments.get("state"));
     }
 }
