@@ -11,6 +11,7 @@ import dev.rappel.engine.plan.order.HostSorter;
 import dev.rappel.engine.plan.order.StrategyHostSorter;
 import dev.rappel.engine.plan.planner.ObservedResult;
 import dev.rappel.engine.plan.planner.Planner;
+import dev.rappel.engine.plan.planner.TaskFiles;
 import dev.rappel.engine.plan.resolve.CallResolver;
 import dev.rappel.engine.plan.resolve.LearnedValues;
 import dev.rappel.engine.plan.undo.RollbackPlanner;
@@ -38,7 +39,11 @@ public record Session(Inventory inventory, CallResolver calls, Hosts hosts, int 
      * @param speaks whether a run would print messages even if it changes nothing
      */
     public record Planned(
-            List<PlayPlan> plays, LearnedValues values, boolean speaks, List<ObservedResult> observedResults) {
+            List<PlayPlan> plays,
+            LearnedValues values,
+            boolean speaks,
+            List<ObservedResult> observedResults,
+            TaskFiles files) {
         public Planned {
             plays = List.copyOf(plays);
             observedResults = List.copyOf(observedResults);
@@ -73,7 +78,8 @@ public record Session(Inventory inventory, CallResolver calls, Hosts hosts, int 
                     new RollbackPlanner(written, inventory, calls, hosts, forks).plan(),
                     new LearnedValues(),
                     false,
-                    List.of());
+                    List.of(),
+                    new TaskFiles(calls));
         }
         Map<Integer, List<String>> notBack = RestartingMembers.await(written, calls, hosts, progress);
         Planner planner = new Planner(inventory, calls, hosts, order, forks, unreachable);
@@ -89,7 +95,8 @@ public record Session(Inventory inventory, CallResolver calls, Hosts hosts, int 
         plays = plays.stream()
                 .map(play -> play.withAddedWarnings(notBack.getOrDefault(play.number(), List.of())))
                 .toList();
-        return new Planned(plays, planner.learnedValues(), planner.printsMessages(), planner.observedResults());
+        return new Planned(
+                plays, planner.learnedValues(), planner.printsMessages(), planner.observedResults(), planner.files());
     }
 
     /**

@@ -57,6 +57,13 @@ public final class AnsibleBridge {
         }
     }
 
+    /** Returns where the playbook and its roles may keep Python for their modules. */
+    public List<Path> moduleUtilities() {
+        return Stream.concat(playbookDirectories.stream(), roleDirectories.stream())
+                .map(directory -> directory.resolve("module_utils"))
+                .toList();
+    }
+
     /** Returns the number of directories added so far. A worker does not see those that are added after it is opened. */
     public int directoryCount() {
         return playbookDirectories.size() + roleDirectories.size();

@@ -58,6 +58,7 @@ final class CallParser {
         inLookup = true;
         Expr call = call(function);
         inLookup = outer;
+        references.load(call, plugin.kind() != Token.Kind.STRING || Lookups.readsFiles(plugin.text()));
         return call;
     }
 

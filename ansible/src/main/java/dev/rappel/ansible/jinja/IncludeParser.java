@@ -22,7 +22,7 @@ import java.util.Optional;
 /** Compiles the statements that load other templates, which have the syntax of the template that loads them. */
 record IncludeParser(Tokens tokens, References references, ExpressionParser expressions, Syntax syntax) {
     Statement include() {
-        Expr names = expressions.expression();
+        Expr names = templateNames();
         boolean optional = tokens.accept("ignore");
         if (optional) {
             tokens.expect("missing");
@@ -41,7 +41,7 @@ record IncludeParser(Tokens tokens, References references, ExpressionParser expr
     }
 
     Statement importModule() {
-        Expr file = expressions.expression();
+        Expr file = templateNames();
         tokens.expect("as");
         String name = tokens.expect(Token.Kind.NAME);
         boolean withContext = contextModifier(false);
@@ -50,7 +50,7 @@ record IncludeParser(Tokens tokens, References references, ExpressionParser expr
     }
 
     Statement importNames() {
-        Expr file = expressions.expression();
+        Expr file = templateNames();
         tokens.expect("import");
         Map<String, String> aliases = new LinkedHashMap<>();
         do {
@@ -64,6 +64,20 @@ record IncludeParser(Tokens tokens, References references, ExpressionParser expr
             aliases.forEach(
                     (alias, name) -> scope.locals().put(alias, exports.getOrDefault(name, new Py.Undefined(name))));
         };
+    }
+
+    private Expr templateNames() {
+        Expr names = expressions.expression();
+        references.load(
+                new Expr(names.span(), scope -> {
+                    Evaluation evaluation = scope.evaluation();
+                    load(names.defined(scope), evaluation)
+                            .ifPresent(template -> template.searchFiles(
+                                    evaluation.context().files().search().orElseThrow(), evaluation));
+                    return Py.Constant.NONE;
+                }),
+                true);
+        return names;
     }
 
     private boolean contextModifier(boolean fallback) {

@@ -4,6 +4,7 @@ import dev.rappel.ansible.jinja.lookup.Lookups;
 import dev.rappel.ansible.jinja.runtime.Binding;
 import dev.rappel.ansible.jinja.runtime.Evaluation;
 import dev.rappel.ansible.jinja.runtime.ExternalPlugins;
+import dev.rappel.ansible.jinja.runtime.FileSearch;
 import dev.rappel.ansible.jinja.runtime.Functions;
 import dev.rappel.ansible.jinja.runtime.JinjaContext;
 import dev.rappel.ansible.jinja.runtime.JinjaException;
@@ -20,9 +21,12 @@ import dev.rappel.engine.text.DiagnosticCollector;
 import dev.rappel.engine.text.SourceSpan;
 import dev.rappel.engine.value.EmbeddedPosition;
 import dev.rappel.engine.value.Value;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
 /** A compiled template, expression or condition with the semantics of ansible-core; see {@link TemplateRules}. It is thread-safe. */
@@ -132,8 +136,7 @@ public final class JinjaTemplate implements TemplateLoader.Template {
 
     @Override
     public Object value(Evaluation evaluation) {
-        Object result = evaluation.reveal(Output.ofTemplate(
-                this, Scope.of(evaluation, name -> Functions.find(name).or(() -> Lookups.function(name)))));
+        Object result = evaluation.reveal(Output.ofTemplate(this, topScope(evaluation)));
         return switch (kind == Kind.STRING
                 ? evaluation.context().rules().ofString(result, isVariable, evaluation)
                 : result) {
@@ -157,7 +160,38 @@ public final class JinjaTemplate implements TemplateLoader.Template {
         if (span.source().isDecrypted() && kind == Kind.FILE) {
             scope.evaluation().markSecret();
         }
-        body.execute(scope, output);
+        try {
+            body.execute(scope, output);
+        } catch (Evaluation.Abort unknown) {
+            scope.evaluation().context().files().search().ifPresent(search -> searchFiles(search, scope.evaluation()));
+            throw unknown;
+        }
+    }
+
+    @Override
+    public void searchFiles(FileSearch search, Evaluation evaluation) {
+        if (!search.visit(this)) {
+            return;
+        }
+        for (String name : names()) {
+            var _ = evaluation.context().variables().apply(name);
+        }
+        for (References.Load load : references.loads()) {
+            Map<String, Object> locals = new HashMap<>();
+            load.locals().forEach(name -> locals.put(name, new Evaluation.Pending(() -> new Binding.Unknown(name))));
+            Supplier<Binding> attempt = () -> evaluation.run(
+                    () -> evaluation.inFile(
+                            locals,
+                            evaluation.includePath(),
+                            () -> load.expression().select(topScope(evaluation))),
+                    span,
+                    true);
+            var _ = load.readsFile() ? search.reading(load.expression().span(), attempt) : attempt.get();
+        }
+    }
+
+    private static Scope topScope(Evaluation evaluation) {
+        return Scope.of(evaluation, name -> Functions.find(name).or(() -> Lookups.function(name)));
     }
 
     private Object condition(Evaluation evaluation) {

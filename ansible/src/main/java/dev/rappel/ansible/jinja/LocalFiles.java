@@ -4,6 +4,7 @@ import dev.rappel.ansible.jinja.lookup.TemplateFiles;
 import dev.rappel.ansible.jinja.runtime.Binding;
 import dev.rappel.ansible.jinja.runtime.Budget;
 import dev.rappel.ansible.jinja.runtime.Evaluation;
+import dev.rappel.ansible.jinja.runtime.FileSearch;
 import dev.rappel.ansible.jinja.runtime.JinjaContext;
 import dev.rappel.ansible.jinja.runtime.JinjaException;
 import dev.rappel.ansible.jinja.runtime.Syntax;
@@ -23,6 +24,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.FileTime;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
@@ -37,8 +39,10 @@ public final class LocalFiles implements TemplateLoader {
 
     private final Vault vault;
     private final String managedText;
-    private final Map<Path, Content> contents = new ConcurrentHashMap<>();
-    private final Map<TemplateKey, JinjaTemplate> templates = new ConcurrentHashMap<>();
+    private final Map<Path, Content> contents;
+    private final Map<TemplateKey, JinjaTemplate> templates;
+    private final Set<Path> used;
+    private final Optional<FileSearch> search;
 
     public LocalFiles(Vault vault) {
         this(vault, AnsibleConfig.NONE);
@@ -47,6 +51,29 @@ public final class LocalFiles implements TemplateLoader {
     public LocalFiles(Vault vault, AnsibleConfig config) {
         this.vault = vault;
         this.managedText = config.managedText();
+        this.contents = new ConcurrentHashMap<>();
+        this.templates = new ConcurrentHashMap<>();
+        this.used = ConcurrentHashMap.newKeySet();
+        this.search = Optional.empty();
+    }
+
+    private LocalFiles(LocalFiles shared, FileSearch search) {
+        this.vault = shared.vault;
+        this.managedText = shared.managedText;
+        this.contents = shared.contents;
+        this.templates = shared.templates;
+        this.used = new HashSet<>();
+        this.search = Optional.of(search);
+    }
+
+    /** Returns a view that reports the files that it reads, instead of adding them to {@link #used}. */
+    public LocalFiles reportingTo(FileSearch other) {
+        return new LocalFiles(this, other);
+    }
+
+    @Override
+    public Optional<FileSearch> search() {
+        return search;
     }
 
     @Override
@@ -86,11 +113,12 @@ public final class LocalFiles implements TemplateLoader {
 
     /** Returns the files read so far. */
     public Set<Path> used() {
-        return Set.copyOf(contents.keySet());
+        return Set.copyOf(used);
     }
 
     @Override
     public Value text(Path file) {
+        search.ifPresent(found -> found.data(file));
         SourceText source = read(file);
         Value text = new Value.Text(source.text());
         return source.isDecrypted() ? new Value.Secret(text) : text;
@@ -98,6 +126,7 @@ public final class LocalFiles implements TemplateLoader {
 
     @Override
     public JinjaTemplate compile(Path file, Syntax syntax, boolean included) {
+        search.ifPresent(found -> found.source(file));
         SourceText source = read(file);
         return templates.computeIfAbsent(
                 new TemplateKey(source, syntax, included),
@@ -116,6 +145,7 @@ public final class LocalFiles implements TemplateLoader {
             if (cached != null
                     && cached.modified().equals(attributes.lastModifiedTime())
                     && cached.size() == attributes.size()) {
+                used.add(file);
                 return cached.source();
             }
             if (!attributes.isRegularFile()) {
@@ -126,6 +156,7 @@ public final class LocalFiles implements TemplateLoader {
             }
             SourceText source = decrypt(file, Files.readString(file));
             contents.put(file, new Content(attributes.lastModifiedTime(), attributes.size(), source));
+            used.add(file);
             return source;
         } catch (NoSuchFileException _) {
             throw JinjaException.unreadable(file + " does not exist");

@@ -19,7 +19,24 @@ import java.util.function.Supplier;
 final class References {
     private final Set<String> freeNames = new TreeSet<>();
     private final List<Function<ExternalPlugins, Optional<Diagnostic>>> checks = new ArrayList<>();
+    private final List<Load> loads = new ArrayList<>();
     private Set<String> locals = new HashSet<>();
+
+    /**
+     * An include or a lookup, which can be evaluated without the rest of its template.
+     *
+     * @param locals the template's own variables at that place
+     * @param readsFile false for a lookup that may reach a file only through a variable
+     */
+    record Load(Expr expression, Set<String> locals, boolean readsFile) {}
+
+    void load(Expr expression, boolean readsFile) {
+        loads.add(new Load(expression, Set.copyOf(locals), readsFile));
+    }
+
+    List<Load> loads() {
+        return Collections.unmodifiableList(loads);
+    }
 
     Set<String> freeNames() {
         return Collections.unmodifiableSet(freeNames);

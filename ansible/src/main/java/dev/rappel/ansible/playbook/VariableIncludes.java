@@ -18,6 +18,7 @@ import dev.rappel.engine.inventory.VariableFile;
 import dev.rappel.engine.playbook.model.EnabledGuards;
 import dev.rappel.engine.text.Diagnostic;
 import dev.rappel.engine.text.DiagnosticCollector;
+import dev.rappel.engine.text.SourceTextReader;
 import dev.rappel.engine.value.Value;
 import dev.rappel.engine.value.YamlNode;
 import dev.rappel.engine.value.YamlNodes;
@@ -71,13 +72,29 @@ record VariableIncludes(TaskExpander expander) {
                 task.place(),
                 task.conditions().isEmpty() && task.place().context().includes().isEmpty());
         Evaluable entries = orIfIgnored(selection.entries(), ignoresErrors, new Value.ListValue(List.of()));
-        expander.store(selection, generated.deferring(entries), task);
+        expander.store(selection, searching(generated.deferring(entries), possible), task);
         PlaybookVariables variables = expander.playbook().variables();
         variables.addIncluded(new Included(
                 selection.key(), namespace, possible, expander.playbook().files(), generated::relyOn));
         variables.addIncluded(generated.pending(
                 selection.key(),
                 possible.stream().flatMap(String::lines).map(Path::of).toList()));
+    }
+
+    /** Reports every file that the task may choose to a search, if the choice is known later. */
+    private static Evaluable searching(Evaluable entries, List<String> possible) {
+        return scope -> {
+            Binding chosen = entries.evaluate(scope);
+            if (chosen instanceof Binding.Unknown) {
+                scope.files()
+                        .search()
+                        .ifPresent(search -> possible.stream()
+                                .flatMap(String::lines)
+                                .map(Path::of)
+                                .forEach(search::source));
+            }
+            return chosen;
+        };
     }
 
     private static Evaluable ignoresErrors(Invocation task) throws Refusal {
@@ -148,7 +165,13 @@ record VariableIncludes(TaskExpander expander) {
             List<Path> searchPath,
             Optional<VariableDirectory> directory,
             Optional<GeneratedVariables> generated) {
-        return Templates.of(name).thenRevealed((value, scope) -> {
+        Evaluable written = Templates.of(name);
+        Evaluable known = scope -> scope.files()
+                .search()
+                .map(search -> search.reading(
+                        Nodes.start(name), () -> written.evaluate(scope).force()))
+                .orElseGet(() -> written.evaluate(scope));
+        return known.thenRevealed((value, scope) -> {
             List<String> names = StaticValues.flatten(value)
                     .map(text -> text.replaceFirst("\\n+\\z", ""))
                     .toList();
@@ -229,11 +252,12 @@ record VariableIncludes(TaskExpander expander) {
                         .distinct()
                         .toList();
         if (checksSpelling) {
-            // Not through YamlFiles, which would make the plan depend on files that no host chooses.
+            // Neither through YamlFiles nor reported: the plan must not depend on files that no host chooses.
             possible.stream()
                     .flatMap(String::lines)
                     .forEach(file -> expander.playbook()
-                            .checkSpelling(VariableFile.read(Path.of(file), new DiagnosticCollector())));
+                            .checkSpelling(SourceTextReader.reportingTo(
+                                    _ -> {}, () -> VariableFile.read(Path.of(file), new DiagnosticCollector()))));
         }
         return possible;
     }
@@ -283,6 +307,13 @@ record VariableIncludes(TaskExpander expander) {
                                     _ -> layers(possible)
                                             .anyMatch(
                                                     layer -> layer.names(scope).contains(name)));
+                    if (mayDefine && namespace.isEmpty()) {
+                        scope.searchLater(
+                                List.of(key, name),
+                                () -> layers(possible)
+                                        .map(layer -> layer.find(name, scope))
+                                        .toList());
+                    }
                     return Optional.<Binding>of(new Binding.Unknown(name)).filter(_ -> mayDefine);
                 }
                 List<String> targets = loaded(stored);

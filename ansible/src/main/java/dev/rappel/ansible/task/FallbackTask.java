@@ -11,6 +11,7 @@ import dev.rappel.ansible.jinja.runtime.Binding;
 import dev.rappel.ansible.vars.AnsibleErrorCode;
 import dev.rappel.ansible.vars.Evaluable;
 import dev.rappel.ansible.vars.JinjaExpression;
+import dev.rappel.ansible.vars.NamedFiles;
 import dev.rappel.ansible.vars.PlaybookVariables;
 import dev.rappel.ansible.vars.Templates;
 import dev.rappel.engine.module.AnsibleModule;
@@ -34,6 +35,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -43,6 +45,9 @@ final class FallbackTask {
     private static final Set<String> NEVER = Keywords.words("""
         add_host assert async_status command debug fail fetch gather_facts group_by pause raw reboot script set_fact
         set_stats shell systemd_service wait_for_connection""");
+
+    private static final Set<String> UPLOADS_SRC =
+            Keywords.words("assemble copy patch synchronize template unarchive uri");
 
     private static final String DISRUPTS = "disrupts";
 
@@ -142,8 +147,9 @@ final class FallbackTask {
                 keywords);
 
         Evaluable values = requiringOtherTargets(own, values(given));
-        Evaluable checked =
-                scope -> problem(own).<Binding>map(Binding.Failed::new).orElseGet(() -> values.evaluate(scope));
+        Evaluable checked = scope -> scope.files().search().isPresent()
+                ? values.evaluate(scope) // A search for files does not start ansible-core.
+                : problem(own).<Binding>map(Binding.Failed::new).orElseGet(() -> values.evaluate(scope));
         SequencedMap<String, TemplatedValue> arguments = new LinkedHashMap<>(common.arguments());
         arguments.put(
                 "arguments",
@@ -154,6 +160,7 @@ final class FallbackTask {
         }
         List<Evaluable> parts = new ArrayList<>(List.of(checked));
         parts.addAll(common.parts());
+        parts.add(namedFiles(given));
         if (synchronize.isPresent()) {
             Evaluable route = checked.then(synchronize.get()::route);
             arguments.put(
@@ -167,6 +174,46 @@ final class FallbackTask {
             parts.addAll(own.get().parts());
         }
         return new ModuleArguments.Compiled(spec, arguments, parts, List.of());
+    }
+
+    /**
+     * Reports {@code src}, and the Python that a module may import. For a module that is not known to upload it, an
+     * absolute {@code src} is taken for a path on the host.
+     */
+    private NamedFiles namedFiles(Map<String, YamlNode.Entry> given) {
+        String module = lastPart(action.name());
+        Optional<YamlNode> src = Optional.ofNullable(given.get("src")).map(YamlNode.Entry::value);
+        Function<String, Optional<Evaluable>> argument =
+                name -> Optional.ofNullable(given.get(name)).map(entry -> Templates.of(entry.value()));
+        Evaluable isRemote = isSynchronize()
+                ? argument.apply("mode")
+                        .orElse(Evaluable.of(new Value.Nothing()))
+                        .then((mode, _) -> new Binding.Known(new Value.Bool(mode.equals(new Value.Text("pull"))
+                                || keywords.get("delegate_to").isPresent())))
+                : argument.apply("remote_src")
+                        .orElse(Evaluable.of(new Value.Nothing()))
+                        .orIfOmitted(new Value.Nothing())
+                        .then((flag, _) -> new Binding.Known(
+                                flag instanceof Value.Nothing ? new Value.Bool(module.equals("assemble")) : flag));
+        Optional<NamedFiles> source = src.map(node -> {
+            Evaluable name = Templates.of(node);
+            Evaluable local = UPLOADS_SRC.contains(module)
+                    ? name
+                    : scope -> name.evaluate(scope) instanceof Binding.Known(Value.Text(String text))
+                                    && text.matches("[^/~].*")
+                            ? new Binding.Known(new Value.Text(text))
+                            : new Binding.Omitted();
+            boolean isTemplate = module.equals("template");
+            return LocalSource.named(
+                    LocalSource.path(local, isTemplate ? "templates" : "files", isRemote),
+                    isRemote,
+                    isTemplate,
+                    node.span());
+        });
+        return new NamedFiles((search, scope) -> {
+            source.ifPresent(file -> file.evaluate(scope));
+            playbook.bridge().moduleUtilities().forEach(search::source);
+        });
     }
 
     private boolean onlyReads(ModuleArguments.Compiled own, Map<String, YamlNode.Entry> given) {

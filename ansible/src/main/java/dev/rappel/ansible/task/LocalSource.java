@@ -5,17 +5,22 @@ import dev.rappel.ansible.jinja.lookup.Lookups;
 import dev.rappel.ansible.jinja.runtime.Binding;
 import dev.rappel.ansible.vars.Evaluable;
 import dev.rappel.ansible.vars.HostScope;
+import dev.rappel.ansible.vars.NamedFiles;
 import dev.rappel.engine.inventory.VaultDetector;
 import dev.rappel.engine.registry.ModuleUseErrorCode;
 import dev.rappel.engine.text.Diagnostic;
 import dev.rappel.engine.text.DiagnosticCollector;
 import dev.rappel.engine.text.SourceSpan;
+import dev.rappel.engine.value.SecretTexts;
 import dev.rappel.engine.value.Value;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.SequencedMap;
 import java.util.Set;
+import java.util.function.Consumer;
 
 /** Resolves the {@code src} of a module that reads a file on the controller. */
 public final class LocalSource {
@@ -67,9 +72,25 @@ public final class LocalSource {
                 .evaluate(scope));
     }
 
+    /** Reports the file or directory at a {@link #path}. */
+    static NamedFiles named(Evaluable path, Evaluable isRemote, boolean isTemplate, SourceSpan span) {
+        return new NamedFiles((search, scope) -> {
+            if (!(isRemote.evaluate(scope) instanceof Binding.Known(Value remote)
+                            && Coercion.truth(remote).orElse(false))
+                    && search.reading(span, () -> path.evaluate(scope)) instanceof Binding.Known(Value name)
+                    && SecretTexts.reveal(name) instanceof Value.Text(String text)
+                    && text.startsWith("/")) {
+                Consumer<Path> report = isTemplate ? search::source : search::data;
+                report.accept(Path.of(text));
+            }
+        });
+    }
+
     /** Returns the text of a template. */
     static Evaluable rendered(Evaluable path, Evaluable options, SourceSpan span) {
-        return path.thenRevealed((name, scope) -> options.then((given, _) -> {
+        Evaluable usable = scope ->
+                scope.files().search().isPresent() ? knownOptions(options.evaluate(scope)) : options.evaluate(scope);
+        return path.thenRevealed((name, scope) -> usable.then((given, _) -> {
                     if (!(name instanceof Value.Text(String text)) || !Files.isRegularFile(Path.of(text))) {
                         return new Binding.Failed(Diagnostic.error(
                                 ModuleUseErrorCode.LOCAL_FILE,
@@ -86,6 +107,21 @@ public final class LocalSource {
                     return result;
                 })
                 .evaluate(scope));
+    }
+
+    /** A template's includes do not depend on its {@code dest}. */
+    private static Binding knownOptions(Binding options) {
+        SequencedMap<String, Value> known = new LinkedHashMap<>();
+        if (options instanceof Binding.Mapping mapping) {
+            for (String name : mapping.keys().get()) {
+                if (mapping.entries().apply(name) instanceof Binding.Known(Value value)) {
+                    known.put(name, value);
+                } else if (name.equals("dest")) {
+                    known.put(name, new Value.Text(""));
+                }
+            }
+        }
+        return new Binding.Known(new Value.MapValue(known));
     }
 
     /** Returns the plaintext of a file that is encrypted, and null for any other file. */

@@ -32,6 +32,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Compiles the arguments of one task for its module. */
@@ -43,6 +45,9 @@ final class ModuleArguments {
 
     /** The magic variables that a module receives if it declares an argument with their name. */
     private static final Set<String> FROM_VARIABLES = Set.of("playbook_dir", "inventory_hostname");
+
+    /** The first word of a command line that has not been rendered. */
+    private static final Pattern SCRIPT_NAME = Pattern.compile("(?:\\{\\{.*?}}|[^\\s{])++(?=\\s)");
 
     private final AnsibleModule module;
     private final ModuleSpec<?> spec;
@@ -229,9 +234,7 @@ final class ModuleArguments {
         if (module.source() == AnsibleModule.Source.OTHER) {
             return;
         }
-        Optional.ofNullable(values.get("cmd"))
-                .ifPresent(command ->
-                        put("src", command.evaluable().thenRevealed(ModuleArguments::firstWord), command.span()));
+        Optional.ofNullable(values.get("cmd")).ifPresent(command -> put("src", scriptName(command), command.span()));
         JinjaExpression src = values.get("src");
         if (src == null) {
             return;
@@ -242,6 +245,7 @@ final class ModuleArguments {
         boolean isTemplate = module.source() == AnsibleModule.Source.TEMPLATE;
         Evaluable path = LocalSource.path(src.evaluable(), isTemplate ? "templates" : "files", isRemote);
         put("src", path, src.span());
+        parts.add(LocalSource.named(path, isRemote, isTemplate, src.span()));
         Evaluable plaintext = LocalSource.decrypted(path, isRemote, src.span());
         JinjaExpression content = values.get("content");
         if (isTemplate) {
@@ -270,6 +274,20 @@ final class ModuleArguments {
                             text instanceof Value.Nothing ? path.evaluate(scope) : new Binding.Failed(encrypted)),
                     src.span());
         }
+    }
+
+    /** A search for files needs only the script's name, which may be known although its arguments are not. */
+    private static Evaluable scriptName(JinjaExpression command) {
+        Evaluable name = command.evaluable().thenRevealed(ModuleArguments::firstWord);
+        return scope -> {
+            Binding whole = name.evaluate(scope);
+            Matcher start = SCRIPT_NAME.matcher(command.text());
+            return whole instanceof Binding.Unknown && scope.files().search().isPresent() && start.lookingAt()
+                    ? Templates.of(Nodes.string(start.group(), command.span()))
+                            .thenRevealed(ModuleArguments::firstWord)
+                            .evaluate(scope)
+                    : whole;
+        };
     }
 
     private static Binding firstWord(Value command, HostScope scope) {

@@ -1,11 +1,13 @@
 package dev.rappel.ansible.vars;
 
+import dev.rappel.ansible.jinja.runtime.FileSearch;
 import dev.rappel.ansible.jinja.runtime.JinjaErrorCode;
 import dev.rappel.engine.inventory.Host;
 import dev.rappel.engine.inventory.InventoryErrorCode;
 import dev.rappel.engine.playbook.model.TaskScope;
 import dev.rappel.engine.text.Diagnostic;
 import dev.rappel.engine.text.DiagnosticCode;
+import dev.rappel.engine.text.LocalFileSink;
 import dev.rappel.engine.text.SecretSink;
 import dev.rappel.engine.text.SourceSpan;
 import dev.rappel.engine.value.EvaluationResult;
@@ -39,6 +41,26 @@ public record AnsibleTaskScope(VariableStack stack, List<Evaluable> parts, Sourc
     @Override
     public Collection<String> files() {
         return stack.play().playbook().sources();
+    }
+
+    @Override
+    public void findNamedFiles(NameBindings bindings, LocalFileSink sink) {
+        search(
+                parts.stream().filter(NamedFiles.class::isInstance).toList(),
+                (HostScope) bindings,
+                new FileSearch(sink));
+    }
+
+    @Override
+    public void findAllFiles(NameBindings bindings, LocalFileSink sink) {
+        FileSearch search = new FileSearch(sink);
+        search(parts, (HostScope) bindings, search);
+        search.finish();
+    }
+
+    private void search(List<Evaluable> searched, HostScope scope, FileSearch search) {
+        scope.reportFilesTo(search);
+        searched.forEach(part -> JinjaExpression.evaluate(part, scope, span));
     }
 
     @Override

@@ -3,6 +3,7 @@ package dev.rappel.ansible.vars;
 import dev.rappel.ansible.jinja.JinjaTemplate;
 import dev.rappel.ansible.jinja.LocalFiles;
 import dev.rappel.ansible.jinja.runtime.Binding;
+import dev.rappel.ansible.jinja.runtime.FileSearch;
 import dev.rappel.ansible.jinja.runtime.JinjaContext;
 import dev.rappel.ansible.jinja.runtime.JinjaErrorCode;
 import dev.rappel.ansible.jinja.runtime.TemplateRules;
@@ -67,6 +68,9 @@ public final class HostScope implements NameBindings {
 
         /** Receives the unsupported features that an evaluation may need once its inputs are known. */
         Optional<Consumer<Diagnostic>> probe = Optional.empty();
+
+        /** Present during a {@link FileSearch}, which it reports to. */
+        Optional<LocalFiles> searchedFiles = Optional.empty();
 
         /** In an evaluation for a task with {@code no_log}, the ordinary scope of that task. */
         Optional<HostScope> noLog = Optional.empty();
@@ -136,6 +140,7 @@ public final class HostScope implements NameBindings {
     public HostScope forNoLog() {
         Shared hiding = new Shared(shared.learned, shared.mask, shared.lookups);
         hiding.probe = shared.probe;
+        hiding.searchedFiles = shared.searchedFiles;
         hiding.noLog = shared.noLog.or(() -> Optional.of(this));
         return new HostScope(stack, layers, host, learned, hiding);
     }
@@ -204,6 +209,10 @@ public final class HostScope implements NameBindings {
             if (found.isPresent()) {
                 shared.noLog.ifPresent(task -> task.hideExtraValues(name, layer, found.get()));
                 int weaker = index;
+                if (found.get() instanceof Binding.Unknown) {
+                    // The task that may define the variable may also leave it as it is.
+                    searchLater(List.of(name, weaker), () -> resolve(name, weaker));
+                }
                 return merged(found.get(), () -> resolve(name, weaker));
             }
         }
@@ -291,7 +300,20 @@ public final class HostScope implements NameBindings {
     }
 
     public LocalFiles files() {
-        return play().playbook().files();
+        return shared.searchedFiles.orElseGet(play().playbook()::files);
+    }
+
+    /** Makes all evaluations serve a search. */
+    void reportFilesTo(FileSearch search) {
+        shared.searchedFiles = Optional.of(play().playbook().files().reportingTo(search));
+    }
+
+    /** During a {@link FileSearch}, evaluates a part once, even if an unknown value hides it. */
+    public void searchLater(Object part, Supplier<?> evaluation) {
+        files().search()
+                .ifPresent(search -> search.defer(List.of(part, host.map(Host::name)), () -> {
+                    var _ = evaluation.get();
+                }));
     }
 
     private Optional<String> environment(String name) {

@@ -14,6 +14,7 @@ import dev.rappel.engine.value.Value;
 import dev.rappel.engine.value.Vault;
 import dev.rappel.engine.value.YamlNode;
 import dev.rappel.engine.value.YamlNodes;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Objects;
@@ -124,17 +125,30 @@ public final class Templates {
     }
 
     public static Evaluable sequence(List<Evaluable> items) {
-        return scope -> new Binding.Sequence(items.stream()
-                .<Supplier<Binding>>map(item -> () -> scope.evaluateOnce(item))
-                .toList());
+        return scope -> {
+            searchLater(items, scope);
+            return new Binding.Sequence(items.stream()
+                    .<Supplier<Binding>>map(item -> () -> scope.evaluateOnce(item))
+                    .toList());
+        };
+    }
+
+    /** The evaluation of a container ends at its first unknown element. */
+    private static void searchLater(Collection<Evaluable> elements, HostScope scope) {
+        if (scope.files().search().isPresent()) {
+            elements.forEach(element -> scope.searchLater(element, () -> scope.evaluateOnce(element)));
+        }
     }
 
     public static Evaluable mapping(SequencedMap<String, Evaluable> entries) {
-        return scope -> new Binding.Mapping(
-                key -> {
-                    Evaluable entry = entries.get(key);
-                    return entry == null ? new Binding.Undefined(key) : scope.evaluateOnce(entry);
-                },
-                () -> List.copyOf(entries.keySet()));
+        return scope -> {
+            searchLater(entries.values(), scope);
+            return new Binding.Mapping(
+                    key -> {
+                        Evaluable entry = entries.get(key);
+                        return entry == null ? new Binding.Undefined(key) : scope.evaluateOnce(entry);
+                    },
+                    () -> List.copyOf(entries.keySet()));
+        };
     }
 }

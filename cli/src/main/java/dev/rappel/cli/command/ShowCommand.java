@@ -51,7 +51,7 @@ public final class ShowCommand implements Callable<Integer> {
             description = "Also show unchanged and skipped tasks, and complete diffs.")
     private boolean verbose;
 
-    @Option(names = "--files", description = "Also list the files that the plan was created from, with their SHA-256.")
+    @Option(names = "--files", description = "Also list the local files that the plan depends on, with their digests.")
     private boolean files;
 
     @Override
@@ -101,7 +101,10 @@ public final class ShowCommand implements Callable<Integer> {
                 0, "created by: ", style.line("rappel plan " + plan.request().quotedArguments())));
         if (files) {
             output.text(plan.files().stream()
-                    .map(input -> style.line(input.sha256() + "  " + input.path()))
+                    .map(input ->
+                            style.line(input.secret()
+                                            .map(secret -> "keyed:" + secret.digest())
+                                            .orElse(input.sha256()) + "  " + input.path()))
                     .toList());
         }
         output.text(List.of(text.end(plan, Optional.empty())));

@@ -70,7 +70,7 @@ record ClusterChanges(
         } else if (!cluster.isStarted() && !made.plan().mayChange()) {
             return cluster.unchanged();
         }
-        sessions.requireApproved(approved.get(cluster.name()), made.plan());
+        sessions.requireStillApproved(approved.get(cluster.name()), made.plan());
         List<RunningService> before = cluster.isStarted()
                 ? cluster.services()
                 : ClusterChecks.health(made.session(), List.of()).running();

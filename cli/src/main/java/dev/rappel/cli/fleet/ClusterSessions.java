@@ -172,8 +172,16 @@ final class ClusterSessions implements AutoCloseable {
 
     /** Refuses a plan that goes beyond the approved one. A cluster on the same hosts may have done part of its work. */
     void requireApproved(Optional<Plan> approved, Plan now) throws Failure {
-        List<String> differences = approved.map(plan -> PlanDifference.beyond(plan, now, secrets()))
-                .orElse(List.of("the approved plan has no changes for this cluster"));
+        requireNone(approved.map(plan -> PlanDifference.beyond(plan, now, secrets())));
+    }
+
+    /** Like {@link #requireApproved}, once other clusters may have run. */
+    void requireStillApproved(Optional<Plan> approved, Plan now) throws Failure {
+        requireNone(approved.map(plan -> PlanDifference.duringRun(plan, now, secrets())));
+    }
+
+    private static void requireNone(Optional<List<String>> found) throws Failure {
+        List<String> differences = found.orElse(List.of("the approved plan has no changes for this cluster"));
         if (!differences.isEmpty()) {
             throw Failure.of(Failure.Kind.STALE, "the cluster no longer matches the approved plan")
                     .why("its hosts or files have changed since")

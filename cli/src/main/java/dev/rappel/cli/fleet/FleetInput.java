@@ -73,7 +73,8 @@ public record FleetInput(List<Path> playbooks, PlaybookOptions options, String e
                         Ledger.EMPTY,
                         false,
                         InstalledModules.get().pluginGuards(),
-                        Optional.empty()),
+                        Optional.empty(),
+                        false),
                 each,
                 clusters);
     }

@@ -165,7 +165,12 @@ final class FleetPlanner {
 
     /** Returns the local files that a plan depends on, including those that its hosts already have. */
     static List<Plan.FileHash> files(PlanCreation.Result.Created made) {
-        return Stream.concat(made.plan().files().stream(), inputs(made).files(_ -> true).stream())
+        return Stream.concat(
+                        made.plan().files().stream()
+                                // The run of any cluster may generate these again.
+                                .filter(file -> file.use() != Plan.FileHash.Use.AFTER_COMMAND)
+                                .map(file -> new Plan.FileHash(file.path(), file.sha256(), file.guard())),
+                        inputs(made).files(_ -> true).stream())
                 .toList();
     }
 

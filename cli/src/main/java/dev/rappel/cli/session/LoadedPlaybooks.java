@@ -22,6 +22,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.Set;
 
 /**
  * The result of reading and checking a command's input files.
@@ -31,14 +32,17 @@ import java.util.SequencedMap;
  * @param kinds the detected type of each file
  * @param playbooks the playbooks that could be read
  * @param problems the diagnostics for all files
+ * @param sources every file that has been parsed, even one that defines nothing
  */
 public record LoadedPlaybooks(
         PlaybookContext request,
         AnsibleConfig config,
         SequencedMap<Path, DocumentKind> kinds,
         List<Playbook> playbooks,
-        DiagnosticCollector problems) {
+        DiagnosticCollector problems,
+        Set<Path> sources) {
     public LoadedPlaybooks {
+        sources = Set.copyOf(sources);
         kinds = Collections.unmodifiableSequencedMap(kinds);
         playbooks = List.copyOf(playbooks);
     }

@@ -26,6 +26,7 @@ import dev.rappel.engine.text.Diagnostic;
 import dev.rappel.engine.text.DiagnosticCollector;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.text.SourceText;
+import dev.rappel.engine.text.SourceTextReader;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -42,6 +43,7 @@ final class PlaybookLoader {
     private final Optional<SourceText> inMemory;
     private final PlaybookOptions options;
     private final AnsibleSettings ansible;
+    private final Set<Path> parsed = new HashSet<>();
     private final DiagnosticCollector configProblems = new DiagnosticCollector();
 
     /** Reads Ansible's configuration, which completes the options. */
@@ -100,6 +102,10 @@ final class PlaybookLoader {
     }
 
     private LoadedPlaybooks read(Duration scriptTimeout, boolean allowEmptyInventory) throws Failure {
+        return SourceTextReader.reportingTo(parsed::add, () -> parse(scriptTimeout, allowEmptyInventory));
+    }
+
+    private LoadedPlaybooks parse(Duration scriptTimeout, boolean allowEmptyInventory) throws Failure {
         DiagnosticCollector problems = new DiagnosticCollector();
         configProblems.sorted().forEach(problems::add);
         SequencedMap<Path, DocumentKind> kinds = new LinkedHashMap<>();
@@ -142,7 +148,7 @@ final class PlaybookLoader {
         if (sources.isEmpty()) {
             warnIfInventoryMissing(problems);
         }
-        return new LoadedPlaybooks(request, options.ansible().config(), kinds, playbooks, problems);
+        return new LoadedPlaybooks(request, options.ansible().config(), kinds, playbooks, problems, parsed);
     }
 
     /** Reads a role as the only role of a play on all hosts. The roles next to it can be its dependencies. */

@@ -57,7 +57,13 @@ public record PlaybookSession(
                         b.plays().stream().map(p -> p.without(excluded)).toList()))
                 .toList();
         return new PlaybookSession(
-                new LoadedPlaybooks(loaded.request(), loaded.config(), loaded.kinds(), remaining, loaded.problems()),
+                new LoadedPlaybooks(
+                        loaded.request(),
+                        loaded.config(),
+                        loaded.kinds(),
+                        remaining,
+                        loaded.problems(),
+                        loaded.sources()),
                 inventory,
                 hosts.stream().filter(h -> !excluded.contains(h)).toList(),
                 calls,
@@ -148,8 +154,8 @@ public record PlaybookSession(
         Session.Planned planned =
                 engine().plan(loaded.playbooks(), new StrategyHostSorter(inventory), unreachable, progress);
         List<PlayPlan> plays = planned.plays();
-        List<Plan.FileHash> files = PlanInputHashes.of(loaded, inventory, plays);
-        secrets.addPublicNames(files.stream().map(Plan.FileHash::path).toList());
+        List<Plan.FileHash> files = PlanInputHashes.of(loaded, inventory, plays, planned.files(), secrets);
+
         return new Planned(
                 new Plan(
                         id,
@@ -161,7 +167,8 @@ public record PlaybookSession(
                         calls.ledger(),
                         false,
                         calls.modules().pluginGuards(),
-                        loaded.request().ansible().core().version()),
+                        loaded.request().ansible().core().version(),
+                        true),
                 planned.values(),
                 planned.speaks(),
                 planned.observedResults());

@@ -329,9 +329,7 @@ public record RunHistory(Path directory, Optional<Path> former) {
 
     /** Identifies the playbooks and the inventory of a plan, whatever the working directory. */
     private static List<Object> inputs(Plan plan) {
-        return List.of(
-                plan.files().stream().map(Plan.FileHash::path).collect(Collectors.toSet()),
-                plan.request().cluster());
+        return List.of(Set.copyOf(plan.directFiles()), plan.request().cluster());
     }
 
     /** Returns the arguments of {@code run} with which a stopped run offers to roll it back. */

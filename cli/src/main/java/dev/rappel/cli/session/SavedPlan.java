@@ -278,8 +278,8 @@ public record SavedPlan(Path file, Plan plan) {
         Stream<Path> inCheckout = plan.request().playbooks().stream()
                 .map(playbook -> Path.of(playbook).normalize())
                 .filter(playbook -> !playbook.isAbsolute() && Files.exists(playbook))
-                .flatMap(playbook -> plan.files().stream()
-                        .map(input -> Path.of(input.path()))
+                .flatMap(playbook -> plan.directFiles().stream()
+                        .map(Path::of)
                         .filter(input -> input.endsWith(playbook))
                         .map(input -> input.resolve("../".repeat(playbook.getNameCount()))
                                 .normalize()))
@@ -301,8 +301,7 @@ public record SavedPlan(Path file, Plan plan) {
         if (Files.exists(Path.of(input))) {
             return input;
         }
-        return plan.files().stream()
-                .map(Plan.FileHash::path)
+        return plan.directFiles().stream()
                 .filter(path -> Path.of(path).endsWith(Path.of(input).normalize()))
                 .findFirst()
                 .map(path -> Files.exists(Path.of(path))

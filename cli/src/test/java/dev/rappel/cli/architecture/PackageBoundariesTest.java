@@ -58,7 +58,7 @@ final class PackageBoundariesTest {
     @ArchTest
     static final ArchRule jinja = boundary(
             "ansible.jinja",
-            "Binding ExternalPlugins JinjaContext JinjaErrorCode JinjaTemplate LocalFiles Lookups TemplateRules");
+            "Binding ExternalPlugins FileSearch JinjaContext JinjaErrorCode JinjaTemplate LocalFiles Lookups TemplateRules");
 
     @ArchTest
     static final ArchRule ansible_is_free_of_cycles =

@@ -26,7 +26,7 @@ public final class NextCommands {
     public NextCommands(Plan plan, KnownSecrets secrets) {
         this(
                 plan.request(),
-                plan.files().stream().map(file -> Path.of(file.path())).toList(),
+                plan.directFiles().stream().map(Path::of).toList(),
                 secrets,
                 !plan.resumed().undoing().isEmpty());
     }

@@ -12,7 +12,7 @@ import java.util.stream.Stream;
  * @param id a short identifier, such as {@code 7K3}
  * @param made when the hosts were observed
  * @param request the command-line request, sufficient to read the same files again
- * @param files the SHA-256 of every local file used, sorted by absolute path
+ * @param files every local file that the plan has read or that its run may read, sorted by absolute path
  * @param plays the plays in execution order
  * @param identities the service instances that the plan is bound to
  * @param resumed the ledger that a run of this plan starts from
@@ -20,6 +20,7 @@ import java.util.stream.Stream;
  *     of acts
  * @param pluginGuards the services that plug-ins guarded; running, resuming and undoing the plan require those guards
  * @param ansibleCore the version of ansible-core, if the plan needs it
+ * @param hasAllFiles false if it was saved by a version that recorded only the {@link #directFiles}
  */
 public record Plan(
         String id,
@@ -31,7 +32,8 @@ public record Plan(
         Ledger resumed,
         boolean legacy,
         List<String> pluginGuards,
-        Optional<String> ansibleCore) {
+        Optional<String> ansibleCore,
+        boolean hasAllFiles) {
     public Plan {
         files = List.copyOf(files);
         plays = List.copyOf(plays);
@@ -54,7 +56,7 @@ public record Plan(
             List<HostIdentity> identities,
             Ledger resumed,
             boolean legacy) {
-        this(id, made, request, files, plays, identities, resumed, legacy, List.of(), Optional.empty());
+        this(id, made, request, files, plays, identities, resumed, legacy, List.of(), Optional.empty(), false);
     }
 
     /** Summarizes what the plan is for in one line. */
@@ -63,22 +65,61 @@ public record Plan(
     }
 
     public Plan with(PlanRequest other) {
-        return new Plan(id, made, other, files, plays, identities, resumed, legacy, pluginGuards, ansibleCore);
+        return new Plan(
+                id, made, other, files, plays, identities, resumed, legacy, pluginGuards, ansibleCore, hasAllFiles);
     }
 
     public Plan resuming(Ledger ledger) {
-        return new Plan(id, made, request, files, plays, identities, ledger, legacy, pluginGuards, ansibleCore);
+        return new Plan(
+                id, made, request, files, plays, identities, ledger, legacy, pluginGuards, ansibleCore, hasAllFiles);
     }
 
     /**
-     * A local file used by the plan.
+     * A local file used by the plan. A directory has a path that ends with a slash, and the hash of its listing.
      *
+     * @param sha256 not stored for a file of secrets, and therefore empty in a plan that has been read
      * @param guard whether it is a guard file, without which even a part of the plan is not approved
+     * @param secret present for a file of secrets
      */
-    public record FileHash(String path, String sha256, boolean guard) {
+    public record FileHash(String path, String sha256, boolean guard, Use use, Optional<SecretDigest> secret) {
+        public FileHash(String path, String sha256, boolean guard) {
+            this(path, sha256, guard, Use.DIRECT, Optional.empty());
+        }
+
         public FileHash(String path, String sha256) {
             this(path, sha256, false);
         }
+
+        /** Why a plan has a file. */
+        public enum Use {
+            /** It defines a task, a host or a variable, or a planned act has its content. */
+            DIRECT,
+            /** It has been read for anything else, or the run may read it. */
+            INDIRECT,
+            /** As {@link #INDIRECT}, after a command on the control machine that may generate it. */
+            AFTER_COMMAND
+        }
+    }
+
+    /**
+     * Identifies the content of a file without allowing its secrets to be guessed.
+     *
+     * @param key identifies the key of the digest
+     * @param lines the numbers of the lines that hold secrets
+     * @param rest the SHA-256 of the other lines, for a machine with another key; empty if the whole file is secret
+     */
+    public record SecretDigest(String key, String digest, List<Integer> lines, Optional<String> rest) {
+        public SecretDigest {
+            lines = List.copyOf(lines);
+        }
+    }
+
+    /** Returns the paths of the files that every version has recorded, which include the playbooks and inventories. */
+    public List<String> directFiles() {
+        return files.stream()
+                .filter(file -> file.use() == FileHash.Use.DIRECT)
+                .map(FileHash::path)
+                .toList();
     }
 
     /** Returns the outcomes of all tasks on all hosts, in order. */

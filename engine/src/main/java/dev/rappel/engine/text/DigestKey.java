@@ -44,4 +44,9 @@ public final class DigestKey {
     public String fingerprint() {
         return digest("");
     }
+
+    /** Returns the start of the {@link #fingerprint}, which is stored with a digest. */
+    public String id() {
+        return fingerprint().substring(0, Seal.KEY_ID_LENGTH);
+    }
 }

@@ -105,7 +105,7 @@ public final class KnownSecrets implements SecretSink {
 
     /** Returns a seal that tells whether two texts are equal, and from which no text is ever restored. */
     public String digestOf(String text) {
-        return new Seal(false, keyId(), key.digest("content " + text)).text();
+        return new Seal(false, key.id(), key.digest("content " + text)).text();
     }
 
     private String replacement(String secret) {
@@ -115,15 +115,11 @@ public final class KnownSecrets implements SecretSink {
         String digest = key.digest(secret);
         registry.putSealed(digest, secret);
         boolean kept = registry.mayKeep(secret);
-        return new Seal(kept, kept || !registry.masker().isDeclared(secret) ? keyId() : "", digest).text();
+        return new Seal(kept, kept || !registry.masker().isDeclared(secret) ? key.id() : "", digest).text();
     }
 
     private String replacement(Seal seal) {
         return mode == Mode.SEAL ? seal.text() : SecretMasker.MASK;
-    }
-
-    private String keyId() {
-        return key.fingerprint().substring(0, Seal.KEY_ID_LENGTH);
     }
 
     /** Restores the known secrets in a text that a {@linkplain #sealing sealing view} has masked. */
@@ -167,7 +163,7 @@ public final class KnownSecrets implements SecretSink {
     /** Whether a text has seals that cannot be compared, because they were computed with another key. */
     public boolean hasForeignSeal(String text) {
         return Seal.allIn(text).stream()
-                .anyMatch(seal -> !seal.keyId().isEmpty() && !seal.keyId().equals(keyId()));
+                .anyMatch(seal -> !seal.keyId().isEmpty() && !seal.keyId().equals(key.id()));
     }
 
     /**

@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
@@ -40,6 +41,8 @@ public final class SourceTextReader {
 
     private static final int PIPE = 0010000;
 
+    private static final ScopedValue<Consumer<Path>> LISTENER = ScopedValue.newInstance();
+
     private final long limit;
 
     /**
@@ -53,6 +56,12 @@ public final class SourceTextReader {
         this(DEFAULT_LIMIT);
     }
 
+    /** Runs an operation, and reports each file that it reads with this class on the current thread. */
+    public static <T, X extends Exception> T reportingTo(
+            Consumer<Path> listener, ScopedValue.CallableOp<T, X> operation) throws X {
+        return ScopedValue.where(LISTENER, listener).call(operation);
+    }
+
     /** Reads a file, using {@code name} in diagnostics. */
     public Optional<SourceText> read(Path file, String name, DiagnosticCollector problems) {
         try {
@@ -64,6 +73,7 @@ public final class SourceTextReader {
                 problems.add(notAFile(file, name));
                 return Optional.empty();
             }
+            LISTENER.orElse(_ -> {}).accept(file);
             byte[] bytes;
             try (InputStream in = Files.newInputStream(file)) {
                 bytes = in.readNBytes((int) Math.min(limit + 1, Integer.MAX_VALUE - 8));

@@ -2,9 +2,11 @@ package dev.rappel.ansible.jinja.lookup;
 
 import dev.rappel.ansible.jinja.filter.Glob;
 import dev.rappel.ansible.jinja.filter.PathFilters;
+import dev.rappel.ansible.jinja.filter.Plugins;
 import dev.rappel.ansible.jinja.filter.ScalarFilters;
 import dev.rappel.ansible.jinja.runtime.Arguments;
 import dev.rappel.ansible.jinja.runtime.Evaluation;
+import dev.rappel.ansible.jinja.runtime.FileSearch;
 import dev.rappel.ansible.jinja.runtime.JinjaException;
 import dev.rappel.ansible.jinja.runtime.Py;
 import dev.rappel.ansible.jinja.runtime.Strings;
@@ -14,10 +16,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Lookups that read files on the controller. */
 final class FileLookups {
+    private static final Pattern WORD_BREAK = Pattern.compile("[\\s='\"]+");
+
     private FileLookups() {}
 
     static List<Object> file(List<Object> terms, Arguments options) {
@@ -48,7 +53,41 @@ final class FileLookups {
                     .findFirst()
                     .ifPresent(matches::addAll);
         }
+        evaluation
+                .context()
+                .files()
+                .search()
+                .ifPresent(search -> matches.forEach(file -> search.source(Path.of(Py.string(file)))));
         return matches;
+    }
+
+    /**
+     * Reports the files that the arguments of a lookup of ansible-core name, as in {@code port file=db.ini}. Unless the
+     * lookup is known to read files, an absolute path may be a remote one, or part of a command.
+     */
+    static void searchExternal(String plugin, List<Object> terms, Arguments options) {
+        Evaluation evaluation = options.evaluation();
+        Optional<FileSearch> search = evaluation.context().files().search();
+        // `password` writes the file that it reads.
+        if (search.isEmpty() || Plugins.shortName(plugin).equals("password")) {
+            return;
+        }
+        List<Object> words = new ArrayList<>(terms);
+        words.addAll(options.keywords().values());
+        List<String> names = words.stream()
+                .map(evaluation::read)
+                .flatMap(word -> word instanceof String text
+                        ? Stream.concat(Stream.of(text), WORD_BREAK.splitAsStream(text))
+                        : Stream.empty())
+                .filter(name -> Lookups.readsFiles(plugin) || !(name.startsWith("/") || name.startsWith("~")))
+                .toList();
+        if (Lookups.readsFiles(plugin)) {
+            search.get().nameResolved();
+        }
+        names.stream()
+                .flatMap(name -> Lookups.findFile(evaluation.searchPath(), "files", name).stream())
+                .filter(Files::isRegularFile)
+                .forEach(search.get()::data);
     }
 
     static Path require(String subdirectory, Object term, Evaluation evaluation) {

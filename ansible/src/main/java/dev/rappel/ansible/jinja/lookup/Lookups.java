@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** The lookup plugins. Those that run commands, write files or use the network are {@link ExternalPlugins}. */
@@ -34,6 +35,9 @@ public final class Lookups {
     }
 
     private static final String FIRST_FOUND = "first_found";
+    private static final Set<String> FILE_READERS =
+            Set.of("file", "template", "fileglob", FIRST_FOUND, "ini", "csvfile", "unvault");
+
     private static final Map<String, Lookup> PLUGINS = new HashMap<>();
 
     static {
@@ -80,12 +84,26 @@ public final class Lookups {
         };
     }
 
+    /** Whether the terms of a lookup name local files. */
+    public static boolean readsFiles(String plugin) {
+        return FILE_READERS.contains(Plugins.shortName(plugin));
+    }
+
     public static boolean isSupported(String plugin) {
         return PLUGINS.containsKey(Plugins.shortName(plugin));
     }
 
     /** Returns the list of items for {@code with_PLUGIN}. */
     public static Binding loop(String plugin, Binding terms, JinjaContext context, SourceSpan use) {
+        Supplier<Binding> items = () -> items(plugin, terms, context, use);
+        return context.files()
+                .search()
+                .filter(_ -> readsFiles(plugin))
+                .map(search -> search.reading(use, items))
+                .orElseGet(items);
+    }
+
+    private static Binding items(String plugin, Binding terms, JinjaContext context, SourceSpan use) {
         Evaluation evaluation = new Evaluation(context, false);
         Arguments options = new Arguments(List.of(), Map.of(), evaluation, use);
         Binding items = evaluation.run(
@@ -138,7 +156,10 @@ public final class Lookups {
                     new ExternalPlugins.Reference(ExternalPlugins.Type.LOOKUP, plugin, arguments.span());
             ExternalCalls calls = arguments.evaluation().externalCalls();
             calls.require(external);
-            return (terms, options) -> Py.list(Py.view(calls.call(external, terms, options)).stream());
+            return (terms, options) -> {
+                FileLookups.searchExternal(plugin, terms, options);
+                return Py.list(Py.view(calls.call(external, terms, options)).stream());
+            };
         }
         return (terms, options) -> Py.list(lookup.run(terms, options).stream().map(options.evaluation()::share));
     }

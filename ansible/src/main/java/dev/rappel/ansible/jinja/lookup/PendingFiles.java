@@ -2,6 +2,7 @@ package dev.rappel.ansible.jinja.lookup;
 
 import dev.rappel.ansible.jinja.runtime.Binding;
 import dev.rappel.ansible.jinja.runtime.Evaluation;
+import dev.rappel.ansible.jinja.runtime.FileSearch;
 import dev.rappel.engine.value.PlannedFiles;
 import java.nio.file.Path;
 import java.util.Objects;
@@ -39,6 +40,7 @@ record PendingFiles(Evaluation evaluation) {
 
     private void deferIf(boolean pending) {
         if (pending) {
+            evaluation.context().files().search().ifPresent(FileSearch::nameResolved);
             var _ = evaluation.select(Lookups.PENDING_FILE);
         }
     }

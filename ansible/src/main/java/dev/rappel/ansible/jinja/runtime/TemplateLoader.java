@@ -2,6 +2,7 @@ package dev.rappel.ansible.jinja.runtime;
 
 import dev.rappel.engine.value.Value;
 import java.nio.file.Path;
+import java.util.Optional;
 
 /** Loads the files that includes and lookups name. Its methods throw {@link JinjaException}. */
 public interface TemplateLoader {
@@ -11,10 +12,16 @@ public interface TemplateLoader {
         Object value(Evaluation evaluation);
 
         String text(Evaluation evaluation);
+
+        /** Evaluates each of its includes, lookups and variables by itself. */
+        void searchFiles(FileSearch search, Evaluation evaluation);
     }
 
     /** Returns the value of {@code ansible_managed} in a template file, unless a variable overrides it. */
     String managedText();
+
+    /** Returns the search that the files are reported to, if the evaluation serves one. */
+    Optional<FileSearch> search();
 
     /** Returns the text of a file, as a secret if it is encrypted. */
     Value text(Path file);

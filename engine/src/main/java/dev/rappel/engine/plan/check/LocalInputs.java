@@ -12,8 +12,10 @@ import dev.rappel.engine.playbook.model.Task;
 import dev.rappel.engine.playbook.model.TemplatedValue;
 import dev.rappel.engine.playbook.model.TemplatedValueEvaluator;
 import dev.rappel.engine.text.DigestKey;
+import dev.rappel.engine.text.LocalFileSink;
 import dev.rappel.engine.value.EvaluationResult;
 import dev.rappel.engine.value.NameBindings;
+import dev.rappel.engine.value.SecretTexts;
 import dev.rappel.engine.value.Value;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
@@ -63,10 +65,7 @@ public record LocalInputs(List<Play> plays, Inventory inventory, Function<String
     private Stream<Path> paths(Play play, Task task, String argument, TemplatedValue value) {
         if (value instanceof TemplatedValue.TemplateFile template) {
             return Stream.of(template.file());
-        } else if (task.module()
-                .argument(argument)
-                .filter(declared -> declared.meaning().isFile())
-                .isEmpty()) {
+        } else if (!takesFile(task, argument)) {
             return Stream.empty();
         }
         return play.hosts().stream()
@@ -76,9 +75,33 @@ public record LocalInputs(List<Play> plays, Inventory inventory, Function<String
                 .flatMap(iteration -> path(value, iteration.names()).stream());
     }
 
+    /** Reports the files that the arguments of one iteration name. */
+    public static void report(TaskEvaluation iteration, LocalFileSink sink) {
+        Task task = iteration.task();
+        task.arguments().forEach((name, value) -> {
+            if (value instanceof TemplatedValue.TemplateFile template) {
+                sink.source(template.file());
+            } else if (takesFile(task, name)) {
+                NameBindings names = iteration.names();
+                path(value, names).filter(Files::isRegularFile).ifPresent(sink::data);
+                if (TemplatedValueEvaluator.evaluate(value, names) instanceof EvaluationResult.Unknown) {
+                    sink.unknownName(value.span());
+                }
+            }
+        });
+    }
+
+    private static boolean takesFile(Task task, String argument) {
+        return task.module()
+                .argument(argument)
+                .filter(declared -> declared.meaning().isFile())
+                .isPresent();
+    }
+
     private static Optional<Path> path(TemplatedValue value, NameBindings names) {
         try {
-            return TemplatedValueEvaluator.evaluate(value, names) instanceof EvaluationResult.Known(Value.Scalar path)
+            return TemplatedValueEvaluator.evaluate(value, names) instanceof EvaluationResult.Known(Value known)
+                            && SecretTexts.reveal(known) instanceof Value.Scalar path
                     ? Optional.of(CallBuilder.local(Path.of(path.written()), value))
                     : Optional.empty();
         } catch (InvalidPathException reportedByThePlan) {

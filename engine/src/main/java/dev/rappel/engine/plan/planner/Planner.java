@@ -100,6 +100,7 @@ public final class Planner {
     private final PredictedValues predicted;
     private final LockstepReview lockstep;
     private final LocalWrites localWrites;
+    private final TaskFiles files;
     private final SideEffectWork sideEffectWork;
     private final InterruptionForecast interruptions;
 
@@ -150,6 +151,7 @@ public final class Planner {
         this.reservations = new ReservationOutlook(hosts, parallel);
         this.disruptions = new DisruptionPlanner(calls, parallel, reservations);
         this.turns = new TurnPlanner(calls, parallel);
+        this.files = new TaskFiles(calls);
         this.sideEffectWork = new SideEffectWork(calls);
         this.interruptions = new InterruptionForecast(calls, parallel, disruptions);
     }
@@ -216,6 +218,7 @@ public final class Planner {
                 }
             }
         }
+        files.finishPlay().ifPresent(warnings::add);
         InterruptedServices interrupted = new InterruptedServices(calls, play);
         MemberFinder finder = new MemberFinder(calls, play, values, Optional.of(interrupted));
         DisruptionPlanner.Access access = (host, user) ->
@@ -299,6 +302,7 @@ public final class Planner {
                 .sorted(Comparator.comparing(PlannedStep::host))
                 .forEach(steps::add);
         localWrites.finishTask();
+        files.finishTask();
         aborted |= !hostIterations.isEmpty() && hostIterations.stream().allMatch(host -> host.aborts);
         List<List<PlannedCallResult>> iterations =
                 hostIterations.stream().map(host -> host.results).toList();
@@ -514,6 +518,7 @@ public final class Planner {
         }
         boolean afterSideEffect = sideEffectWork.add(step, outcome, plays, follows);
         interruptions.add(step, outcome, afterSideEffect);
+        files.add(step, outcome, afterSideEffect);
         recordResult(step.task(), step.host(), call);
         own.results.add(call);
         own.removals.addAll(new PossibleRemovals(calls, predicted)
@@ -677,6 +682,11 @@ public final class Planner {
         facts.ifPresent(known -> known.forEach((name, value) -> values.put(host, name, value)));
         (facts.isPresent() ? task.results().format().volatileFactNames() : task.assignedNames())
                 .forEach(name -> values.markUnknown(host, name));
+    }
+
+    /** Returns the local files that the tasks read. */
+    public TaskFiles files() {
+        return files;
     }
 
     /** Whether any task prints a message from the playbook's author. */

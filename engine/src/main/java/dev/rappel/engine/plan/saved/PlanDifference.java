@@ -1,6 +1,7 @@
 package dev.rappel.engine.plan.saved;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.rappel.engine.host.LocalFileDigest;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.ServiceIdentity;
 import dev.rappel.engine.plan.AllowancePlanner;
@@ -14,15 +15,18 @@ import dev.rappel.engine.plan.ValueJson;
 import dev.rappel.engine.plan.allowance.Allowance;
 import dev.rappel.engine.plan.allowance.Evidence;
 import dev.rappel.engine.plan.allowance.PermitScope;
+import dev.rappel.engine.text.DigestKey;
 import dev.rappel.engine.text.KnownSecrets;
 import dev.rappel.engine.text.SecretMasker;
+import java.io.IOException;
+import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 
 /**
  * Finds the differences that make a saved plan stale. Compares local files and service identities, and checks the acts
@@ -31,46 +35,54 @@ import java.util.Set;
  */
 public final class PlanDifference {
     private final boolean allowsLess;
+    private final boolean duringRun;
     private final List<String> lines = new ArrayList<>();
 
-    private PlanDifference(boolean allowsLess) {
+    private PlanDifference(boolean allowsLess, boolean duringRun) {
         this.allowsLess = allowsLess;
+        this.duringRun = duringRun;
     }
 
     /**
      * Returns one line per difference; empty if approving {@code saved} also approves {@code now}.
      */
     public static List<String> of(Plan saved, Plan now, KnownSecrets secrets) {
-        return compare(saved, now, secrets, false);
+        return new PlanDifference(false, false).compare(saved, now, secrets);
     }
 
     /** Like {@link #of}, but accepts that some approved acts are no longer needed, as after a run on the same hosts. */
     public static List<String> beyond(Plan approved, Plan now, KnownSecrets secrets) {
-        return compare(approved, now, secrets, true);
+        return new PlanDifference(true, false).compare(approved, now, secrets);
     }
 
-    private static List<String> compare(Plan saved, Plan now, KnownSecrets secrets, boolean allowsLess) {
+    /** Like {@link #beyond}, once the run of another plan may have generated local files that both use. */
+    public static List<String> duringRun(Plan approved, Plan now, KnownSecrets secrets) {
+        return new PlanDifference(true, true).compare(approved, now, secrets);
+    }
+
+    private List<String> compare(Plan saved, Plan now, KnownSecrets secrets) {
         // Sealing the new plan first makes the values in its diffs known, which restores those in the saved one.
         PlanJson sealing = new PlanJson(secrets.sealing());
         JsonNode current = sealing.write(now);
         JsonNode stored = ValueJson.unseal(sealing.write(saved), secrets);
-        PlanJson json = new PlanJson(maskingFor(saved, stored, secrets));
+        SecretDigests.hideHashes(now.files(), stored); // Older versions stored them.
+        KnownSecrets masking = maskingFor(saved, stored, secrets);
+        PlanJson json = new PlanJson(masking);
         Plan before = PlanJson.read(json.write(PlanJson.read(stored)));
         // Older versions stored the content of tasks with `diff: false`, and the newer ones only its digest.
         boolean hasDigests = stored.findValue(ActJson.HIDDEN_CONTENT) != null;
         Plan after = PlanJson.read(json.write(hasDigests ? PlanJson.read(ValueJson.unseal(current, secrets)) : now));
-        PlanDifference difference = new PlanDifference(allowsLess);
-        difference.compareFiles(before, after);
-        difference.compareAnsibleCore(saved, now);
-        difference.compareIdentities(saved, now);
+        compareFiles(saved, now, path -> masking.mask(secrets.unseal(path)), secrets.key());
+        compareAnsibleCore(saved, now);
+        compareIdentities(saved, now);
         if (saved.legacy()) {
-            difference.comparePlays(
+            comparePlays(
                     LegacyPlans.reduce(before.plays(), after.plays()),
                     LegacyPlans.reduce(after.plays(), after.plays()));
         } else {
-            difference.comparePlays(before.plays(), after.plays());
+            comparePlays(before.plays(), after.plays());
         }
-        return List.copyOf(difference.lines);
+        return List.copyOf(lines);
     }
 
     /** Returns a view that masks what the saved plan cannot tell, so that both plans compare equal there. */
@@ -85,33 +97,21 @@ public final class PlanDifference {
         return maskedHosts ? secrets.withoutPublicNames() : secrets.declaredOnly();
     }
 
-    private void compareFiles(Plan saved, Plan now) {
-        List<Plan.FileHash> unused = new ArrayList<>(saved.files());
-        unused.removeAll(now.files());
-        for (Plan.FileHash file : now.files()) {
-            if (saved.files().contains(file)) {
-                continue;
-            }
-            if (unused.removeIf(old -> old.path().equals(file.path()))) {
-                lines.add(file.path() + " has changed");
-            } else if (!unused.removeIf(old -> isMoved(old, file)
-                    && now.files().stream().noneMatch(f -> f.path().equals(old.path())))) {
-                lines.add(file.path() + " was not in use when the plan was created");
-            }
-        }
-        unused.stream()
-                .filter(file -> file.guard() || !allowsLess)
-                .forEach(file -> lines.add(file.path() + " is no longer used"));
+    /** A plan of an older version lacks the indirect files, and may have some that the play itself writes. */
+    private void compareFiles(Plan saved, Plan now, UnaryOperator<String> masking, DigestKey key) {
+        lines.addAll(new FileDifference(saved, now, masking, key)
+                .find(
+                        file -> duringRun && file.use() == Plan.FileHash.Use.AFTER_COMMAND,
+                        file -> !saved.hasAllFiles() && file.use() != Plan.FileHash.Use.DIRECT,
+                        file -> !file.guard() && (allowsLess || (!saved.hasAllFiles() && isUnchanged(file)))));
     }
 
-    /**
-     * Whether this is the same file in another directory, such as a bundled playbook from another Rappel
-     * installation.
-     */
-    private static boolean isMoved(Plan.FileHash old, Plan.FileHash file) {
-        return old.sha256().equals(file.sha256())
-                && Objects.equals(
-                        Path.of(old.path()).getFileName(), Path.of(file.path()).getFileName());
+    private static boolean isUnchanged(Plan.FileHash file) {
+        try {
+            return LocalFileDigest.of(Path.of(file.path())).equals(file.sha256());
+        } catch (IOException | InvalidPathException gone) {
+            return false;
+        }
     }
 
     private void compareAnsibleCore(Plan saved, Plan now) {

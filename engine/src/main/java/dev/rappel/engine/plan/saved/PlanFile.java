@@ -22,10 +22,13 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.regex.Pattern;
 
 /** Reads and writes plan files. They are written atomically and readable only by their owner. */
 public final class PlanFile {
     private static final long MAX_BYTES = 256L << 20;
+
+    private static final Pattern START = Pattern.compile("\\{\\s*\"kind\"\\s*:\\s*\"rappel-(?:fleet-)?plan\"");
 
     private PlanFile() {}
 
@@ -146,6 +149,20 @@ public final class PlanFile {
                     .cause(e);
         } catch (IOException e) {
             throw Failure.of(Failure.Kind.INVALID, "cannot read " + file).because(e);
+        }
+    }
+
+    /** Whether a file is a saved plan of any kind, or the {@link SecretsFile} of one. */
+    public static boolean belongsToPlan(Path file) {
+        Path plan = Path.of(file.toString().replaceFirst("(?<=[^/])\\.secrets$", ""));
+        if (!Files.isRegularFile(plan)) {
+            return false;
+        }
+        try (var in = Files.newInputStream(plan)) {
+            return START.matcher(new String(in.readNBytes(64), StandardCharsets.ISO_8859_1))
+                    .lookingAt();
+        } catch (IOException unreadable) {
+            return false;
         }
     }
 

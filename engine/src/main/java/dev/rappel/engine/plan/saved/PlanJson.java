@@ -47,7 +47,7 @@ public final class PlanJson {
         declareTasks();
         declarePlays();
         declareRequest();
-        SCHEMA.record(Plan.FileHash.class, "path", unmasked("sha256"), omitEmpty("guard"));
+        declareFiles();
         SCHEMA.record(ServiceIdentity.class, unmasked("service"), unmasked("id"), "serving");
         SCHEMA.record(HostIdentity.class, unmasked("host"), inline("identity"));
         Codec<List<PlayPlan>> plays = SCHEMA.codec(PlayPlan.class).list();
@@ -62,13 +62,34 @@ public final class PlanJson {
                 unstored("resumed", _ -> Ledger.EMPTY),
                 unstored("legacy", plan -> !plan.has("identities")),
                 omitEmpty("plugin_guards").unmasked(),
-                unmasked("ansible_core"));
+                unmasked("ansible_core"),
+                omitEmpty("all_files"));
     }
 
     private final Encoding encoding;
 
     public PlanJson(KnownSecrets secrets) {
         this.encoding = new Encoding(secrets, false);
+    }
+
+    private static void declareFiles() {
+        SCHEMA.record(
+                Plan.SecretDigest.class,
+                unmasked("key"),
+                unmasked("digest"),
+                omitEmpty("lines"),
+                unmasked("sha256_of_rest"));
+        SCHEMA.define(
+                Plan.FileHash.Use.class, Codec.ofEnum(Plan.FileHash.Use.class).orDefault(Plan.FileHash.Use.DIRECT));
+        Codec<Plan.FileHash> file =
+                SCHEMA.record(Plan.FileHash.class, "path", unmasked("sha256"), omitEmpty("guard"), "use", "secret");
+        SCHEMA.define(
+                Plan.FileHash.class,
+                file.map(
+                        read -> read,
+                        hash -> hash.secret().isEmpty()
+                                ? hash
+                                : new Plan.FileHash(hash.path(), "", hash.guard(), hash.use(), hash.secret())));
     }
 
     private static void declareTasks() {
@@ -165,6 +186,7 @@ public final class PlanJson {
     public ObjectNode write(Plan plan) {
         ObjectNode node = Codec.JSON.objectNode().put("kind", KIND).put("format", FORMAT);
         node.setAll(SCHEMA.write(plan, encoding));
+        SecretDigests.hideHashes(plan.files(), node);
         if (plan.legacy()) {
             node.remove("identities");
         }

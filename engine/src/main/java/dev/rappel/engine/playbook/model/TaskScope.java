@@ -2,6 +2,7 @@ package dev.rappel.engine.playbook.model;
 
 import dev.rappel.engine.inventory.Host;
 import dev.rappel.engine.text.Diagnostic;
+import dev.rappel.engine.text.LocalFileSink;
 import dev.rappel.engine.text.SecretSink;
 import dev.rappel.engine.value.NameBindings;
 import java.util.Collection;
@@ -34,6 +35,12 @@ public interface TaskScope {
     default Collection<String> files() {
         return List.of();
     }
+
+    /** Reports the local files that the task's arguments name, if its language finds them by rules of its own. */
+    default void findNamedFiles(NameBindings bindings, LocalFileSink sink) {}
+
+    /** Like {@link #findNamedFiles}, but also reports what the task's templates read, even behind a value that is unknown. */
+    default void findAllFiles(NameBindings bindings, LocalFileSink sink) {}
 
     /**
      * Returns a feature that the task may need and that Rappel does not support. Called for a task that the plan cannot

@@ -3,6 +3,7 @@ package dev.rappel.modules.etcd.certificates;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Change;
 import dev.rappel.engine.module.HostAccess;
+import dev.rappel.engine.module.LocalFileReader;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.ModuleSpec;
 import dev.rappel.engine.module.ObservationMethod;
@@ -23,6 +24,7 @@ import dev.rappel.modules.etcd.host.member.MemberDiscovery;
 import dev.rappel.modules.etcd.host.restart.PeerConnections;
 import dev.rappel.modules.etcd.host.restart.StartupFilesCheck;
 import dev.rappel.modules.etcd.rpc.EtcdClient;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,7 +34,8 @@ import java.util.stream.Stream;
 
 /** Installs certificates, keys and CAs from a local directory on a member. */
 public record CertificateFilesModule(MemberDiscovery discovery)
-        implements ResultlessModule<CertificateFilesArguments, List<RenewedFile>> {
+        implements ResultlessModule<CertificateFilesArguments, List<RenewedFile>>,
+                LocalFileReader<CertificateFilesArguments, List<RenewedFile>> {
 
     public static final ModuleSpec<CertificateFilesArguments> SPEC =
             ModuleSpec.of("etcd.certificate_files", CertificateFilesArguments.class, """
@@ -51,6 +54,16 @@ public record CertificateFilesModule(MemberDiscovery discovery)
     @Override
     public ModuleSpec<CertificateFilesArguments> spec() {
         return SPEC;
+    }
+
+    @Override
+    public Optional<Path> localInput(ModuleCall<CertificateFilesArguments> call) {
+        return Optional.of(call.args().folder());
+    }
+
+    @Override
+    public boolean readsGeneratedFiles() {
+        return false;
     }
 
     @Override

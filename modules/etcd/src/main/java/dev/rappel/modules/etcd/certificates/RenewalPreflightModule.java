@@ -3,6 +3,7 @@ package dev.rappel.modules.etcd.certificates;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Change;
 import dev.rappel.engine.module.HostAccess;
+import dev.rappel.engine.module.LocalFileReader;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.ModuleSpec;
 import dev.rappel.engine.module.ObservationMethod;
@@ -26,7 +27,8 @@ import java.util.stream.Collectors;
 
 /** Validates the new certificates of all members of a cluster, and determines the next renewal step. */
 public record RenewalPreflightModule(MemberDiscovery discovery)
-        implements ReadOnlyModule<RenewalPreflightArguments, RenewalPreflightModule.State> {
+        implements ReadOnlyModule<RenewalPreflightArguments, RenewalPreflightModule.State>,
+                LocalFileReader<RenewalPreflightArguments, RenewalPreflightModule.State> {
     /**
      * The state of the renewal.
      *
@@ -64,6 +66,16 @@ public record RenewalPreflightModule(MemberDiscovery discovery)
     @Override
     public ModuleSpec<RenewalPreflightArguments> spec() {
         return SPEC;
+    }
+
+    @Override
+    public Optional<Path> localInput(ModuleCall<RenewalPreflightArguments> call) {
+        return Optional.of(call.args().folder());
+    }
+
+    @Override
+    public boolean readsGeneratedFiles() {
+        return false;
     }
 
     @Override

@@ -5,6 +5,7 @@ import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Change;
 import dev.rappel.engine.module.FileContent;
 import dev.rappel.engine.module.HostAccess;
+import dev.rappel.engine.module.LocalFileReader;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.ModuleSpec;
 import dev.rappel.engine.module.ObservationMethod;
@@ -45,7 +46,7 @@ import java.util.stream.Stream;
  * @param start starts the new member
  */
 public record JoinModule(MemberDiscovery discovery, MemberRestartModule start)
-        implements ResultlessModule<JoinArguments, JoinModule.State> {
+        implements ResultlessModule<JoinArguments, JoinModule.State>, LocalFileReader<JoinArguments, JoinModule.State> {
     /**
      * The progress of a host's join.
      *
@@ -94,6 +95,16 @@ public record JoinModule(MemberDiscovery discovery, MemberRestartModule start)
 
     private static MemberAccessByHost connections(ModuleCall<JoinArguments> call) {
         return MemberAccessByHost.of(call, JoinArguments::access);
+    }
+
+    @Override
+    public Optional<Path> localInput(ModuleCall<JoinArguments> call) {
+        return call.args().certificates();
+    }
+
+    @Override
+    public boolean readsGeneratedFiles() {
+        return false;
     }
 
     @Override
