@@ -5,11 +5,13 @@ import dev.rappel.engine.ledger.Place;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.plan.Plan;
 import dev.rappel.engine.plan.PlannedOutcome;
+import dev.rappel.engine.plan.TaskPlan;
 import dev.rappel.engine.value.Value;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.stream.Stream;
 
 /** Checks each operation of a trace's latest run against the state and the journal at that moment. */
@@ -131,15 +133,15 @@ final class StepChecks {
             return;
         }
         Place place = started.place();
-        List<PlannedOutcome> outcomes =
-                plan.plays().get(place.play()).tasks().get(place.task()).iterations(place.host());
+        TaskPlan task = plan.plays().get(place.play()).tasks().get(place.task());
+        List<PlannedOutcome> outcomes = task.iterations(place.host());
         if (!isPlanned(operation, outcomes)
                 && !followsUnpredictableChange(operation, before.lastRun())
                 && !editsRewrittenFile(operation, before.lastRun())) {
             reporter.report(Invariant.PLAN_IS_WHAT_RUNS, operation + "; planned: " + outcomes);
         }
         if (operation.kind() == Operation.Kind.COMMAND) {
-            checkRepeat(operation, outcomes, before);
+            checkRepeat(operation, task, before);
         }
     }
 
@@ -168,7 +170,8 @@ final class StepChecks {
         return operation.writes(HostState.CONFIG) && run.hasRevertedEdit(operation.host());
     }
 
-    private void checkRepeat(Operation command, List<PlannedOutcome> outcomes, Trace before) {
+    private void checkRepeat(Operation command, TaskPlan task, Trace before) {
+        List<PlannedOutcome> outcomes = task.iterations(command.host());
         // A handler runs at each flush before which it was notified, so a command is identified by its position too.
         Place place = before.events(Event.ActStarted.class)
                 .filter(started -> started.place().host().equals(command.host()))
@@ -178,9 +181,12 @@ final class StepChecks {
         // After a failure, a resumed run repeats what followed a reverted change.
         Trace sinceFailure = before.from(
                 before.indexesOf(Event.RunEnded.class, _ -> true).max().orElse(0));
-        if (sinceFailure
-                .events(Event.ActEnded.class)
-                .anyMatch(ended -> !ended.remedy() && ended.place().equals(place))) {
+        OptionalInt end = sinceFailure
+                .indexesOf(
+                        Event.ActEnded.class,
+                        ended -> !ended.remedy() && ended.place().equals(place))
+                .max();
+        if (end.isPresent() && !isTriggeredAgain(command, task, sinceFailure.from(end.getAsInt() + 1))) {
             reporter.report(Invariant.FINISHED_COMMAND_RUNS_ONCE, command.toString());
             return;
         }
@@ -198,6 +204,23 @@ final class StepChecks {
         if (isRepeat && !isAnnounced) {
             reporter.report(Invariant.REPEAT_IS_ANNOUNCED, command + "; planned: " + outcomes);
         }
+    }
+
+    /**
+     * A resumed run redoes what a change of leader, a crash or a person has undone. A handler of a task that has changed
+     * the host again must then run again too, or that change would never take effect. The plan still has to say so.
+     */
+    private static boolean isTriggeredAgain(Operation command, TaskPlan task, Trace sinceItsEnd) {
+        String host = command.host();
+        boolean wasUndone = sinceItsEnd.hasRevertedEdit(host)
+                || sinceItsEnd
+                        .operations(host)
+                        .anyMatch(earlier -> earlier.kind().isExternal());
+        return wasUndone
+                && !task.follows().isEmpty()
+                && sinceItsEnd
+                        .operations(host)
+                        .anyMatch(earlier -> earlier.kind().isChange());
     }
 
     private static Stream<Act> acts(List<PlannedOutcome> outcomes) {
