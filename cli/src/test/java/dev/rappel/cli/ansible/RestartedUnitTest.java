@@ -72,6 +72,17 @@ final class RestartedUnitTest {
                 .hasMessageContaining("db.service failed after its start");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"service: name=db state=restarted", "command: systemctl restart db"})
+    void a_member_that_exits_after_it_has_served_fails_the_run(String restart) throws Exception {
+        cluster.lifetime = Duration.ofSeconds(5);
+
+        assertThat(cluster.run(play("serial: 1", restart + "}, {pause: seconds=9"))
+                        .orElseThrow())
+                .hasMessageContaining("db.service has stopped since it was started");
+        assertThat(cluster.log).allMatch(job -> job.startsWith("h3 "));
+    }
+
     @Test
     void a_resumed_run_finishes_the_watch() throws Exception {
         cluster.lifetime = Duration.ofSeconds(2);

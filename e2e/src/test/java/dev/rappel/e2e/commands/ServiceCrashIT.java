@@ -126,7 +126,7 @@ final class ServiceCrashIT {
         String[] json = Stream.concat(Stream.of(arguments), Stream.of("--json")).toArray(String[]::new);
         Process rappel = site.started(output, json);
         try {
-            while (!Files.readString(output).contains("\"soak_started\"")) {
+            while (!Files.readString(output).contains("\"soaking\"")) {
                 assertThat(rappel.isAlive()).as(Files.readString(output)).isTrue();
                 TimeUnit.MILLISECONDS.sleep(30);
             }

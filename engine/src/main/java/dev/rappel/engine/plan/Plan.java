@@ -137,10 +137,14 @@ public record Plan(
         return outcomesWithoutFailure().anyMatch(PlannedOutcome::mayChange);
     }
 
-    /** Whether a run would only repeat the observations of planning. */
+    /**
+     * Whether a run would only repeat the observations of planning. That is not so after a kill, because the last soak
+     * time and the check for crashes are still due.
+     */
     public boolean isNoOp() {
         return !blocked()
                 && !resumed.hasOpenTransaction()
+                && !resumed.hasPinnedChanges()
                 && outcomesWithoutFailure()
                         .allMatch(outcome ->
                                 outcome instanceof PlannedOutcome.Same || outcome instanceof PlannedOutcome.Skipped);

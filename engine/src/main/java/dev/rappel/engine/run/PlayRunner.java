@@ -62,6 +62,14 @@ record PlayRunner(
         return playbook.plan().resumed().batches().stream().anyMatch(batch -> batch.pinned() && batch.play() > play);
     }
 
+    /** Whether a host is not in the middle of a play, and the plan has found nothing to do or to repair there. */
+    private boolean isSettled(int play, String host) {
+        return log.ledger().open(host).isEmpty()
+                && playbook.plan(play).tasks().stream()
+                        .filter(task -> !task.onFailure())
+                        .noneMatch(task -> task.mayChange(host));
+    }
+
     /** Whether a killed run had finished this batch and started no other, so that it may have been in its soak time. */
     private boolean wasSoaking(int play, List<String> partition, List<String> batch) {
         Ledger killed = playbook.plan().resumed();
@@ -107,6 +115,7 @@ record PlayRunner(
                         .sort(new StrategyHostSorter.Decided(all, List.of())));
         List<String> done = new ArrayList<>();
         List<HostFailure> failures = List.of();
+        boolean rechecked = wasFinished(play);
         for (int number = 0;
                 !remaining.isEmpty() && failures.isEmpty() && !roll.failed().get();
                 number++) {
@@ -114,6 +123,21 @@ record PlayRunner(
             int size = rules.batchSize(number, all.size(), remaining.size());
             List<String> next = roll.strategy().rolls() ? order.next(play, name, rules, remaining, size) : remaining;
             List<String> batch = List.copyOf(next.subList(0, size));
+            // The tasks of a finished batch would take a crash for a change that is not in the plan.
+            if (!rechecked
+                    && number < rules.resumed().size()
+                    && batch.stream().allMatch(host -> isSettled(play, host))) {
+                rechecked = true;
+                failures = batches.rollBackCrashed(
+                        play,
+                        rules.resumed().stream()
+                                .flatMap(List::stream)
+                                .filter(host -> isSettled(play, host))
+                                .toList());
+                if (!failures.isEmpty()) {
+                    break;
+                }
+            }
             if (number > 0 && roll.strategy().confirm()) {
                 confirm(play, batch);
             }

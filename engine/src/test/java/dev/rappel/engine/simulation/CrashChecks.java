@@ -44,6 +44,8 @@ record CrashChecks(Scenario scenario, Trace trace, Invariant.Reporter reporter) 
                     // A command may restart a service by killing it, so one that runs again after it has not crashed.
                     followsCommand = true;
                     crash = crash.filter(earlier -> earlier.kind() == Operation.Kind.CRASH);
+                } else if (kind == Operation.Kind.CRASH && isDuringCommand(operation)) {
+                    crash = Optional.of(operation);
                 } else if (isStarted
                         && (kind == Operation.Kind.CRASH || (kind == Operation.Kind.RESPAWN && !followsCommand))) {
                     crash = Optional.of(operation);
@@ -51,6 +53,16 @@ record CrashChecks(Scenario scenario, Trace trace, Invariant.Reporter reporter) 
             }
         }
         crash.ifPresent(operation -> reporter.report(Invariant.CRASH_FAILS_THE_RUN, operation.toString()));
+    }
+
+    /** Whether a serving member has crashed while a command had the turn on it. */
+    private boolean isDuringCommand(Operation crash) {
+        return trace.operations(crash.host())
+                .anyMatch(command -> command.kind() == Operation.Kind.COMMAND
+                        && command.task().equals(crash.task())
+                        && command.before().isServing()
+                        && scenario.faults()
+                                .contains(new Fault(Fault.Kind.CRASH, crash.task(), crash.host(), crash.subject())));
     }
 
     private void checkSoaks(Trace runs) {

@@ -18,7 +18,7 @@ enum Invariant {
     LEADER_TRANSFERS_FIRST,
     /** A host finishes a play only once the member that it has started or restarted serves, even after a rescue. */
     DONE_IS_VERIFIED,
-    /** No run succeeds if a member that it has started has crashed since, even if the run was killed in between. */
+    /** No run succeeds if a member has crashed after its start or during a command, even if the run was then killed. */
     CRASH_FAILS_THE_RUN,
     /** No run succeeds unless each batch that has changed something has had its whole soak time. */
     BATCH_IS_SOAKED,

@@ -66,10 +66,24 @@ final class RareScenariosTest {
     }
 
     @Test
+    void a_crash_after_the_resumed_plan_is_not_taken_for_an_unplanned_change() throws Exception {
+        PlaySpec play = play(1, call("t1", "unit", "state: restarted"), call("t2", "exec", "item: once"));
+
+        simulate("h3", false, List.of(play), new Fault(Fault.Kind.LATE_CRASH, "t2", "h1", ""));
+    }
+
+    @Test
     void a_command_does_not_hide_a_crash() throws Exception {
         PlaySpec play = play(0, call("t1", "unit", "state: restarted"), call("t2", "exec", "item: once"));
 
         simulate("h3", false, List.of(play), new Fault(Fault.Kind.CRASH, "t2", "h3", ""));
+    }
+
+    @Test
+    void the_last_command_of_a_run_does_not_leave_a_member_failed() throws Exception {
+        PlaySpec play = play(0, call("t1", "exec", "item: once"));
+
+        simulate("h3", false, List.of(play), new Fault(Fault.Kind.CRASH, "t1", "h3", ""));
     }
 
     @Test
