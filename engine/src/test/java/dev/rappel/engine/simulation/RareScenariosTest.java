@@ -87,6 +87,17 @@ final class RareScenariosTest {
     }
 
     @Test
+    void an_edit_is_checked_after_a_command_has_stopped_the_leader() throws Exception {
+        PlaySpec play = play(
+                1,
+                call("t1", "exec", "secretly: stop"),
+                call("t2", "unit", "state: started"),
+                call("t3", "put", "path: a, content: one"));
+
+        simulate("h3", true, List.of(play));
+    }
+
+    @Test
     void a_kill_does_not_cut_the_soak_short() throws Exception {
         simulate(
                 "h3",

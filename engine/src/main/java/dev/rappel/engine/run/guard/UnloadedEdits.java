@@ -174,6 +174,16 @@ public final class UnloadedEdits {
                 .filter(attempt -> attempt.place().play() == play)
                 .forEach(attempt ->
                         clusters.putIfAbsent(attempt.leader(), attempt.place().task()));
+        // A command that stops the leader causes a failover, which the plan cannot foresee.
+        for (Entry change : log.ledger().all()) {
+            if (change.place().play() == play
+                    && change.hasUndeclaredInterruption()
+                    && guards.mayRewriteConfig(change)) {
+                change.interruptions()
+                        .forEach(interruption -> clusters.putIfAbsent(
+                                interruption.member(), change.place().task()));
+            }
+        }
         if (clusters.isEmpty()
                 || log.changesOn(host).stream()
                         .allMatch(change -> overwritten(change).isEmpty())) {
