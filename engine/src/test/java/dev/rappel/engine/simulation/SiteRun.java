@@ -247,18 +247,21 @@ final class SiteRun implements Hosts, ClusterLease, TimeSource {
                         counted = site.serving();
                     }
                     requireReachable(name());
-                    cutOff |= query.equals(SimulatedGuard.CHECK)
-                            && profile.fault() == Fault.DISCONNECT
-                            && faults > 0
-                            && site.claims.stream()
-                                            .filter(claim -> claim.isPublishedBy(this))
-                                            .map(SimulatedClaim::host)
-                                            .distinct()
-                                            .count()
-                                    <= hosts.size() / 2
-                            && !locked.isEmpty();
+                    cutOff |= query.equals(SimulatedGuard.CHECK) && hasLostMajority();
                 });
         return new SiteGuard(guard, this);
+    }
+
+    private boolean hasLostMajority() {
+        long published = site.claims.stream()
+                .filter(claim -> claim.isPublishedBy(this))
+                .map(SimulatedClaim::host)
+                .distinct()
+                .count();
+        return profile.fault() == Fault.DISCONNECT
+                && faults > 0
+                && published <= site.cluster.state().hosts().size() / 2
+                && !locked.isEmpty();
     }
 
     private void awaitMembers() throws InterruptedException {
@@ -285,6 +288,8 @@ final class SiteRun implements Hosts, ClusterLease, TimeSource {
                 if (SimulatedClaim.refuses(site, script)) {
                     return new ScriptResult(GuardVerdictExpiry.STATUS, "", GuardVerdictExpiry.EXPIRED_MESSAGE);
                 }
+                // Without its peers, the cluster of a member that is down cannot be identified.
+                cutOff |= script.impact() instanceof Script.Impact.Any && foundDown.containsKey(host) && hasLostMajority();
                 try {
                     return perform(script);
                 } finally {
