@@ -289,7 +289,9 @@ final class SiteRun implements Hosts, ClusterLease, TimeSource {
                     return new ScriptResult(GuardVerdictExpiry.STATUS, "", GuardVerdictExpiry.EXPIRED_MESSAGE);
                 }
                 // Without its peers, the cluster of a member that is down cannot be identified.
-                cutOff |= script.impact() instanceof Script.Impact.Any && foundDown.containsKey(host) && hasLostMajority();
+                cutOff |= script.impact() instanceof Script.Impact.Any
+                        && foundDown.containsKey(host)
+                        && hasLostMajority();
                 try {
                     return perform(script);
                 } finally {
