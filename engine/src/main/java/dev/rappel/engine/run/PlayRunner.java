@@ -1,7 +1,6 @@
 package dev.rappel.engine.run;
 
 import dev.rappel.engine.event.Event;
-import dev.rappel.engine.ledger.Ledger;
 import dev.rappel.engine.module.Parallel;
 import dev.rappel.engine.plan.order.HostOrder;
 import dev.rappel.engine.plan.order.StrategyHostSorter;
@@ -51,41 +50,9 @@ record PlayRunner(
         if (failures.isEmpty() && roll.stopped().get()) {
             throw new InterruptedException();
         }
-        return failures.isEmpty() && !wasFinished(number) ? batches.rollBackCrashed(number, play.hosts()) : failures;
-    }
-
-    /**
-     * Whether a killed run had gone on to a later play. The checks of this play had passed then, and a crash must not
-     * roll it back from under the later one.
-     */
-    private boolean wasFinished(int play) {
-        return playbook.plan().resumed().batches().stream().anyMatch(batch -> batch.pinned() && batch.play() > play);
-    }
-
-    /** Whether a host is not in the middle of a play, and the plan has found nothing to do or to repair there. */
-    private boolean isSettled(int play, String host) {
-        return log.ledger().open(host).isEmpty()
-                && playbook.plan(play).tasks().stream()
-                        .filter(task -> !task.onFailure())
-                        .noneMatch(task -> task.mayChange(host));
-    }
-
-    /** Whether a killed run had finished this batch and started no other, so that it may have been in its soak time. */
-    private boolean wasSoaking(int play, List<String> partition, List<String> batch) {
-        Ledger killed = playbook.plan().resumed();
-        // A resumed run starts the earlier batches again, so only the first start of each counts.
-        List<List<String>> started = killed.batches().stream()
-                .filter(other -> other.pinned() && other.play() == play && partition.containsAll(other.hosts()))
-                .map(Ledger.Batch::hosts)
-                .distinct()
-                .toList();
-        return !wasFinished(play)
-                && !started.isEmpty()
-                && started.getLast().containsAll(batch)
-                && killed.entries().stream()
-                        .anyMatch(entry -> killed.isPinned(entry)
-                                && entry.place().play() == play
-                                && batch.contains(entry.place().host()));
+        return failures.isEmpty() && !new ResumedPlay(log, playbook, number).isBehind()
+                ? batches.rollBackCrashed(number, play.hosts())
+                : failures;
     }
 
     private List<HostFailure> runPartition(Roll roll, String partition) {
@@ -115,7 +82,8 @@ record PlayRunner(
                         .sort(new StrategyHostSorter.Decided(all, List.of())));
         List<String> done = new ArrayList<>();
         List<HostFailure> failures = List.of();
-        boolean rechecked = wasFinished(play);
+        ResumedPlay resumed = new ResumedPlay(log, playbook, play);
+        boolean rechecked = resumed.isBehind();
         for (int number = 0;
                 !remaining.isEmpty() && failures.isEmpty() && !roll.failed().get();
                 number++) {
@@ -124,15 +92,13 @@ record PlayRunner(
             List<String> next = roll.strategy().rolls() ? order.next(play, name, rules, remaining, size) : remaining;
             List<String> batch = List.copyOf(next.subList(0, size));
             // The tasks of a finished batch would take a crash for a change that is not in the plan.
-            if (!rechecked
-                    && number < rules.resumed().size()
-                    && batch.stream().allMatch(host -> isSettled(play, host))) {
+            if (!rechecked && number < rules.resumed().size() && batch.stream().allMatch(resumed::isSettled)) {
                 rechecked = true;
                 failures = batches.rollBackCrashed(
                         play,
                         rules.resumed().stream()
                                 .flatMap(List::stream)
-                                .filter(host -> isSettled(play, host))
+                                .filter(resumed::isSettled)
                                 .toList());
                 if (!failures.isEmpty()) {
                     break;
@@ -150,12 +116,12 @@ record PlayRunner(
             if (failures.isEmpty()
                     && roll.strategy().soak().isPositive()
                     && (batch.stream().anyMatch(host -> log.ledger().hasChanged(host, play))
-                            || wasSoaking(play, all, batch))) {
+                            || resumed.wasSoaking(all, batch))) {
                 failures = new SoakTime(log, control, hosts, play)
                         .watch(batch, roll.strategy().soak());
             }
             // A resumed run first gets to where the killed one was, and then checks the same hosts.
-            boolean caughtUp = number + 1 >= rules.resumed().size() && !wasFinished(play);
+            boolean caughtUp = number + 1 >= rules.resumed().size() && !resumed.isBehind();
             if (failures.isEmpty() && !remaining.isEmpty() && caughtUp) {
                 int from = Math.max(0, done.size() - Math.max(size, RECENT_HOSTS));
                 failures = batches.rollBackCrashed(play, done.subList(from, done.size()));
