@@ -160,7 +160,7 @@ final class SimulatedCluster implements Hosts {
     /** Answers the engine's scripts that read the uptime, observe subjects and units, and restore a unit. */
     private ScriptResult runOwnScript(String host, String text, List<String> words) {
         HostState now = state.host(host);
-        if (text.equals(RESTORE_UNIT)) {
+        if (text.endsWith(RESTORE_UNIT)) { // after the check of the guard's verdict, if there is one
             return new Invocation(host, "", "", List.of())
                     .restoreService(words.get(1).equals("stop"));
         }
