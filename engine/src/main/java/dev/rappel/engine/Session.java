@@ -5,7 +5,9 @@ import dev.rappel.engine.event.Journal;
 import dev.rappel.engine.host.Hosts;
 import dev.rappel.engine.inventory.Inventory;
 import dev.rappel.engine.ledger.Place;
+import dev.rappel.engine.module.Parallel;
 import dev.rappel.engine.plan.PlayPlan;
+import dev.rappel.engine.plan.observe.AbandonedReservations;
 import dev.rappel.engine.plan.observe.RestartingMembers;
 import dev.rappel.engine.plan.order.HostSorter;
 import dev.rappel.engine.plan.order.StrategyHostSorter;
@@ -73,9 +75,11 @@ public record Session(Inventory inventory, CallResolver calls, Hosts hosts, int 
         List<Play> written = playbooks.stream()
                 .flatMap(playbook -> playbook.plays().stream())
                 .toList();
+        AbandonedReservations reservations = new AbandonedReservations(calls, hosts, new Parallel(forks));
         if (calls.isReverting()) {
             return new Planned(
-                    new RollbackPlanner(written, inventory, calls, hosts, forks).plan(),
+                    reservations.addWarnings(
+                            written, new RollbackPlanner(written, inventory, calls, hosts, forks).plan()),
                     new LearnedValues(),
                     false,
                     List.of(),
@@ -92,7 +96,7 @@ public record Session(Inventory inventory, CallResolver calls, Hosts hosts, int 
                     .map(play -> play.needing(needed))
                     .toList();
         }
-        plays = plays.stream()
+        plays = reservations.addWarnings(written, plays).stream()
                 .map(play -> play.withAddedWarnings(notBack.getOrDefault(play.number(), List.of())))
                 .toList();
         return new Planned(

@@ -223,6 +223,10 @@ final class PlanAndRun {
         if (!output.json() && !resultsOnly) {
             output.text(text.lines(plan, made.took()));
             output.text(List.of(text.end(plan, Optional.empty())));
+        } else if (plan.isReadOnly()) {
+            output.warnings(plan.plays().stream()
+                    .flatMap(play -> play.warnings().stream())
+                    .toList());
         }
         if (plan.blocked()) {
             throw made.classify(refusal(made, resultsOnly, style));

@@ -8,6 +8,7 @@ import dev.rappel.engine.event.EventJson;
 import dev.rappel.engine.event.NextCommand;
 import dev.rappel.engine.report.FailureText;
 import dev.rappel.engine.report.NextCommandText;
+import dev.rappel.engine.report.WarningText;
 import dev.rappel.engine.text.Diagnostic;
 import dev.rappel.engine.text.DiagnosticCollector;
 import dev.rappel.engine.text.DiagnosticJson;
@@ -71,6 +72,12 @@ public record CommandOutput(PrintWriter out, PrintWriter err, boolean json, Know
                 + QuantityText.count(hosts, "host")
                 + " cannot be used; "
                 + (continues ? "continuing with the rest" : "nothing was changed"));
+        err.flush();
+    }
+
+    /** Prints warnings to standard error, also in JSON mode. */
+    public void warnings(List<String> warnings) {
+        WarningText.lines(OutputCapabilities.err(secrets), "", warnings).forEach(err::println);
         err.flush();
     }
 

@@ -29,6 +29,15 @@ public interface ServiceMember {
         return Optional.empty();
     }
 
+    /**
+     * Whether a quorum of the member's cluster confirms that all of its members run on these hosts. That ends a dead
+     * run's reservation for any other host. A service whose member list omits members that are merely down must return
+     * false. Read-only.
+     */
+    default boolean isClusterConfinedTo(List<HostAccess> hosts) throws Failure, InterruptedException {
+        return false;
+    }
+
     /** Whether the member is currently the leader of its cluster. Returns false if that cannot be determined. */
     boolean isLeader(HostAccess host) throws InterruptedException;
 

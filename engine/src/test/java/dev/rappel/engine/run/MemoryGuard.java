@@ -22,6 +22,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -47,8 +48,15 @@ final class MemoryGuard implements DeclaredGuard {
     int probeSeconds;
     ServiceCluster shared = ServiceCluster.UNSHARED;
 
+    /** The hosts of the members that a quorum lists; empty without one. */
+    Set<String> listed = Set.of();
+
     MemoryGuard(KeyValueHosts hosts) {
         this.hosts = hosts;
+    }
+
+    ServiceMember memberOf(String cluster) {
+        return new MemoryMember(cluster, "db");
     }
 
     @Override
@@ -161,6 +169,12 @@ final class MemoryGuard implements DeclaredGuard {
         @Override
         public Optional<ServiceCluster> cluster(HostAccess host) {
             return Optional.of(shared);
+        }
+
+        @Override
+        public boolean isClusterConfinedTo(List<HostAccess> others) {
+            return !listed.isEmpty()
+                    && others.stream().map(HostAccess::name).toList().containsAll(listed);
         }
 
         @Override

@@ -7,19 +7,27 @@ import dev.rappel.engine.module.Parallel;
 import dev.rappel.engine.text.Failure;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
  * What the hosts of a cluster show about the runs that have claimed it.
  *
  * @param listings by host; a host that did not answer has none
+ * @param vacated the machines that are known to run no member of a cluster
  */
-public record ClaimSurvey(Map<String, HostClaim.Listing> listings) {
+public record ClaimSurvey(Map<String, HostClaim.Listing> listings, Set<Vacated> vacated) {
+    /** A machine on which a cluster's quorum lists no member. */
+    public record Vacated(HostClaim.Cluster cluster, String machine) {}
+
     public static ClaimSurvey take(Hosts hosts, Parallel parallel, List<String> names, RunAs privileges)
             throws InterruptedException {
         Map<String, HostClaim.Listing> listings = new ConcurrentSkipListMap<>();
@@ -31,24 +39,75 @@ public record ClaimSurvey(Map<String, HostClaim.Listing> listings) {
             }
             return name;
         });
-        return new ClaimSurvey(listings);
+        return new ClaimSurvey(listings, Set.of());
+    }
+
+    /** Also asks a member's cluster whether it still has a member on each machine that a silent run was interrupting. */
+    public static ClaimSurvey take(Hosts hosts, Parallel parallel, List<String> names, AffectedMember member)
+            throws InterruptedException {
+        ClaimSurvey survey = take(hosts, parallel, names, member.privileges());
+        Set<Vacated> vacated = new HashSet<>();
+        for (ClaimingRun run : survey.runs(member.claimed())) {
+            for (HostClaim.Member claimed :
+                    run.isAbandoned() ? ClaimingRun.members(run.claims()) : List.<HostClaim.Member>of()) {
+                if (survey.areAllMembersElsewhere(hosts, member, claimed)) {
+                    vacated.add(new Vacated(member.claimed(), claimed.machine()));
+                }
+            }
+        }
+        return new ClaimSurvey(survey.listings, vacated);
+    }
+
+    /** Names prove nothing across inventories, so each member must be found on another machine. */
+    private boolean areAllMembersElsewhere(Hosts hosts, AffectedMember member, HostClaim.Member claimed)
+            throws InterruptedException {
+        List<String> others = listings.entrySet().stream()
+                .filter(host -> !host.getValue().machine().equals(claimed.machine()))
+                .map(Map.Entry::getKey)
+                // A busy host may be the claimed machine under a new hostname.
+                .filter(host -> workOn(host, claimed.unit()).isEmpty())
+                .toList();
+        try {
+            return !others.isEmpty()
+                    && member.member()
+                            .isClusterConfinedTo(
+                                    HostAccessWithPeers.partitionHosts(hosts, others, member.privileges()));
+        } catch (Failure unknown) {
+            return false;
+        }
     }
 
     /** Returns the runs that have a claim for the cluster. */
     public List<ClaimingRun> runs(HostClaim.Cluster cluster) {
+        Predicate<String> isVacated = machine -> vacated.contains(new Vacated(cluster, machine));
         Map<HostClaim.Owner, List<ClaimingRun.Claim>> byOwner = new LinkedHashMap<>();
         listings.forEach((host, listing) -> listing.claims().stream()
-                .filter(claim -> claim.cluster().mayBe(cluster))
+                .filter(claim -> claim.cluster().mayBe(cluster) && !mayBeForAnotherCluster(claim, isVacated))
                 .forEach(claim -> byOwner.computeIfAbsent(claim.owner(), _ -> new ArrayList<>())
                         .add(new ClaimingRun.Claim(host, claim))));
-        return byOwner.values().stream().map(this::judge).toList();
+        return byOwner.values().stream().map(claims -> judge(claims, isVacated)).toList();
     }
 
-    private ClaimingRun judge(List<ClaimingRun.Claim> claims) {
+    /** Such a claim is over for this cluster only, so it must not be removed with the claims that have ended. */
+    private static boolean mayBeForAnotherCluster(HostClaim.Rival claim, Predicate<String> isVacated) {
+        List<HostClaim.Member> members = claim.intent().members();
+        return claim.cluster().id().isEmpty()
+                && claim.age().compareTo(HostClaim.EXPIRY) >= 0
+                && !members.isEmpty()
+                && members.stream().map(HostClaim.Member::machine).allMatch(isVacated);
+    }
+
+    private ClaimingRun judge(List<ClaimingRun.Claim> claims, Predicate<String> isVacated) {
         List<HostClaim.Member> members = ClaimingRun.members(claims);
         Stream<ClaimingRun.Work> commands = claims.stream()
                 .filter(claim -> claim.rival().running())
-                .map(claim -> ClaimingRun.Work.command(claim.host()));
+                .map(ClaimingRun.Claim::host)
+                .filter(host -> !isVacated.test(
+                        Objects.requireNonNull(listings.get(host)).machine()))
+                .map(ClaimingRun.Work::command);
+        Stream<ClaimingRun.Work> jobs = members.stream()
+                .filter(member -> !isVacated.test(member.machine()))
+                .flatMap(member -> workOn(member).stream());
         // A run locks a host before it interrupts the member there, so it cannot act on hosts that this run has locked.
         boolean displaced = !members.isEmpty()
                 && members.stream()
@@ -56,11 +115,7 @@ public record ClaimSurvey(Map<String, HostClaim.Listing> listings) {
                                 .map(listings::get)
                                 .filter(HostClaim.Listing::locked)
                                 .isPresent());
-        return new ClaimingRun(
-                claims,
-                displaced,
-                Stream.concat(commands, members.stream().flatMap(member -> workOn(member).stream()))
-                        .toList());
+        return new ClaimingRun(claims, displaced, Stream.concat(commands, jobs).toList());
     }
 
     private Optional<String> hostOf(HostClaim.Member member) {

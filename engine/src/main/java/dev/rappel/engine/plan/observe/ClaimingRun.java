@@ -14,6 +14,9 @@ import java.util.stream.Stream;
  * @param work what may still be in progress of its interruptions
  */
 public record ClaimingRun(List<Claim> claims, boolean displaced, List<Work> work) {
+    /** A reservation that was renewed longer ago may be that of a killed run, whose member can stay down. */
+    static final Duration MAX_LIVE_AGE = Duration.ofSeconds(3 * HostClaim.RENEWAL.toSeconds());
+
     /** How long after its last renewal a run is the likely cause of a member that is down. */
     private static final Duration MAX_BLAME_AGE = Duration.ofHours(1);
 
@@ -31,6 +34,14 @@ public record ClaimingRun(List<Claim> claims, boolean displaced, List<Work> work
 
         public static Work command(String host) {
             return new Work(Kind.COMMAND, host, "its command is still running on " + host);
+        }
+
+        /** Says what the operator can do apart from waiting. */
+        public String remedy(String releaseCommand) {
+            return kind == Kind.COMMAND
+                    ? "the host kills that command at its deadline; resuming that run kills it at once"
+                    : "if you are sure that nothing more will happen on " + host + ", release the reservation:\n  "
+                            + releaseCommand;
         }
     }
 
@@ -53,6 +64,15 @@ public record ClaimingRun(List<Claim> claims, boolean displaced, List<Work> work
     /** Whether the run may still act, and has renewed a claim within this time. */
     public boolean isActiveWithin(Duration time) {
         return !displaced && renewedWithin(time).findAny().isPresent();
+    }
+
+    /** Whether the run has gone silent, and keeps the cluster reserved because its act may still be in progress. */
+    public boolean isAbandoned() {
+        return !work.isEmpty() && claims.stream().map(Claim::rival).allMatch(ClaimingRun::isSilent);
+    }
+
+    static boolean isSilent(HostClaim.Rival claim) {
+        return claim.state() == HostClaim.State.DISCONNECTED || claim.age().compareTo(MAX_LIVE_AGE) >= 0;
     }
 
     private Stream<HostClaim.Rival> renewedWithin(Duration time) {

@@ -17,9 +17,6 @@ import java.util.Optional;
 
 /** Predicts, without changing anything, whether a run will be able to reserve a cluster. */
 public record ReservationOutlook(Hosts hosts, Parallel parallel) {
-    /** A reservation that was renewed longer ago may be that of a killed run, whose member can stay down. */
-    private static final Duration MAX_LIVE_AGE = Duration.ofSeconds(3 * HostClaim.RENEWAL.toSeconds());
-
     /** By default, a run that is paused for longer loses its hosts' locks. */
     private static final Duration MAX_PAUSE = Duration.ofMinutes(2);
 
@@ -61,19 +58,18 @@ public record ReservationOutlook(Hosts hosts, Parallel parallel) {
         }
         try {
             ServiceCluster cluster = member.member().cluster(host).orElse(ServiceCluster.UNSHARED);
-            List<String> names =
-                    MemberHosts.find(hosts, finder, member, cluster, List.of()).names();
-            List<ClaimingRun> all = ClaimSurvey.take(hosts, parallel, names, member.privileges())
-                    .runs(member.claimed());
+            List<ClaimingRun> all = runs(finder, member, cluster);
             List<ClaimingRun> others =
                     all.stream().filter(run -> !finder.continues(run.owner())).toList();
-            Optional<String> holder = others.stream()
-                    .filter(run ->
-                            run.isActiveWithin(MAX_LIVE_AGE) || !run.work().isEmpty())
-                    .map(run -> " (" + run.owner().name() + ")")
+            Optional<ClaimingRun> holder = others.stream()
+                    .filter(run -> run.isActiveWithin(ClaimingRun.MAX_LIVE_AGE)
+                            || !run.work().isEmpty())
                     .findFirst();
             if (holder.isPresent() || (all.stream().noneMatch(ClaimingRun::hasLease) && isRenewed(cluster.lease()))) {
-                String warning = "another run is interrupting a member now" + holder.orElse("")
+                String warning = (holder.filter(ClaimingRun::isAbandoned).isPresent()
+                                ? "another run has left an interruption unfinished"
+                                : "another run is interrupting a member now")
+                        + holder.map(run -> " (" + run.owner().name() + ")").orElse("")
                         + "; this run waits for it, and then checks the guard again";
                 return new GuardVerdict.Allowed(denied.seen(), true, List.of(warning));
             }
@@ -81,6 +77,14 @@ public record ReservationOutlook(Hosts hosts, Parallel parallel) {
         } catch (Failure unknown) {
             return denied;
         }
+    }
+
+    /** Returns the runs that have claimed a member's cluster. */
+    List<ClaimingRun> runs(MemberFinder finder, AffectedMember member, ServiceCluster cluster)
+            throws InterruptedException {
+        List<String> names =
+                MemberHosts.find(hosts, finder, member, cluster, List.of()).names();
+        return ClaimSurvey.take(hosts, parallel, names, member).runs(member.claimed());
     }
 
     /**
@@ -112,7 +116,8 @@ public record ReservationOutlook(Hosts hosts, Parallel parallel) {
     /** Whether a run is renewing the lease. */
     public static boolean isRenewed(Optional<ClusterLease> lease) throws InterruptedException {
         try {
-            return lease.isPresent() && lease.get().remaining().compareTo(HostClaim.EXPIRY.minus(MAX_LIVE_AGE)) > 0;
+            return lease.isPresent()
+                    && lease.get().remaining().compareTo(HostClaim.EXPIRY.minus(ClaimingRun.MAX_LIVE_AGE)) > 0;
         } catch (Failure unknown) {
             return false;
         }

@@ -277,7 +277,7 @@ final class Reservation {
     }
 
     private ClaimSurvey survey(AffectedMember member, List<String> names) throws InterruptedException {
-        return ClaimSurvey.take(hosts, parallel, names, member.privileges());
+        return ClaimSurvey.take(hosts, parallel, names, member);
     }
 
     private List<ClaimingRun> others(ClaimSurvey survey) {

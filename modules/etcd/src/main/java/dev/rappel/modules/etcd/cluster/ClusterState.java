@@ -52,6 +52,20 @@ public record ClusterState(List<MemberReport> reports, Map<String, String> units
                 .orElse(List.of());
     }
 
+    /** Whether every member that a quorum of this cluster lists is among those that have answered. */
+    public boolean hasAllMembersOf(long cluster) {
+        ClusterState own = new ClusterState(
+                answered().stream()
+                        .filter(member -> member.status().cluster() == cluster)
+                        .map(MemberReport.class::cast)
+                        .toList(),
+                units);
+        // Only a linearizable read yields a list.
+        return !own.listed().isEmpty()
+                && own.listed().stream()
+                        .allMatch(member -> own.byId(member.id()).isPresent());
+    }
+
     /** Returns the voting members. */
     public List<ListedMember> voters() {
         return listed().stream().filter(l -> !l.learner()).toList();

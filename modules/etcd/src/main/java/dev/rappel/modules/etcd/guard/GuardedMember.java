@@ -219,6 +219,11 @@ record GuardedMember(
     }
 
     @Override
+    public boolean isClusterConfinedTo(List<HostAccess> hosts) throws Failure, InterruptedException {
+        return cluster.isPresent() && ClusterQuery.of(hosts, connections).hasAllMembersOf(cluster.get());
+    }
+
+    @Override
     public boolean isLeader(HostAccess host) throws InterruptedException {
         if (!mustServe && (status.isEmpty() || host.isPlanning())) {
             return status.filter(MemberStatus::isLeader).isPresent();
