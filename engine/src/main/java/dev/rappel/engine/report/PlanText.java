@@ -309,10 +309,7 @@ public final class PlanText {
     }
 
     private List<String> warnings(List<String> warnings) {
-        String label = "  " + style.paint(TextStyle.WARNING, "warning") + ": ";
-        return warnings.stream()
-                .flatMap(warning -> style.wrap(0, label, style.line(warning)).stream())
-                .toList();
+        return WarningText.lines(style, "  ", warnings);
     }
 
     /** Groups the output by host, for rolling plays. */
