@@ -75,11 +75,9 @@ public record Session(Inventory inventory, CallResolver calls, Hosts hosts, int 
         List<Play> written = playbooks.stream()
                 .flatMap(playbook -> playbook.plays().stream())
                 .toList();
-        AbandonedReservations reservations = new AbandonedReservations(calls, hosts, new Parallel(forks));
         if (calls.isReverting()) {
             return new Planned(
-                    reservations.addWarnings(
-                            written, new RollbackPlanner(written, inventory, calls, hosts, forks).plan()),
+                    withWarnings(written, new RollbackPlanner(written, inventory, calls, hosts, forks).plan()),
                     new LearnedValues(),
                     false,
                     List.of(),
@@ -96,11 +94,24 @@ public record Session(Inventory inventory, CallResolver calls, Hosts hosts, int 
                     .map(play -> play.needing(needed))
                     .toList();
         }
-        plays = reservations.addWarnings(written, plays).stream()
+        plays = withWarnings(written, plays).stream()
                 .map(play -> play.withAddedWarnings(notBack.getOrDefault(play.number(), List.of())))
                 .toList();
         return new Planned(
                 plays, planner.learnedValues(), planner.printsMessages(), planner.observedResults(), planner.files());
+    }
+
+    /** Adds the warnings about what earlier runs have left behind. */
+    private List<PlayPlan> withWarnings(List<Play> written, List<PlayPlan> plays) throws InterruptedException {
+        List<String> leftOut = calls.ledger().leftOut();
+        List<String> warning = leftOut.isEmpty()
+                ? List.of()
+                : List.of(
+                        "left out, with any changes that earlier runs have made there: " + String.join(", ", leftOut));
+        return new AbandonedReservations(calls, hosts, new Parallel(forks))
+                .addWarnings(written, plays).stream()
+                        .map(play -> play.number() == 0 ? play.withAddedWarnings(warning) : play)
+                        .toList();
     }
 
     /**

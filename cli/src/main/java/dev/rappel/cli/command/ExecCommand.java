@@ -9,7 +9,6 @@ import dev.rappel.cli.session.PlaybookRunOptions;
 import dev.rappel.engine.plan.AdHocTask;
 import dev.rappel.engine.text.Failure;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -65,6 +64,6 @@ public final class ExecCommand implements Callable<Integer> {
     public Integer call() throws Failure, InterruptedException {
         PlaybookOptions options = PlaybookOptions.of(new AdHocTask(pattern, module, arguments), hosts, ansible);
         return new PlanAndRun(spec, connectionOptions, runOptions)
-                .reportingFailures(run -> run.execute(List.of(), options, false, Optional.empty(), _ -> {}));
+                .reportingFailures(run -> run.execute(List.of(), options, false, _ -> {}));
     }
 }

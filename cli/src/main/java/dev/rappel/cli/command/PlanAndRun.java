@@ -4,6 +4,7 @@ import dev.rappel.cli.fleet.FleetRun;
 import dev.rappel.cli.fleet.RolloutOptions;
 import dev.rappel.cli.metrics.CommandMetrics;
 import dev.rappel.cli.session.ConnectingCommandOptions;
+import dev.rappel.cli.session.EmptyRun;
 import dev.rappel.cli.session.History;
 import dev.rappel.cli.session.PlanCreation;
 import dev.rappel.cli.session.PlaybookOptions;
@@ -20,13 +21,16 @@ import dev.rappel.engine.event.Event;
 import dev.rappel.engine.event.EventJson;
 import dev.rappel.engine.event.NextCommand;
 import dev.rappel.engine.event.NextCommands;
+import dev.rappel.engine.ledger.Ledger;
 import dev.rappel.engine.ledger.Place;
 import dev.rappel.engine.plan.Plan;
 import dev.rappel.engine.plan.planner.ObservedResult;
 import dev.rappel.engine.report.BlockedPlanText;
+import dev.rappel.engine.report.NextCommandText;
 import dev.rappel.engine.report.OutputSanitizer;
 import dev.rappel.engine.report.PlanText;
 import dev.rappel.engine.report.ResultText;
+import dev.rappel.engine.report.RunSummaryText;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.text.KnownSecrets;
 import dev.rappel.engine.value.Value;
@@ -39,6 +43,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import picocli.CommandLine.Model.CommandSpec;
 
 /**
@@ -54,6 +59,9 @@ final class PlanAndRun {
 
     /** The commands to suggest if the command fails before the run starts. */
     private List<NextCommand> next = List.of();
+
+    /** Gives the commands to suggest instead if these hosts are unreachable. */
+    private Function<List<String>, List<NextCommand>> ifUnreachable = _ -> List.of();
 
     /** When the run has begun, if it locks its hosts before it is planned. */
     private Optional<Instant> lockedAt = Optional.empty();
@@ -78,7 +86,8 @@ final class PlanAndRun {
 
     /** Reads the playbooks and plans them. */
     interface Planning {
-        PlanCreation.Result plan(PlanCreation planning) throws Failure, InterruptedException;
+        /** Returns empty if the command has finished without a plan. */
+        Optional<PlanCreation.Result> plan(PlanCreation planning) throws Failure, InterruptedException;
     }
 
     /** A condition that a plan must meet to be run. */
@@ -94,6 +103,21 @@ final class PlanAndRun {
     /** Sets the commands to suggest if the plan turns out to be blocked or stale. */
     void suggest(List<NextCommand> commands) {
         next = List.copyOf(commands);
+    }
+
+    void suggestIfUnreachable(Function<List<String>, List<NextCommand>> commands) {
+        ifUnreachable = commands;
+    }
+
+    /** Ends a run of which no host remains, so that it is no longer listed as unfinished. */
+    void endWithoutHosts(RunHistory.Entry previous, Ledger ledger) throws Failure {
+        Event.RunEnded ended = EmptyRun.record(StateDirectory.ofThisUser(), previous, ledger, secrets());
+        if (output.json()) {
+            output.line(new EventJson(secrets()).write(ended));
+        } else {
+            output.text(List.of("None of its hosts remains, so nothing was touched."));
+            output.text(new RunSummaryText(OutputCapabilities.out(secrets())).lines(ended));
+        }
     }
 
     /**
@@ -146,20 +170,14 @@ final class PlanAndRun {
      * Plans the playbooks and runs the plan once it is approved.
      *
      * @param become whether tasks run as root by default, even without {@code --become}
-     * @param resumed the run being resumed
      */
-    ExitCode execute(
-            List<Path> playbooks,
-            PlaybookOptions options,
-            boolean become,
-            Optional<RunHistory.Entry> resumed,
-            Condition condition)
+    ExitCode execute(List<Path> playbooks, PlaybookOptions options, boolean become, Condition condition)
             throws Failure, InterruptedException {
         return execute(
                 become,
-                resumed.map(entry -> PlanCreation.Continuation.after(entry.run())),
-                planning -> planning.plan(playbooks, options),
-                resumed,
+                Optional.empty(),
+                planning -> Optional.of(planning.plan(playbooks, options)),
+                Optional.empty(),
                 condition);
     }
 
@@ -174,19 +192,14 @@ final class PlanAndRun {
         Duration reconnect = runOptions.reconnect();
         try (PlanCreation planning = new PlanCreation(output, work, work.become() || become, continuation)) {
             lockedAt.ifPresent(planning::lockFirst);
-            return switch (step.plan(planning)) {
+            Optional<PlanCreation.Result> result = step.plan(planning);
+            if (result.isEmpty()) {
+                return ExitCode.DONE;
+            }
+            return switch (result.get()) {
                 case PlanCreation.Result.Failed failed -> {
                     if (!failed.unreachable().isEmpty()) {
-                        output.failedEvent(
-                                Failure.of(
-                                                Failure.Kind.UNREACHABLE,
-                                                "cannot reach "
-                                                        + String.join(
-                                                                ", ",
-                                                                failed.unreachable()
-                                                                        .keySet()))
-                                        .why("nothing was checked or changed"),
-                                next);
+                        reportUnreachable(List.copyOf(failed.unreachable().keySet()));
                     }
                     yield failed.code();
                 }
@@ -204,6 +217,20 @@ final class PlanAndRun {
                     yield run(made, resumed, reconnect);
                 }
             };
+        }
+    }
+
+    private void reportUnreachable(List<String> hosts) {
+        List<NextCommand> without = ifUnreachable.apply(hosts);
+        output.failedEvent(
+                Failure.of(Failure.Kind.UNREACHABLE, "cannot reach " + String.join(", ", hosts))
+                        .why("nothing was checked or changed"),
+                Stream.concat(next.stream().filter(command -> command.without().isEmpty()), without.stream())
+                        .toList());
+        if (!output.json()) {
+            OutputSanitizer style = OutputCapabilities.err(secrets());
+            NextCommandText.lines(without).forEach(line -> output.err().println("  " + style.text(line)));
+            output.err().flush();
         }
     }
 
@@ -232,7 +259,8 @@ final class PlanAndRun {
             throw made.classify(refusal(made, resultsOnly, style));
         }
         UnfinishedRunWarning.print(plan, output);
-        if (noOp && !printsResults && !output.json()) {
+        // Only a run records that hosts were left out.
+        if (noOp && !printsResults && !output.json() && plan.resumed().leftOut().isEmpty()) {
             return ExitCode.DONE; // a run would only repeat the same checks
         }
         suggest(List.of());

@@ -3,6 +3,7 @@ package dev.rappel.cli.command;
 import dev.rappel.cli.session.History;
 import dev.rappel.cli.session.RunHistory;
 import dev.rappel.cli.terminal.OutputCapabilities;
+import dev.rappel.engine.event.NextCommand;
 import dev.rappel.engine.event.RecordedRun;
 import dev.rappel.engine.fleet.RecordedFleet;
 import dev.rappel.engine.report.FleetText;
@@ -28,17 +29,17 @@ record RecordedRunText(OutputSanitizer style, ZoneId zone) {
         return new RecordedRunText(OutputCapabilities.out(secrets), ZoneId.systemDefault());
     }
 
-    List<String> lines(History.Run run) {
+    List<String> lines(History.Run run, History history) throws Failure {
         FleetText fleetText = new FleetText(style);
         return switch (run) {
-            case History.Single(RunHistory.Entry entry) -> lines(entry);
+            case History.Single(RunHistory.Entry entry) -> lines(entry, history.next(entry));
             case History.OfFleet(RecordedFleet fleet) ->
                 Stream.concat(fleetText.head(fleet, zone).stream(), fleetText.summary(fleet, fleet.clusters()).stream())
                         .toList();
         };
     }
 
-    private List<String> lines(RunHistory.Entry entry) {
+    private List<String> lines(RunHistory.Entry entry, List<NextCommand> next) {
         RecordedRun run = entry.run();
         List<String> lines = new ArrayList<>();
         lines.addAll(style.wrap(
@@ -59,7 +60,7 @@ record RecordedRunText(OutputSanitizer style, ZoneId zone) {
             lines.add(
                     style.paint(TextStyle.BOLD, "Running.") + (" Elapsed: " + OutputSanitizer.time(run.took()) + "."));
         } else {
-            lines.addAll(new RunSummaryText(style).lines(run.summary(zone)));
+            lines.addAll(new RunSummaryText(style).lines(run.summary(zone, next)));
         }
         return lines;
     }

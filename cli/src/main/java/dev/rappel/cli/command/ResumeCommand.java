@@ -8,6 +8,8 @@ import dev.rappel.cli.session.AccessOptions;
 import dev.rappel.cli.session.ConnectingCommandOptions;
 import dev.rappel.cli.session.History;
 import dev.rappel.cli.session.InventoryOptions;
+import dev.rappel.cli.session.LoadedPlaybooks;
+import dev.rappel.cli.session.PlanCreation;
 import dev.rappel.cli.session.PlaybookOptions;
 import dev.rappel.cli.session.PlaybookRunOptions;
 import dev.rappel.cli.session.RunHistory;
@@ -16,6 +18,7 @@ import dev.rappel.cli.terminal.ExitCode;
 import dev.rappel.engine.event.NextCommands;
 import dev.rappel.engine.event.RecordedRun;
 import dev.rappel.engine.fleet.RecordedFleet;
+import dev.rappel.engine.inventory.pattern.HostLimit;
 import dev.rappel.engine.plan.Plan;
 import dev.rappel.engine.text.Failure;
 import java.util.List;
@@ -42,6 +45,8 @@ import picocli.CommandLine.Spec;
 @Examples("""
     rappel resume
     rappel resume 4GD --yes
+    # Go on without a host that is lost for good
+    rappel resume -l '!db2'
     """)
 public final class ResumeCommand implements Callable<Integer> {
     @Spec
@@ -59,6 +64,20 @@ public final class ResumeCommand implements Callable<Integer> {
             paramLabel = "NAME=VALUE|@FILE",
             description = "Variables in addition to those of the original run. Marked secrets must be passed again.")
     private List<String> extra = List.of();
+
+    @OptionGroup(Heading.INVENTORY)
+    @Option(
+            names = {"-l", "--limit"},
+            paramLabel = "PATTERN",
+            description = "Continue only on those of the run's hosts that match the pattern.")
+    private @Nullable String limit;
+
+    @OptionGroup(Heading.INVENTORY)
+    @Option(
+            names = {"-i", "--inventory"},
+            paramLabel = "INVENTORY",
+            description = "Use this inventory instead of the run's. Repeatable.")
+    private List<String> inventories = List.of();
 
     @Mixin
     private ConnectingCommandOptions connectionOptions = new ConnectingCommandOptions();
@@ -89,8 +108,14 @@ public final class ResumeCommand implements Callable<Integer> {
                 PlaybookOptions.of(new InventoryOptions(List.of(), extra, Optional.empty(), access));
         return switch (previous) {
             case History.Single(RunHistory.Entry entry) -> resume(run, history, entry, extraOptions);
-            case History.OfFleet(RecordedFleet fleet) ->
-                run.fleet(rolloutOptions).resume(fleet, extraOptions);
+            case History.OfFleet(RecordedFleet fleet) -> {
+                if (limit != null || !inventories.isEmpty()) {
+                    throw Failure.of(Failure.Kind.USAGE, "-l and -i do not apply to the run of a fleet")
+                            .help(
+                                    "resume the run of one cluster, which `rappel status` names; or delete a lost host from the inventory");
+                }
+                yield run.fleet(rolloutOptions).resume(fleet, extraOptions);
+            }
         };
     }
 
@@ -98,14 +123,17 @@ public final class ResumeCommand implements Callable<Integer> {
             throws Failure, InterruptedException {
         rolloutOptions.requireAbsent();
         // A run that has been resumed before is continued from where its latest successor stopped.
-        RunHistory.Entry previous = history.chainOf(named).getLast();
+        List<RunHistory.Entry> chain = history.chainOf(named);
+        RunHistory.Entry previous = chain.getLast();
+        RemainingHosts remaining = new RemainingHosts(Optional.ofNullable(limit), inventories, extra);
         previous.requireEnded();
-        SavedPlan plan = new SavedPlan(previous.journal(), previous.run().plan());
+        SavedPlan plan = new SavedPlan(
+                previous.journal(), remaining.withInputs(previous.run().plan()));
         // Checked first, because the suggestion to run the playbook again would bypass a missing guard.
         plan.requireGuards();
-        run.suggest(previous.run().next());
+        run.suggest(history.next(previous));
         if (previous.run().isUndo() && !previous.run().isDone()) {
-            return new RunReversal(run, history, previous).resume(extraOptions);
+            return new RunReversal(run, history, previous).resume(extraOptions, remaining);
         }
         if (named.run().isUndo()) {
             throw Failure.of(Failure.Kind.REFUSED, "no run to resume").why("the undo has finished");
@@ -114,10 +142,34 @@ public final class ResumeCommand implements Callable<Integer> {
                 ? "applying " + text.title(named.run()) + " again; it was undone by "
                         + previous.run().name()
                 : "resuming " + text.line(previous.run()));
+        List<String> hosts = RemainingHosts.of(chain);
+        NextCommands commands = new NextCommands(plan.plan(), run.secrets());
+        run.suggestIfUnreachable(
+                lost -> remaining.retry(commands, commands.resume(named.run().name()), List.of(), hosts, lost));
+        PlaybookOptions saved = plan.options(extraOptions, run.secrets());
+        PlaybookOptions options =
+                remaining.limitAfter(saved.limit()).map(saved::withLimit).orElse(saved);
+        boolean limited = chain.getFirst().run().plan().request().limit().isPresent();
+        PlanCreation.Continuation continuation = PlanCreation.Continuation.after(previous.run(), hosts);
+        PlanAndRun.Planning step = planning -> {
+            LoadedPlaybooks loaded = planning.load(plan.playbooks(), options);
+            if (remaining.isNoneLeft(hosts, loaded, previous)) {
+                run.endWithoutHosts(previous, continuation.ledger(run.secrets(), List.of()));
+                return Optional.empty();
+            }
+            // A new limit must not extend the run to hosts that its own has kept out.
+            List<String> added = RemainingHosts.except(loaded.hosts(), hosts);
+            if (!limited || !remaining.replacesLimit() || added.isEmpty()) {
+                return Optional.of(planning.plan(loaded, plan.playbooks(), options));
+            }
+            return Optional.of(planning.plan(
+                    plan.playbooks(),
+                    saved.withLimit(HostLimit.narrow(remaining.limit(), HostLimit.excluding(added)))));
+        };
         return run.execute(
-                plan.playbooks(),
-                plan.options(extraOptions, run.secrets()),
                 plan.plan().request().become(),
+                Optional.of(continuation),
+                step,
                 Optional.of(previous),
                 now -> requireSameServices(previous.run(), now, run));
     }

@@ -125,7 +125,7 @@ public final class RunCommand implements Callable<Integer> {
         }
         PlaybookOptions selected = fleetOptions.single(options);
         if (saved.isEmpty()) {
-            return run.execute(files, selected, false, Optional.empty(), _ -> {});
+            return run.execute(files, selected, false, _ -> {});
         }
         SavedPlan plan = saved.get();
         if (fleetOptions.selectsClusters()) {
@@ -138,7 +138,6 @@ public final class RunCommand implements Callable<Integer> {
                 plan.playbooks(),
                 plan.options(options, run.secrets()),
                 plan.plan().request().become(),
-                Optional.empty(),
                 now -> plan.check(now, run.secrets()));
     }
 

@@ -48,11 +48,7 @@ final class RunReversal {
         this.chain = history.chainOf(entry);
     }
 
-    /**
-     * @param limit replaces the run's own limit
-     * @param inventories replace the run's own, unless there are none
-     */
-    ExitCode undo(PlaybookOptions given, Optional<String> limit, List<String> inventories, UndoOptions options)
+    ExitCode undo(PlaybookOptions given, RemainingHosts remaining, UndoOptions options)
             throws Failure, InterruptedException {
         RunHistory.Entry latest = chain.getLast();
         latest.requireEnded();
@@ -87,7 +83,7 @@ final class RunReversal {
         requireKnown(options);
         // Without its state, which a resumed run may have superseded.
         run.announce(text -> "undoing " + text.title(chain.getFirst().run()));
-        return execute(given, limit, inventories, latest.run().undoableHosts(), options);
+        return execute(given, remaining, options, false);
     }
 
     /** A misspelt {@code --skip} must not let its subject be reverted. */
@@ -125,20 +121,15 @@ final class RunReversal {
     }
 
     /** Continues an undo that was stopped, has failed or was killed. */
-    ExitCode resume(PlaybookOptions given) throws Failure, InterruptedException {
+    ExitCode resume(PlaybookOptions given, RemainingHosts remaining) throws Failure, InterruptedException {
         Ledger ledger = chain.getLast().run().plan().resumed();
         run.announce(text -> "resuming " + text.line(chain.getLast().run()));
-        return execute(
-                given,
-                Optional.of(String.join(",", ledger.undoing())),
-                List.of(),
-                ledger.undoing(),
-                ledger.undoOptions());
+        return execute(given, remaining, ledger.undoOptions(), true);
     }
 
     /** A version change, for example, needs steps that no reversal of files and restarts provides. */
     private void refuseIfPlaybookIsNeeded() throws Failure {
-        // Oldest first: a resumed run knows only the version that it found, not the one that the first run left behind.
+        // The ledgers of older versions do not carry the recipe from one run to the next.
         for (RunHistory.Entry entry : chain) {
             Optional<NextCommand> rollback = entry.run().rollbackCommand(run.secrets());
             if (rollback.isPresent()) {
@@ -149,19 +140,27 @@ final class RunReversal {
         }
     }
 
-    private ExitCode execute(
-            PlaybookOptions given,
-            Optional<String> limit,
-            List<String> inventories,
-            List<String> changed,
-            UndoOptions choices)
+    /** @param resumes whether it continues the undo that the latest run has begun */
+    private ExitCode execute(PlaybookOptions given, RemainingHosts remaining, UndoOptions choices, boolean resumes)
             throws Failure, InterruptedException {
         RunHistory.Entry latest = chain.getLast();
         RecordedRun recorded = latest.run();
+        Ledger begun = recorded.plan().resumed();
+        List<String> changed = resumes ? begun.undoing() : recorded.undoableHosts();
         SavedPlan complete = new SavedPlan(latest.journal(), recorded.plan());
-        SavedPlan saved = complete.forUndo(inventories, run.secrets());
+        SavedPlan saved = complete.forUndo(remaining.inventories(), run.secrets());
         PlaybookOptions original = saved.options(given, run.secrets());
-        PlaybookOptions options = limit.map(original::withLimit).orElse(original);
+        PlaybookOptions options = remaining
+                .limitAfter(resumes ? Optional.of(String.join(",", changed)) : original.limit())
+                .map(original::withLimit)
+                .orElse(original);
+        NextCommands commands = new NextCommands(saved.plan(), run.secrets());
+        run.suggestIfUnreachable(lost -> remaining.retry(
+                commands,
+                resumes ? commands.resume(recorded.name()) : commands.undo(recorded.name()),
+                resumes ? List.of() : arguments(choices),
+                RemainingHosts.of(chain),
+                lost));
         PlanRequest request =
                 original.toRequest(saved.playbooks(), recorded.plan().request().become());
         List<UndoOptions.LaterChange> later = laterChanges();
@@ -172,6 +171,11 @@ final class RunReversal {
                                 .extra()
                                 .equals(recorded.plan().request().extra())
                         || given.hasExtra()));
+        // A lost host is named even if the run has not changed it, but not every other host that `-l` does not list.
+        List<String> others =
+                resumes ? begun.leftOut() : remaining.replacesLimit() ? List.of() : RemainingHosts.of(chain);
+        List<String> leftOut = new ArrayList<>(
+                Stream.concat(changed.stream(), others.stream()).distinct().toList());
         PlanCreation.Continuation undo = (secrets, hosts) -> {
             List<String> selected =
                     changed.stream().filter(Set.copyOf(hosts)::contains).toList();
@@ -180,33 +184,47 @@ final class RunReversal {
                         .why("the run has changed " + String.join(", ", changed));
             }
             return recorded.ledger(secrets)
+                    .leavingOut(leftOut)
                     .undoing(selected, new UndoOptions(choices.skip(), choices.overwrite(), later, runsAlways.get()));
         };
         PlanAndRun.Planning step = planning -> {
             LoadedPlaybooks loaded = planning.load(saved.playbooks(), options);
-            if (loaded.problems().hasErrors()
-                    || (limit.isEmpty() && !Set.copyOf(loaded.hosts()).containsAll(changed))) {
-                runsAlways.set(false);
-                loaded = standIn(recorded, options);
+            if (remaining.isNoneLeft(changed, loaded, latest)) {
+                run.endWithoutHosts(
+                        latest,
+                        recorded.ledger(run.secrets()).leavingOut(changed).undoing(changed, choices));
+                return Optional.empty();
             }
-            return planning.plan(loaded, request);
+            leftOut.removeAll(Set.copyOf(RemainingHosts.admitted(leftOut, loaded)));
+            List<String> admitted = RemainingHosts.except(changed, leftOut);
+            if (loaded.problems().hasErrors() || !Set.copyOf(loaded.hosts()).containsAll(admitted)) {
+                runsAlways.set(false);
+                loaded = standIn(recorded, admitted.isEmpty() ? changed : admitted, options);
+            }
+            return Optional.of(planning.plan(loaded, request));
         };
         return run.execute(
                 request.become(), Optional.of(undo), step, Optional.of(latest), recorded::requireSameServices);
     }
 
+    private static List<String> arguments(UndoOptions choices) {
+        return Stream.concat(
+                        choices.skip().stream().flatMap(subject -> Stream.of("--skip", subject)),
+                        choices.overwrite().stream().flatMap(subject -> Stream.of("--overwrite", subject)))
+                .toList();
+    }
+
     /** Returns a playbook for a run whose own has been deleted or broken: the ledger and the inventory suffice. */
-    private static LoadedPlaybooks standIn(RecordedRun recorded, PlaybookOptions options)
+    private static LoadedPlaybooks standIn(RecordedRun recorded, List<String> hosts, PlaybookOptions options)
             throws Failure, InterruptedException {
         // The tasks never run; they make the session connect to the delegates. A JSON string is also a YAML scalar.
         String play = Stream.concat(
                         Stream.of(""),
-                        recorded.delegates().stream().map(host -> ", delegate_to: " + TextNode.valueOf(host)))
+                        recorded.delegates(hosts).stream().map(host -> ", delegate_to: " + TextNode.valueOf(host)))
                 .map(delegation -> "    - {debug: {msg: undo}" + delegation + "}\n")
                 .collect(Collectors.joining(
                         "",
-                        "- name: Undo\n  hosts: " + TextNode.valueOf(String.join(",", recorded.undoableHosts()))
-                                + "\n  tasks:\n",
+                        "- name: Undo\n  hosts: " + TextNode.valueOf(String.join(",", hosts)) + "\n  tasks:\n",
                         ""));
         return LoadedPlaybooks.of(new SourceText("undo", play), options);
     }

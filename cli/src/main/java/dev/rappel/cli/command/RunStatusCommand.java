@@ -8,6 +8,7 @@ import dev.rappel.cli.session.RunHistory;
 import dev.rappel.cli.terminal.CommandOutput;
 import dev.rappel.cli.terminal.ExitCode;
 import dev.rappel.engine.event.EventJson;
+import dev.rappel.engine.event.NextCommand;
 import dev.rappel.engine.event.RecordedRun;
 import dev.rappel.engine.fleet.RecordedFleet;
 import dev.rappel.engine.text.Failure;
@@ -57,9 +58,10 @@ public final class RunStatusCommand implements Callable<Integer> {
     }
 
     private int printJson(CommandOutput output) throws Failure {
-        for (History.Run run : selected(History.ofThisUser())) {
+        History history = History.ofThisUser();
+        for (History.Run run : selected(history)) {
             switch (run) {
-                case History.Single(RunHistory.Entry entry) -> output.line(json(entry, output));
+                case History.Single(RunHistory.Entry entry) -> output.line(json(entry, history.next(entry), output));
                 case History.OfFleet(RecordedFleet fleet) -> new FleetJsonView(output).status(fleet);
             }
         }
@@ -75,10 +77,10 @@ public final class RunStatusCommand implements Callable<Integer> {
         return runs;
     }
 
-    private static ObjectNode json(RunHistory.Entry entry, CommandOutput output) {
+    private static ObjectNode json(RunHistory.Entry entry, List<NextCommand> next, CommandOutput output) {
         RecordedRun run = entry.run();
         return new EventJson(output.secrets())
-                .write(run.summary(ZoneId.systemDefault()))
+                .write(run.summary(ZoneId.systemDefault(), next))
                 .put("event", "status")
                 .put("well", run.isDone())
                 .put("state", state(run))
@@ -103,7 +105,7 @@ public final class RunStatusCommand implements Callable<Integer> {
             out.println("No runs found in " + history.runs().directory() + ".");
             return ExitCode.DONE.number();
         }
-        text.lines(recent.getFirst()).forEach(out::println);
+        text.lines(recent.getFirst(), history).forEach(out::println);
         successor(history, recent.getFirst())
                 .ifPresent(latest -> text.list(
                                 "\nThat was its state when it ended. It has been continued by:", List.of(latest))

@@ -71,7 +71,7 @@ public final class UndoCommand implements Callable<Integer> {
     @Option(
             names = {"-i", "--inventory"},
             paramLabel = "INVENTORY",
-            description = "Use this inventory instead of the run's, if that has moved. Repeatable.")
+            description = "Use this inventory instead of the run's. Repeatable.")
     private List<String> inventories = List.of();
 
     @Option(
@@ -112,8 +112,7 @@ public final class UndoCommand implements Callable<Integer> {
                 new RunReversal(run, history, entry)
                         .undo(
                                 PlaybookOptions.of(new InventoryOptions(List.of(), extra, Optional.empty(), access)),
-                                Optional.ofNullable(limit),
-                                inventories,
+                                new RemainingHosts(Optional.ofNullable(limit), inventories, extra),
                                 new UndoOptions(skip, overwrite, List.of(), true));
             case History.OfFleet(RecordedFleet fleet) -> throw eachCluster(run, history, fleet);
         };

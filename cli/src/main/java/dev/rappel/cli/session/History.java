@@ -149,6 +149,15 @@ public record History(StateDirectory state) {
         return chain;
     }
 
+    /** Returns the commands that a run offers now, given what later runs have done. */
+    public List<NextCommand> next(RunHistory.Entry entry) throws Failure {
+        RecordedRun latest = runs().withSuccessors(entry).getLast().run();
+        List<NextCommand> offered = latest.next();
+        return !offered.isEmpty() && runs().since(latest.began()).stream().anyMatch(latest::isOvertakenBy)
+                ? List.of(new NextCommands(latest.plan(), new KnownSecrets()).plan())
+                : offered;
+    }
+
     /** Returns the commands that take back the changed clusters of a fleet, the last wave first. */
     public List<NextCommand> reversals(RecordedFleet fleet, KnownSecrets secrets) throws Failure {
         List<NextCommand> commands = new ArrayList<>();

@@ -4,6 +4,7 @@ import dev.rappel.cli.metrics.CommandMetrics;
 import dev.rappel.cli.terminal.CommandOutput;
 import dev.rappel.cli.terminal.ExitCode;
 import dev.rappel.cli.terminal.WaitLine;
+import dev.rappel.engine.event.Event;
 import dev.rappel.engine.event.RecordedRun;
 import dev.rappel.engine.inventory.Inventory;
 import dev.rappel.engine.inventory.connection.ConnectionSettings;
@@ -33,6 +34,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 
@@ -60,10 +62,21 @@ public final class PlanCreation implements AutoCloseable {
         /** @param hosts the hosts that the playbooks select */
         Ledger ledger(KnownSecrets secrets, List<String> hosts) throws Failure;
 
-        /** Continues the playbook after this run, even if that was an {@code undo}. */
-        static Continuation after(RecordedRun run) {
-            return (secrets, _) ->
-                    run.isUndo() ? run.ledger(secrets).undoing(List.of(), UndoOptions.NONE) : run.ledger(secrets);
+        /**
+         * Continues the playbook after this run, even if that was an {@code undo}.
+         *
+         * @param earlierHosts those of the run; any that the playbooks no longer select are left out
+         */
+        static Continuation after(RecordedRun run, List<String> earlierHosts) {
+            return (secrets, hosts) -> {
+                Set<String> selected = Set.copyOf(hosts);
+                Ledger ledger = run.ledgerWithout(
+                        earlierHosts.stream()
+                                .filter(host -> !selected.contains(host))
+                                .toList(),
+                        secrets);
+                return run.isUndo() ? ledger.undoing(List.of(), UndoOptions.NONE) : ledger;
+            };
         }
     }
 
@@ -170,7 +183,12 @@ public final class PlanCreation implements AutoCloseable {
             ConnectingCommandOptions connectionOptions,
             boolean become,
             Optional<RecordedRun> resumed) {
-        PlanCreation creation = new PlanCreation(output, connectionOptions, become, resumed.map(Continuation::after));
+        PlanCreation creation = new PlanCreation(
+                output,
+                connectionOptions,
+                become,
+                resumed.map(run -> Continuation.after(
+                        run, run.hosts().stream().map(Event.HostSummary::host).toList())));
         creation.shared = Optional.of(connections);
         return creation;
     }

@@ -100,6 +100,10 @@ public final class PlaybookOptions {
         return with(hosts.on(inventory.toString(), hostVariables, extra));
     }
 
+    public Optional<String> limit() {
+        return hosts.limit();
+    }
+
     /** Returns a copy with another limit. */
     public PlaybookOptions withLimit(String limit) {
         PlaybookOptions options = with(hosts.with(Optional.of(limit), hosts.extra()));

@@ -7,6 +7,7 @@ import dev.rappel.engine.plan.Plan;
 import dev.rappel.engine.plan.PlanRequest;
 import dev.rappel.engine.plan.resolve.WriteScope;
 import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.text.KnownSecrets;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -156,7 +157,9 @@ public record RunHistory(Path directory, Optional<Path> former) {
         for (Entry entry : recent(onHosts(), MAX_SEARCHED)) {
             RecordedRun run = entry.run();
             if (run.isUndoable()
+                    && !(run.state() instanceof RecordedRun.State.Running)
                     && !run.hasIrreversibleOutage()
+                    && run.rollbackCommand(new KnownSecrets()).isEmpty()
                     && withSuccessors(entry).size() == 1) {
                 return Optional.of(run);
             }

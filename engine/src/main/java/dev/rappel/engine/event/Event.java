@@ -399,7 +399,9 @@ public sealed interface Event {
         /** It was rolled back, except for changes that the run has listed. */
         PARTLY_PUT_BACK,
         STUCK,
-        UNREACHABLE;
+        UNREACHABLE,
+        /** The run has continued or undone an earlier one without this host. */
+        LEFT_OUT;
 
         public boolean isRolledBack() {
             return this == PUT_BACK || this == PARTLY_PUT_BACK;

@@ -10,7 +10,6 @@ import static dev.rappel.engine.plan.saved.StoredField.unstored;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.rappel.engine.module.GuardVerdict;
-import dev.rappel.engine.module.RollbackRecipe;
 import dev.rappel.engine.module.SummaryTable;
 import dev.rappel.engine.plan.saved.ActJson;
 import dev.rappel.engine.plan.saved.Codec;
@@ -82,9 +81,8 @@ public final class EventJson {
         event("journal_broken", Event.JournalBroken.class, "why");
 
         SCHEMA.record(Event.HostSummary.class, "host", "standing", "changed", "same", "skipped");
-        SCHEMA.record(RollbackRecipe.Input.class, unmasked("placeholder"), unmasked("description"));
         StoredField line = derived("line", Codec.TEXT, NextCommand::line);
-        SCHEMA.record(NextCommand.class, "purpose", "arguments", line, "inputs");
+        SCHEMA.record(NextCommand.class, "purpose", "arguments", line, "inputs", omitEmpty("without"));
         StoredField well =
                 derived("well", Codec.BOOLEAN, (Event.RunEnded e) -> e.failure().isEmpty());
         event("run_ended", Event.RunEnded.class, "run", well, "hosts", "failure", "next", "took");
@@ -161,7 +159,6 @@ public final class EventJson {
     }
 
     private static void declareRollbackEvents() {
-        SCHEMA.record(RollbackRecipe.class, "playbook", "variables", "inputs", "dropped", "hosts_variable");
         event("rollback_changed", Event.RollbackChanged.class, "rollback");
         event("states_recorded", Event.StatesRecorded.class, inline("observed").journalOnly());
         event("blocks_due", Event.BlocksDue.class, "host", "play", "blocks");

@@ -18,6 +18,7 @@ import dev.rappel.engine.ledger.TaskIndex;
 import dev.rappel.engine.ledger.TaskOutcome;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.ModuleCall;
+import dev.rappel.engine.module.RollbackRecipe;
 import dev.rappel.engine.plan.PlayPlan;
 import dev.rappel.engine.plan.TaskPlan;
 import dev.rappel.engine.plan.resolve.RegisteredResultBuilder;
@@ -28,6 +29,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -84,6 +86,12 @@ public final class LedgerFold {
     /** The hosts that are lost, or whose rollback has failed. */
     private final Set<String> needingRepair = new HashSet<>();
 
+    /** How the current play is rolled back, if that takes a playbook. */
+    private Optional<RollbackRecipe> recipe = Optional.empty();
+
+    /** The hosts that this run has changed under each recipe. */
+    private final SequencedMap<RollbackRecipe, Set<String>> changedUnder = new LinkedHashMap<>();
+
     private Ledger carried = Ledger.EMPTY;
     private List<PlayPlan> plays = List.of();
     private String origin = "";
@@ -103,6 +111,7 @@ public final class LedgerFold {
         switch (event) {
             case Event.RunStarted started -> start(started);
             case Event.PlayStarted _ -> begun = true;
+            case Event.RollbackChanged changed -> recipe = changed.rollback();
             case Event.BatchStarted batch -> {
                 batch.hosts().forEach(host -> currentBatch.put(host, batches.size()));
                 batches.add(new Ledger.Batch(batch.play(), batch.hosts(), true, false));
@@ -154,9 +163,21 @@ public final class LedgerFold {
     }
 
     private void start(Event.RunStarted started) {
-        carried = started.plan().resumed();
         plays = started.plan().plays();
-        origin = carried.isResumed() ? carried.origin() : started.run();
+        load(started.plan().resumed(), started.run());
+    }
+
+    /** Returns a ledger as a failure of its run leaves it. */
+    static Ledger settledAfterFailure(Ledger ledger) {
+        LedgerFold fold = new LedgerFold();
+        fold.load(ledger, ledger.origin());
+        fold.settle(true);
+        return fold.ledger();
+    }
+
+    private void load(Ledger ledger, String run) {
+        carried = ledger;
+        origin = carried.isResumed() ? carried.origin() : run;
         carried.entries().forEach(entries::add);
         carried.outcomes().forEach(this::put);
         phases.addAll(carried.phases());
@@ -228,6 +249,9 @@ public final class LedgerFold {
     }
 
     private void start(Event.ActStarted started) {
+        recipe.ifPresent(current -> changedUnder
+                .computeIfAbsent(current, _ -> new LinkedHashSet<>())
+                .add(started.place().host()));
         Running task = running(started.place());
         if (task.change.isEmpty()) {
             return;
@@ -427,8 +451,11 @@ public final class LedgerFold {
                         .isPresent()) {
             return;
         }
-        Settlement settlement =
-                new Settlement(entries.all(), failures, ended.failure().isPresent());
+        settle(ended.failure().isPresent());
+    }
+
+    private void settle(boolean failed) {
+        Settlement settlement = new Settlement(entries.all(), failures, failed);
         for (Entry entry : entries.all()) {
             settlement.settle(entry).ifPresentOrElse(entries::replace, () -> entries.remove(entry.id()));
         }
@@ -462,7 +489,23 @@ public final class LedgerFold {
                 lookups,
                 records.values().stream().flatMap(List::stream).toList(),
                 List.copyOf(due.values()),
-                carried.undoOptions());
+                carried.undoOptions(),
+                carried.leftOut(),
+                // Oldest first: a resumed run knows only the version that it found, not the one to return to.
+                carried.playbookRollback()
+                        .or(() -> Optional.ofNullable(changedUnder.lastEntry())
+                                .map(last ->
+                                        new Ledger.PlaybookRollback(last.getKey(), List.copyOf(last.getValue())))));
+    }
+
+    /** Returns how to roll back the current play, if that takes a playbook. */
+    synchronized Optional<RollbackRecipe> recipe() {
+        return recipe;
+    }
+
+    /** Whether this run goes on without a host of the runs before it. */
+    public synchronized boolean isLeftOut(String host) {
+        return carried.leftOut().contains(host);
     }
 
     /** Returns the recorded states of a host, oldest first. */

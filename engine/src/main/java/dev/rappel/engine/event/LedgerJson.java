@@ -21,6 +21,7 @@ import dev.rappel.engine.ledger.ServiceWatch;
 import dev.rappel.engine.ledger.TaskOutcome;
 import dev.rappel.engine.ledger.UndoOptions;
 import dev.rappel.engine.module.ModuleCall;
+import dev.rappel.engine.module.RollbackRecipe;
 import dev.rappel.engine.module.ServiceInstance;
 import dev.rappel.engine.module.WaitCondition;
 import dev.rappel.engine.plan.Plan;
@@ -151,6 +152,9 @@ final class LedgerJson {
                 omitEmpty("overwrite"),
                 omitEmpty("later"),
                 omitEmpty("runs_always"));
+        SCHEMA.record(RollbackRecipe.Input.class, unmasked("placeholder"), unmasked("description"));
+        SCHEMA.record(RollbackRecipe.class, "playbook", "variables", "inputs", "dropped", "hosts_variable");
+        SCHEMA.record(Ledger.PlaybookRollback.class, "recipe", "hosts");
         SCHEMA.record(
                 Ledger.class,
                 "origin",
@@ -164,7 +168,9 @@ final class LedgerJson {
                 omitEmpty("lookups"),
                 omitEmpty("records"),
                 omitEmpty("due"),
-                inline("undo_options"));
+                inline("undo_options"),
+                omitEmpty("left_out"),
+                "playbook_rollback");
         SCHEMA.define(Plan.class, new Codec<>(LedgerJson::writePlan, LedgerJson::readPlan));
     }
 

@@ -9,11 +9,18 @@ import java.util.List;
  *
  * @param arguments the arguments of {@code rappel}, with secrets masked
  * @param inputs the placeholders among them, which the operator has to replace
+ * @param without the hosts that it leaves out; it is meant for the case that they are lost for good
  */
-public record NextCommand(Purpose purpose, List<String> arguments, List<RollbackRecipe.Input> inputs) {
+public record NextCommand(
+        Purpose purpose, List<String> arguments, List<RollbackRecipe.Input> inputs, List<String> without) {
     public NextCommand {
         arguments = List.copyOf(arguments);
         inputs = List.copyOf(inputs);
+        without = List.copyOf(without);
+    }
+
+    public NextCommand(Purpose purpose, List<String> arguments, List<RollbackRecipe.Input> inputs) {
+        this(purpose, arguments, inputs, List.of());
     }
 
     /** What a command is for. */

@@ -11,60 +11,43 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Derives the commands that continue or undo a run from its plan and its state. */
+/** Builds the commands that repeat, continue or undo a request. {@link WaysOn} decides which of them to offer. */
 public final class NextCommands {
     private static final RollbackRecipe.Input SECRET =
             new RollbackRecipe.Input(SecretMasker.MASK, "a secret, which is not shown");
+    private static final RollbackRecipe.Input PIPED =
+            new RollbackRecipe.Input("PIPED_FILE", "a file with what the run has read from a pipe");
 
     private final PlanRequest request;
     private final List<Path> files;
     private final KnownSecrets secrets;
-    private final boolean undoes;
 
     public NextCommands(Plan plan, KnownSecrets secrets) {
-        this(
-                plan.request(),
-                plan.directFiles().stream().map(Path::of).toList(),
-                secrets,
-                !plan.resumed().undoing().isEmpty());
+        this(plan.request(), plan.directFiles().stream().map(Path::of).toList(), secrets);
     }
 
     /** @param files the absolute paths of the files that the request was read from; empty in its working directory */
     public NextCommands(PlanRequest request, List<Path> files, KnownSecrets secrets) {
-        this(request, files, secrets, false);
-    }
-
-    private NextCommands(PlanRequest request, List<Path> files, KnownSecrets secrets, boolean undoes) {
-        this.undoes = undoes;
         this.request = request;
         this.files = List.copyOf(files);
         this.secrets = secrets;
     }
 
-    /** Returns the commands to suggest after an incomplete run, the preferred one first. */
-    public List<NextCommand> afterStop(String run, RunState state) {
-        List<NextCommand> commands = new ArrayList<>();
-        commands.add(resume(run));
-        if (undoes) {
-            return commands;
+    /** Returns a {@code resume} or an {@code undo} with more options, that leaves out these hosts. */
+    public NextCommand without(NextCommand command, List<String> options, List<String> hosts) {
+        List<String> arguments = new ArrayList<>(command.arguments());
+        options.stream().map(secrets::mask).forEach(arguments::add);
+        if (!options.contains("-l")) {
+            arguments.addAll(List.of("-l", hosts.stream().map("!"::concat).collect(Collectors.joining(","))));
         }
-        // A new run would skip the tasks that react to a change which this one has made.
-        // It would also repeat an outage that only a resume knows to be over, such as a restore, and lose
-        // the writes since.
-        if (state.missedFollowUps().tasks().isEmpty() && !state.hasIrreversibleOutage()) {
-            commands.add(repeat(NextCommand.Purpose.RUN_AGAIN, "run"));
-        }
-        if (state.isChanged()) {
-            state.rollback()
-                    .flatMap(rollback -> rollback(rollback, state.changingHosts()))
-                    .ifPresent(commands::add);
-            if (state.isLeftForUndo() && state.rollback().isEmpty()) {
-                commands.add(undo(run));
-            }
-        }
-        return commands;
+        return new NextCommand(command.purpose(), arguments, withPlaceholders(command.inputs(), arguments), hosts);
+    }
+
+    NextCommand runAgain() {
+        return repeat(NextCommand.Purpose.RUN_AGAIN, "run");
     }
 
     /** The command that plans the same request again. */
@@ -82,7 +65,12 @@ public final class NextCommands {
 
     private NextCommand ofRun(NextCommand.Purpose purpose, String verb, String run) {
         List<String> arguments = new ArrayList<>(List.of(verb, run));
-        request.extra().stream().filter(secrets::needsInput).forEach(extra -> arguments.addAll(List.of("-e", extra)));
+        if (request.inventories().stream().anyMatch(PlanRequest::isPipe)) {
+            request.inventories().forEach(inventory -> arguments.addAll(List.of("-i", locate(inventory))));
+        }
+        request.extra().stream()
+                .filter(extra -> secrets.needsInput(extra) || PlanRequest.isPipe(extra))
+                .forEach(extra -> arguments.addAll(List.of("-e", extra)));
         return command(purpose, arguments, List.of());
     }
 
@@ -90,19 +78,25 @@ public final class NextCommands {
         return command(purpose, arguments(verb, request(playbooks(), request.extra(), true)), List.of());
     }
 
-    /** Returns the command that applies a recipe; empty if that needs unfinished hosts and there are none. */
-    Optional<NextCommand> rollback(RollbackRecipe rollback, List<String> changingHosts) {
+    /**
+     * Returns the command that applies a recipe; empty if that needs changed hosts and there are none.
+     *
+     * @param without the hosts to leave out
+     */
+    Optional<NextCommand> rollback(RollbackRecipe rollback, List<String> changedHosts, List<String> without) {
         List<String> variables = new ArrayList<>(rollback.variables());
         if (rollback.hostsVariable().isPresent()) {
-            if (changingHosts.isEmpty()) {
+            if (changedHosts.isEmpty()) {
                 return Optional.empty();
             }
-            variables.add(rollback.hostsVariable().get() + "=" + String.join(",", changingHosts));
+            variables.add(rollback.hostsVariable().get() + "=" + String.join(",", changedHosts));
         }
-        return Optional.of(command(
+        PlanRequest next = rollbackRequest(rollback, variables);
+        NextCommand command = command(
                 NextCommand.Purpose.ROLLBACK,
-                arguments("run", rollbackRequest(rollback, variables)),
-                rollback.inputs()));
+                arguments("run", without.isEmpty() ? next : next.without(without)),
+                rollback.inputs());
+        return Optional.of(new NextCommand(command.purpose(), command.arguments(), command.inputs(), without));
     }
 
     /**
@@ -153,15 +147,19 @@ public final class NextCommands {
 
     private NextCommand command(
             NextCommand.Purpose purpose, List<String> arguments, List<RollbackRecipe.Input> inputs) {
-        List<RollbackRecipe.Input> all = new ArrayList<>(inputs);
-        if (arguments.stream().anyMatch(this::hasSecret)) {
-            all.add(SECRET);
-        }
-        return new NextCommand(purpose, arguments.stream().map(secrets::mask).toList(), all);
+        List<String> shown = arguments.stream()
+                .map(argument -> PlanRequest.isPipe(argument)
+                        ? (argument.startsWith("@") ? "@" : "") + PIPED.placeholder()
+                        : secrets.mask(argument))
+                .toList();
+        return new NextCommand(purpose, shown, withPlaceholders(inputs, shown));
     }
 
-    private boolean hasSecret(String argument) {
-        return secrets.mask(argument).contains(SecretMasker.MASK);
+    private static List<RollbackRecipe.Input> withPlaceholders(
+            List<RollbackRecipe.Input> inputs, List<String> arguments) {
+        Stream<RollbackRecipe.Input> used = Stream.of(SECRET, PIPED)
+                .filter(input -> arguments.stream().anyMatch(argument -> argument.contains(input.placeholder())));
+        return Stream.concat(inputs.stream(), used).distinct().toList();
     }
 
     private List<String> playbooks() {

@@ -6,7 +6,6 @@ import dev.rappel.engine.ledger.HostRecord;
 import dev.rappel.engine.ledger.Ledger;
 import dev.rappel.engine.ledger.Outline;
 import dev.rappel.engine.ledger.Subjects;
-import dev.rappel.engine.module.RollbackRecipe;
 import dev.rappel.engine.plan.Plan;
 import dev.rappel.engine.plan.PlayPlan;
 import dev.rappel.engine.plan.ValueJson;
@@ -18,16 +17,13 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
+import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Optional;
-import java.util.SequencedMap;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -140,18 +136,37 @@ public final class RecordedRun {
 
     /** Returns the run's final event, synthesizing one if the journal has none. */
     public Event.RunEnded summary(ZoneId zone) {
-        return new Event.RunEnded(last(), name(), hosts(), failure(zone), next(), took());
+        return summary(zone, next());
+    }
+
+    /** Like {@link #summary(ZoneId)}, with the commands that apply by now. */
+    public Event.RunEnded summary(ZoneId zone, List<NextCommand> next) {
+        return new Event.RunEnded(last(), name(), hosts(), failure(zone), next, took());
+    }
+
+    /** Returns the commands that the operator can run next; empty if the run is in progress or complete. */
+    public List<NextCommand> next() {
+        // The journal's secrets are masked already.
+        return failure(ZoneOffset.UTC)
+                .map(failure -> new WaysOn(plan(), folded(), failure.kind(), new KnownSecrets()).of(name()))
+                .orElse(List.of());
+    }
+
+    /** Returns the hosts that were unreachable when the run last tried them. */
+    public List<String> lostHosts() {
+        return folded().lostHosts();
     }
 
     /**
-     * Returns the commands that the operator can run next; empty if the run is in progress or
-     * complete.
+     * Returns the {@link #ledger} for a run that goes on without some hosts. A rollback that involves one of them cannot
+     * be finished, so the others continue as after a failure that was not rolled back.
      */
-    public List<NextCommand> next() {
-        // The journal's secrets are masked already.
-        return isDone() || state() instanceof State.Running
-                ? List.of()
-                : new NextCommands(plan(), new KnownSecrets()).afterStop(name(), folded());
+    public Ledger ledgerWithout(List<String> hosts, KnownSecrets secrets) throws Failure {
+        Ledger ledger = ledger(secrets);
+        boolean cutShort = ledger.failures().stream()
+                .flatMap(failure -> failure.hosts().stream())
+                .anyMatch(host -> hosts.contains(host.host()));
+        return (cutShort ? LedgerFold.settledAfterFailure(ledger) : ledger).leavingOut(hosts);
     }
 
     /**
@@ -227,10 +242,7 @@ public final class RecordedRun {
 
     /** Whether an {@code undo} would do anything: revert a change that is still in place, or finish a block. */
     public boolean isUndoable() {
-        Ledger ledger = folded().ledger();
-        Map<String, List<Entry>> changes = ledger.undoable();
-        return changes.values().stream().flatMap(List::stream).anyMatch(entry -> !entry.isIrreversible())
-                || ledger.due().stream().anyMatch(due -> changes.containsKey(due.host()));
+        return folded().ledger().isUndoable(_ -> true);
     }
 
     /** Returns the changes that are in place and cannot be reverted. */
@@ -243,18 +255,20 @@ public final class RecordedRun {
 
     /** Whether a change that cannot be reverted has taken a whole service down, as a restore does. */
     public boolean hasIrreversibleOutage() {
-        return folded().hasIrreversibleOutage();
+        return folded().ledger().hasIrreversibleOutage();
     }
 
-    /** Returns the hosts that were changed or probed on behalf of others. */
-    public List<String> delegates() {
+    /** Returns the hosts that were changed or probed on behalf of these. */
+    public List<String> delegates(List<String> hosts) {
         Ledger ledger = folded().ledger();
         return Stream.concat(
                         ledger.entries().stream()
+                                .filter(entry -> hosts.contains(entry.place().host()))
                                 .filter(entry ->
                                         !entry.on().equals(entry.place().host()))
                                 .map(Entry::on),
                         ledger.records().stream()
+                                .filter(taken -> hosts.contains(taken.host()))
                                 .flatMap(taken -> taken.checks().stream()
                                         .map(HostRecord.Check::on)
                                         .filter(on -> !on.equals(taken.host()))))
@@ -269,22 +283,9 @@ public final class RecordedRun {
 
     /** Returns the command that takes back the last changes for which a module has named a rollback playbook. */
     public Optional<NextCommand> rollbackCommand(KnownSecrets secrets) {
-        Optional<RollbackRecipe> current = Optional.empty();
-        SequencedMap<RollbackRecipe, Set<String>> changedHosts = new LinkedHashMap<>();
-        for (Event event : events) {
-            if (event instanceof Event.RollbackChanged changed) {
-                current = changed.rollback();
-            } else if (event instanceof Event.ActStarted started
-                    && started.act().kind().changes()
-                    && current.isPresent()) {
-                changedHosts
-                        .computeIfAbsent(current.get(), _ -> new LinkedHashSet<>())
-                        .add(started.place().host());
-            }
-        }
-        return Optional.ofNullable(changedHosts.lastEntry())
-                .flatMap(last ->
-                        new NextCommands(plan(), secrets).rollback(last.getKey(), List.copyOf(last.getValue())));
+        return folded().ledger()
+                .playbookRollback()
+                .flatMap(back -> new NextCommands(plan(), secrets).rollback(back.recipe(), back.hosts(), List.of()));
     }
 
     /** Returns the name of the first run of those that this one continues, or its own. */
@@ -323,17 +324,31 @@ public final class RecordedRun {
      * new service is its result; the operator can confirm that by adding {@code allow_outage} to its play.
      */
     public List<String> replacements(Plan now) {
+        return mayHaveReplacedServices(now) ? List.of() : plan().replacements(now.identities());
+    }
+
+    /** Whether a later run has replaced a service that this one is bound to, so that it cannot be resumed or undone. */
+    public boolean isOvertakenBy(RecordedRun later) {
+        return later.hasIrreversibleOutage()
+                && !mayHaveReplacedServices(plan())
+                && later.plan().identities().stream()
+                        .anyMatch(before -> plan().identities().stream()
+                                .anyMatch(own -> own.identity()
+                                        .id()
+                                        .equals(before.identity().id())));
+    }
+
+    private boolean mayHaveReplacedServices(Plan now) {
         Set<Integer> outagePlays = Stream.concat(
                         plan().plays().stream().filter(PlayPlan::involvesOutage),
                         now.plays().stream().filter(PlayPlan::allowsOutage))
                 .map(PlayPlan::number)
                 .collect(Collectors.toSet());
-        boolean outage = events.stream()
+        return events.stream()
                 .anyMatch(event -> event instanceof Event.ActStarted started
                         && started.act().kind().changes()
                         && (started.act().causesOutage()
                                 || outagePlays.contains(started.place().play())));
-        return outage ? List.of() : plan().replacements(now.identities());
     }
 
     /** @throws Failure of kind STALE if the new plan has {@link #replacements} */

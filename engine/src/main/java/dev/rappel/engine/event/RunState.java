@@ -7,7 +7,6 @@ import dev.rappel.engine.ledger.Entry;
 import dev.rappel.engine.ledger.Ledger;
 import dev.rappel.engine.ledger.Place;
 import dev.rappel.engine.ledger.TaskIndex;
-import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.RollbackRecipe;
 import dev.rappel.engine.plan.PlannedOutcome;
 import dev.rappel.engine.plan.PlayPlan;
@@ -62,10 +61,9 @@ public final class RunState {
     private final LedgerFold ledger;
     private final Map<String, HostState> hosts = new LinkedHashMap<>();
     private final Set<String> changingHosts = new LinkedHashSet<>();
+    private final Set<String> lost = new LinkedHashSet<>();
     private List<PlayPlan> plays = List.of();
     private boolean countsLoopOnce;
-    private Optional<RollbackRecipe> rollback = Optional.empty();
-    private boolean leftForUndo;
 
     /** @param ledger receives each event first */
     RunState(LedgerFold ledger) {
@@ -101,6 +99,7 @@ public final class RunState {
                 ledger.all().stream()
                         .filter(Entry::isOpen)
                         .forEach(entry -> markChanged(entry.place().host(), true));
+                started.plan().resumed().leftOut().forEach(host -> of(host).status = HostStatus.LEFT_OUT);
             }
             case Event.PlayStarted started -> {
                 changingHosts.clear();
@@ -128,12 +127,18 @@ public final class RunState {
             case Event.TaskEnded ended -> end(ended.place(), ended.end());
             case Event.HostDone done -> {
                 changingHosts.remove(done.host());
+                lost.remove(done.host());
                 of(done.host()).unfinished.clear(); // what a rescued failure has left
                 of(done.host()).status = HostStatus.DONE;
             }
-            case Event.HostLost lost -> of(lost.host()).status = HostStatus.UNREACHABLE;
-            case Event.BatchFailed failed -> leftForUndo |= !failed.rollsBack();
-            case Event.RollbackChanged changed -> rollback = changed.rollback();
+            case Event.HostLost gone -> {
+                of(gone.host()).status = HostStatus.UNREACHABLE;
+                lost.add(gone.host());
+            }
+            case Event.BatchFailed failed ->
+                failed.failure().hosts().stream()
+                        .filter(host -> isUnreachable(host.failure()) && isOwnTask(host.host()))
+                        .forEach(host -> lost.add(host.host()));
             case Event.UndoStarted started -> {
                 HostState host = of(started.host());
                 ledger.open(started.host()).stream()
@@ -146,11 +151,26 @@ public final class RunState {
             case Event.UndoEnded ended -> {
                 of(ended.host()).unfinished.clear();
                 of(ended.host()).status = undone(ended, of(ended.host()).status);
-                leftForUndo |= ended.pointOfNoReturn();
+                if (isUnreachable(ended.stuck())) {
+                    lost.add(ended.host());
+                } else {
+                    lost.remove(ended.host());
+                }
             }
             case Event.RunEnded ended -> ended.hosts().forEach(host -> of(host.host()).status = host.standing());
             default -> {}
         }
+    }
+
+    private static boolean isUnreachable(Optional<Failure> failure) {
+        return failure.filter(why -> why.kind() == Failure.Kind.UNREACHABLE).isPresent();
+    }
+
+    /** Whether a host's last open change was made on itself, so that it is not a delegate that was lost. */
+    private boolean isOwnTask(String host) {
+        return ledger.open(host).reversed().stream()
+                .limit(1)
+                .anyMatch(entry -> entry.on().equals(host));
     }
 
     private void markChanged(String name, boolean changed) {
@@ -175,8 +195,9 @@ public final class RunState {
             }
             return ended.partly() || !ended.kept().isEmpty() ? HostStatus.PARTLY_PUT_BACK : HostStatus.PUT_BACK;
         }
-        boolean unreachable = ended.stuck().get().kind() == Failure.Kind.UNREACHABLE;
-        return unreachable && before == HostStatus.UNREACHABLE ? HostStatus.UNREACHABLE : HostStatus.STUCK;
+        return isUnreachable(ended.stuck()) && before == HostStatus.UNREACHABLE
+                ? HostStatus.UNREACHABLE
+                : HostStatus.STUCK;
     }
 
     /** Every host with its state, in the plan's order. */
@@ -193,20 +214,12 @@ public final class RunState {
 
     /** Returns how to roll back the current play, if that is known. */
     public synchronized Optional<RollbackRecipe> rollback() {
-        return rollback;
+        return ledger.recipe();
     }
 
-    /** Whether a change that cannot be rolled back has taken a whole service down. */
-    synchronized boolean hasIrreversibleOutage() {
-        return ledger.all().stream()
-                .filter(Entry::isIrreversible)
-                .flatMap(entry -> entry.acts().stream())
-                .anyMatch(Act::causesOutage);
-    }
-
-    /** Whether a failure has deliberately left changes in place that {@code undo} can revert. */
-    synchronized boolean isLeftForUndo() {
-        return leftForUndo;
+    /** Returns the hosts that were unreachable when the run last tried them. */
+    synchronized List<String> lostHosts() {
+        return hosts.keySet().stream().filter(lost::contains).toList();
     }
 
     /** The hosts that have started a change in the current play and have not finished the play. */

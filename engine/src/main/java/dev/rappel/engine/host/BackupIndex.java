@@ -39,6 +39,11 @@ public final class BackupIndex {
         return new Script(PRUNE, List.of(), limits, PRUNE_TIMEOUT);
     }
 
+    /** Whether {@link #prune} has deleted the backups of its own run, for whichever limit. */
+    public static boolean hasDeletedRun(ScriptResult pruned) {
+        return hasDroppedRun(pruned) || pruned.out().lines().anyMatch("expired"::equals);
+    }
+
     /** Whether {@link #prune} has deleted the backups of its own run because they are too large. */
     public static boolean hasDroppedRun(ScriptResult pruned) {
         return pruned.out().lines().anyMatch("dropped"::equals);

@@ -145,7 +145,9 @@ public final class Alignment {
                         .toList(),
                 ledger.records(),
                 ledger.due().stream().map(this::translate).toList(),
-                ledger.undoOptions());
+                ledger.undoOptions(),
+                ledger.leftOut(),
+                ledger.playbookRollback());
     }
 
     private Ledger.DueBlocks translate(Ledger.DueBlocks due) {

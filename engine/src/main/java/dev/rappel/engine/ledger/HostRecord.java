@@ -36,7 +36,9 @@ public record HostRecord(
         /** When an {@code undo} began. */
         UNDO,
         /** When the backups of these subjects were deleted, because they hold secrets. */
-        PRUNED
+        PRUNED,
+        /** When all backups of the run were deleted, because they exceed the retention limits. */
+        DROPPED
     }
 
     /** @param attributes by name; none if the state is unknown */

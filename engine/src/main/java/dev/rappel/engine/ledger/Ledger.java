@@ -1,10 +1,13 @@
 package dev.rappel.engine.ledger;
 
+import dev.rappel.engine.module.Act;
+import dev.rappel.engine.module.RollbackRecipe;
 import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.value.Value;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -25,6 +28,8 @@ import java.util.stream.Collectors;
  * @param lookups the results of the lookups that a resumed run must not repeat
  * @param records the recorded states of the hosts, oldest first
  * @param due the blocks that hosts have entered and whose {@code always} they have not finished
+ * @param leftOut the hosts of earlier runs that this one goes on without; their entries stay as they are
+ * @param playbookRollback present once a change was made that only a playbook can take back
  */
 public record Ledger(
         String origin,
@@ -38,7 +43,9 @@ public record Ledger(
         List<Lookup> lookups,
         List<HostRecord> records,
         List<DueBlocks> due,
-        UndoOptions undoOptions) {
+        UndoOptions undoOptions,
+        List<String> leftOut,
+        Optional<PlaybookRollback> playbookRollback) {
     /** The ledger before the first run. */
     public static final Ledger EMPTY =
             new Ledger("", Outline.NONE, List.of(), List.of(), List.of(), List.of(), List.of());
@@ -53,6 +60,7 @@ public record Ledger(
         lookups = List.copyOf(lookups);
         records = List.copyOf(records);
         due = List.copyOf(due);
+        leftOut = List.copyOf(leftOut);
     }
 
     /** Creates a ledger with what format 2 records. */
@@ -76,7 +84,16 @@ public record Ledger(
                 List.of(),
                 List.of(),
                 List.of(),
-                UndoOptions.NONE);
+                UndoOptions.NONE,
+                List.of(),
+                Optional.empty());
+    }
+
+    /** @param hosts those that were changed under the recipe */
+    public record PlaybookRollback(RollbackRecipe recipe, List<String> hosts) {
+        public PlaybookRollback {
+            hosts = List.copyOf(hosts);
+        }
     }
 
     /**
@@ -152,6 +169,7 @@ public record Ledger(
                                 ? interruption.ranBefore()
                                 : changing.contains(entry.place().host()) && entry.isOpen() && interruption.down()))
                 .map(Interruption::member)
+                .filter(member -> !leftOut.contains(member.host()))
                 .toList();
     }
 
@@ -175,7 +193,13 @@ public record Ledger(
         Map<List<String>, Boolean> ended = new LinkedHashMap<>();
         batches.stream()
                 .filter(batch -> batch.play() == play && batch.pinned())
-                .forEach(batch -> ended.merge(batch.hosts(), batch.ended(), Boolean::logicalOr));
+                .forEach(batch -> ended.merge(
+                        batch.hosts().stream()
+                                .filter(host -> !leftOut.contains(host))
+                                .toList(),
+                        batch.ended(),
+                        Boolean::logicalOr));
+        ended.remove(List.<String>of());
         return ended.entrySet().stream()
                 .sorted(Map.Entry.comparingByValue())
                 .map(Map.Entry::getKey)
@@ -190,10 +214,58 @@ public record Ledger(
                 .collect(Collectors.groupingBy(entry -> entry.place().host(), LinkedHashMap::new, Collectors.toList()));
     }
 
+    /** Whether an {@code undo} of the selected hosts would revert a change that is still in place, or finish a block. */
+    public boolean isUndoable(Predicate<String> selected) {
+        return undoable().entrySet().stream()
+                .filter(host -> selected.test(host.getKey()))
+                .anyMatch(host -> host.getValue().stream().anyMatch(entry -> !entry.isIrreversible())
+                        || due.stream().anyMatch(blocks -> blocks.host().equals(host.getKey())));
+    }
+
+    /** Whether a change that cannot be reverted has taken a whole service down, as a restore does. */
+    public boolean hasIrreversibleOutage() {
+        return entries.stream()
+                .filter(Entry::isIrreversible)
+                .flatMap(entry -> entry.acts().stream())
+                .anyMatch(Act::causesOutage);
+    }
+
+    /** Returns the ledger of a run that goes on without these hosts. */
+    public Ledger leavingOut(List<String> hosts) {
+        return new Ledger(
+                origin,
+                outline,
+                entries,
+                outcomes,
+                phases,
+                batches,
+                failures,
+                undoing,
+                lookups,
+                records,
+                due,
+                undoOptions,
+                hosts,
+                playbookRollback);
+    }
+
     /** Returns the ledger of an {@code undo} of these hosts, which supersedes an unfinished rollback. */
     public Ledger undoing(List<String> hosts, UndoOptions options) {
         return new Ledger(
-                origin, outline, entries, outcomes, phases, batches, List.of(), hosts, lookups, records, due, options);
+                origin,
+                outline,
+                entries,
+                outcomes,
+                phases,
+                batches,
+                List.of(),
+                hosts,
+                lookups,
+                records,
+                due,
+                options,
+                leftOut,
+                playbookRollback);
     }
 
     /** Returns the changes that this {@code undo} reverts in the turn of each of its hosts. */
@@ -216,7 +288,9 @@ public record Ledger(
                 lookups,
                 records,
                 due,
-                undoOptions);
+                undoOptions,
+                leftOut,
+                playbookRollback);
     }
 
     public Ledger withPhases(Predicate<Phase> wanted) {
@@ -232,7 +306,9 @@ public record Ledger(
                 lookups,
                 records,
                 due,
-                undoOptions);
+                undoOptions,
+                leftOut,
+                playbookRollback);
     }
 
     /** Returns a line for each member that an open change has declared to take down, and that is not known to be back. */

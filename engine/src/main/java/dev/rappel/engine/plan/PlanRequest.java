@@ -2,6 +2,7 @@ package dev.rappel.engine.plan;
 
 import dev.rappel.engine.inventory.config.AnsibleConfig;
 import dev.rappel.engine.inventory.config.AnsibleSetting;
+import dev.rappel.engine.inventory.pattern.HostLimit;
 import dev.rappel.engine.text.BundledPlaybooks;
 import dev.rappel.engine.text.syntax.ShellWords;
 import java.util.ArrayList;
@@ -68,6 +69,46 @@ public record PlanRequest(
                 AnsibleConfig.NONE,
                 Optional.empty(),
                 Optional.empty());
+    }
+
+    /** Returns a copy that reads other inventories and variables. */
+    public PlanRequest withInputs(List<String> otherInventories, List<String> otherExtra) {
+        return new PlanRequest(
+                playbooks,
+                otherInventories,
+                limit,
+                otherExtra,
+                tags,
+                skipTags,
+                become,
+                access,
+                ansible,
+                config,
+                task,
+                cluster);
+    }
+
+    /** Returns a copy whose limit also excludes these hosts. */
+    public PlanRequest without(List<String> hosts) {
+        Optional<String> narrowed = Optional.of(HostLimit.narrow(limit, HostLimit.excluding(hosts)));
+        return new PlanRequest(
+                playbooks,
+                inventories,
+                narrowed,
+                extra,
+                tags,
+                skipTags,
+                become,
+                access,
+                ansible,
+                config,
+                task,
+                cluster);
+    }
+
+    /** Whether an {@code -i} or {@code -e} argument names a pipe, which can be read only once. */
+    public static boolean isPipe(String argument) {
+        return argument.matches("@?/dev/(fd/[0-9]+|stdin)");
     }
 
     /** Summarizes the playbooks and inventories in one line. */

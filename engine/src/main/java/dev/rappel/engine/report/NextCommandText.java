@@ -18,9 +18,15 @@ public final class NextCommandText {
     public static List<String> lines(List<NextCommand> commands) {
         List<String> lines = new ArrayList<>();
         boolean resumes = commands.stream().anyMatch(command -> command.purpose() == NextCommand.Purpose.RESUME);
+        List<String> without = List.of();
         for (NextCommand command : commands) {
             if (resumes && command.purpose() == NextCommand.Purpose.RUN_AGAIN) {
                 continue; // one way forward
+            }
+            if (!command.without().equals(without)) {
+                without = command.without();
+                lines.add("if %s %s lost for good, and no cluster lists a member there any more:"
+                        .formatted(HostNameRanges.brief(without), without.size() == 1 ? "is" : "are"));
             }
             lines.add(OutputSanitizer.pad(label(command.purpose()), LABEL_WIDTH) + command.line());
             for (RollbackRecipe.Input input : command.inputs()) {

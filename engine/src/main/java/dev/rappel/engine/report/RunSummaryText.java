@@ -109,6 +109,7 @@ public record RunSummaryText(OutputSanitizer style) {
             case PARTLY_PUT_BACK -> "rolled back in part";
             case STUCK -> "NEEDS ATTENTION";
             case UNREACHABLE -> "unreachable";
+            case LEFT_OUT -> "left out";
         };
     }
 
@@ -116,7 +117,7 @@ public record RunSummaryText(OutputSanitizer style) {
         return switch (standing) {
             case DONE -> style.paint(TextStyle.ADDED, "✓");
             case UNTOUCHED -> style.paint(TextStyle.FAINT, "-");
-            case PARTLY -> style.paint(TextStyle.WARNING, "~");
+            case PARTLY, LEFT_OUT -> style.paint(TextStyle.WARNING, "~");
             case PUT_BACK, PARTLY_PUT_BACK -> style.paint(TextStyle.WARNING, "<");
             case STUCK, UNREACHABLE -> style.paint(TextStyle.ERROR, "✗");
         };
@@ -131,11 +132,16 @@ public record RunSummaryText(OutputSanitizer style) {
         long rolledBack = ended.hosts().stream()
                 .filter(h -> ended.failure().isPresent() && h.standing() == HostStatus.PUT_BACK)
                 .count();
-        String numbers = QuantityText.count(ended.hosts().size(), "host")
+        List<String> leftOut = ended.hosts().stream()
+                .filter(h -> h.standing() == HostStatus.LEFT_OUT)
+                .map(HostSummary::host)
+                .toList();
+        String numbers = QuantityText.count(ended.hosts().size() - leftOut.size(), "host")
                 + ", "
                 + changed
                 + " changed, " + (rolledBack == 0 ? "" : rolledBack + " rolled back, ")
-                + OutputSanitizer.time(ended.took());
+                + OutputSanitizer.time(ended.took())
+                + (leftOut.isEmpty() ? "" : ". Left out: " + style.line(HostNameRanges.brief(leftOut)));
         if (ended.failure().isEmpty()) {
             boolean partial = ended.hosts().stream().anyMatch(h -> h.standing() == HostStatus.PARTLY_PUT_BACK);
             return (partial ? style.paint(TextStyle.WARNING, "Done in part.") : style.paint(TextStyle.ADDED, "Done."))
@@ -151,7 +157,7 @@ public record RunSummaryText(OutputSanitizer style) {
     private static boolean isLeftChanged(HostSummary host) {
         return switch (host.standing()) {
             case PARTLY, PARTLY_PUT_BACK, STUCK -> true;
-            case PUT_BACK -> false;
+            case PUT_BACK, LEFT_OUT -> false;
             case DONE, UNTOUCHED, UNREACHABLE -> host.changed() > 0;
         };
     }

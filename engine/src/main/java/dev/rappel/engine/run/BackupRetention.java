@@ -120,7 +120,12 @@ record BackupRetention(RunLog log, RunControl control, RunPlaybook playbook, Run
             return;
         }
         Step prune = new Step.Run(BackupIndex.prune(log.ledger().origin(), policy));
-        if (run(last, prune).filter(BackupIndex::hasDroppedRun).isPresent()) {
+        Optional<ScriptResult> pruned = run(last, prune);
+        if (pruned.filter(BackupIndex::hasDeletedRun).isPresent()) {
+            log.emit(new Event.StatesRecorded(
+                    log.now(), new HostRecord(last.place().host(), last.on(), HostRecord.Moment.DROPPED, List.of())));
+        }
+        if (pruned.filter(BackupIndex::hasDroppedRun).isPresent()) {
             log.report(
                     last.place(),
                     "the backups of this run were deleted, so `rappel undo` cannot revert it: they exceed"

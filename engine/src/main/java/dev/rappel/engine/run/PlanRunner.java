@@ -5,8 +5,8 @@ import dev.rappel.engine.event.EventListener;
 import dev.rappel.engine.event.EventLog;
 import dev.rappel.engine.event.Journal;
 import dev.rappel.engine.event.NextCommand;
-import dev.rappel.engine.event.NextCommands;
 import dev.rappel.engine.event.RecordedRun;
+import dev.rappel.engine.event.WaysOn;
 import dev.rappel.engine.host.Hosts;
 import dev.rappel.engine.inventory.Inventory;
 import dev.rappel.engine.ledger.BatchFailure;
@@ -338,11 +338,8 @@ public final class PlanRunner {
         }
 
         private List<NextCommand> nextCommands(Failure failure) {
-            NextCommands commands = new NextCommands(plan, log.secrets());
-            boolean refused = failure.kind() == Failure.Kind.REFUSED || failure.kind() == Failure.Kind.STALE;
-            return refused && !log.ledger().hasChangedHosts()
-                    ? List.of(commands.plan())
-                    : commands.afterStop(settings.run(), events.state()).stream()
+            return new WaysOn(plan, events.state(), failure.kind(), log.secrets())
+                    .of(settings.run()).stream()
                             .filter(command -> events.journal().file().isPresent() || !command.needsJournal())
                             .toList();
         }

@@ -1,6 +1,7 @@
 # shellcheck shell=sh disable=SC2154,SC2317
 # Files the newly indexed backups under the name $run_name. Then deletes the backups of all runs but the newest $runs
-# that are less than $minutes old and fit into $room KiB. Prints "dropped" if the backups of this run do not fit.
+# that are less than $minutes old and fit into $room KiB. Prints "dropped" if the backups of this run do not fit,
+# and "expired" if the other limits keep none.
 find_index existing || exit 0
 current='' status=0
 
@@ -95,7 +96,10 @@ set --
 for run in "$index"/[0-9]* "$index/new"; do [ ! -d "$run" ] || set -- "$run" "$@"; done
 for run do
   size=$(cat "$run/.size" 2>/dev/null)
-  if ! is_needed "$run" || [ "$runs" -le 0 ] || [ -z "$(find "$run/.size" -mmin "-$minutes" 2>/dev/null)" ]; then
+  if ! is_needed "$run"; then
+    drop "$run"
+  elif [ "$runs" -le 0 ] || [ -z "$(find "$run/.size" -mmin "-$minutes" 2>/dev/null)" ]; then
+    [ "$run" != "$current" ] || echo expired
     drop "$run"
   elif [ "${size:-0}" -gt "$room" ]; then
     [ "$run" != "$current" ] || echo dropped

@@ -8,6 +8,7 @@ import dev.rappel.engine.module.RollbackRecipe;
 import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.plan.Plan;
 import dev.rappel.engine.plan.PlanRequest;
+import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.text.KnownSecrets;
 import dev.rappel.engine.text.SecretMasker;
 import java.time.Instant;
@@ -28,10 +29,8 @@ final class NextCommandsTest {
         PlanRequest request = new PlanRequest(
                 List.of("roll.yml"), List.of("prod"), Optional.of("db:!h3"), extra, List.of(), List.of(), false);
         Plan plan = new Plan("7K3", AT, request, List.of(new Plan.FileHash("/site/prod/hosts.yml", "0")), List.of());
-        return new NextCommands(plan, secrets)
-                .afterStop("R", RunState.after(List.of(events))).stream()
-                        .map(NextCommand::line)
-                        .toList();
+        return new WaysOn(plan, RunState.after(List.of(events)), Failure.Kind.INTERRUPTED, secrets)
+                .of("R").stream().map(NextCommand::line).toList();
     }
 
     private static Place on(String host) {
@@ -94,7 +93,8 @@ final class NextCommandsTest {
                                 play,
                                 change("h2"),
                                 new Event.HostDone(AT, 1, "h2"),
-                                change("h4"))
+                                change("h4"),
+                                act("h4"))
                         .getLast())
                 .endsWith(" -e remove=h4");
     }

@@ -30,6 +30,15 @@ final class ReleasedJournalTest {
     }
 
     @Test
+    void a_resumed_run_that_failed_offers_to_undo_its_finished_host() throws Exception {
+        RecordedRun run = run("format4-resumed");
+        assertThat(run.plan().resumed().leftOut()).isEmpty();
+        assertThat(run.next())
+                .extracting(NextCommand::purpose)
+                .containsExactly(NextCommand.Purpose.RESUME, NextCommand.Purpose.RUN_AGAIN, NextCommand.Purpose.UNDO);
+    }
+
+    @Test
     void a_downgrade_that_was_done() throws Exception {
         RecordedRun run = run("done");
         assertThat(run.isDone()).isTrue();

@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /**
  * The value of {@code --limit}: a pattern that filters the hosts selected by another pattern, preserving their order.
@@ -40,6 +41,35 @@ public record HostLimit(HostPattern pattern) {
             }
         }
         return valid ? Optional.of(new HostLimit(new HostPattern(text, parts))) : Optional.empty();
+    }
+
+    /** Whether a limit only excludes hosts, as {@code !db2} does. */
+    public static boolean onlyExcludes(String limit) {
+        return parse(limit, new DiagnosticCollector())
+                .filter(parsed ->
+                        parsed.pattern.parts().stream().allMatch(part -> part.sign() == HostPattern.Sign.NOT_IN))
+                .isPresent();
+    }
+
+    /** Returns the limit that excludes these hosts. */
+    public static String excluding(List<String> hosts) {
+        return hosts.stream().map("!"::concat).collect(Collectors.joining(","));
+    }
+
+    /** Adds exclusions to a limit, or to the lack of one, which also admits the implicit localhost. */
+    public static String narrow(Optional<String> limit, String exclusions) {
+        return limit.map(HostLimit::withCommas).orElse("all,localhost") + "," + withCommas(exclusions);
+    }
+
+    /** Colons no longer separate the parts of a pattern once it has a comma. */
+    private static String withCommas(String limit) {
+        return limit.contains("@")
+                ? limit
+                : parse(limit, new DiagnosticCollector())
+                        .map(parsed -> parsed.pattern.parts().stream()
+                                .map(part -> part.span().text())
+                                .collect(Collectors.joining(",")))
+                        .orElse(limit);
     }
 
     private static Optional<Path> path(String name, DiagnosticCollector problems) {

@@ -22,6 +22,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Looks up what the ledger of an earlier run says about the tasks of a playbook. Thread-safe. */
 final class ResumedTasks {
@@ -257,13 +258,19 @@ final class ResumedTasks {
                 : ledger.batches().get(entry.batch()).hosts();
     }
 
-    /** Returns the recorded result of the nearest task with the same module in the same play. */
+    /**
+     * Returns the recorded result of the nearest task with the same module in the same play. That of a {@code run_once}
+     * task may be from a host that has been left out since.
+     */
     Optional<Value.MapValue> phase(Task task, String host) {
         TaskIndex position = positions.get(task);
         if (position == null) {
             return Optional.empty();
         }
-        return phases.getOrDefault(host, List.of()).reversed().stream()
+        boolean shared = task.runOnce()
+                && plays.get(position.play()).strategy().partition().isEmpty();
+        return Stream.concat(Stream.of(host), ledger.leftOut().stream().filter(_ -> shared))
+                .flatMap(executor -> phases.getOrDefault(executor, List.of()).reversed().stream())
                 .filter(phase -> phase.play() == position.play()
                         && phase.module().equals(task.module().name()))
                 .min(Comparator.comparingInt(phase -> Math.abs(phase.task() - position.task())))

@@ -4,8 +4,11 @@ import dev.rappel.engine.ledger.Entry;
 import dev.rappel.engine.ledger.Interruption;
 import dev.rappel.engine.ledger.Place;
 import dev.rappel.engine.module.Act;
+import dev.rappel.engine.module.GuardVerdict;
+import dev.rappel.engine.plan.RewritingMember;
 import dev.rappel.engine.plan.observe.AffectedMember;
 import dev.rappel.engine.plan.observe.CommandRules;
+import dev.rappel.engine.plan.observe.DisruptedMembers;
 import dev.rappel.engine.plan.observe.HostSurvey;
 import dev.rappel.engine.run.control.RunControl;
 import dev.rappel.engine.run.state.Attempt;
@@ -175,7 +178,11 @@ public final class CommandTurn implements AutoCloseable {
                 if (!queue.admits(place.host(), members)) {
                     return false;
                 }
-                requireBack(interruption.member(), () -> guards.awaitBack(place, recorded.entry(), interruption));
+                if (log.ledger().isLeftOut(interruption.member().host())) {
+                    requireHealthyPeers();
+                } else {
+                    requireBack(interruption.member(), () -> guards.awaitBack(place, recorded.entry(), interruption));
+                }
             }
         }
         // A member that this play has interrupted may be down on purpose, or may have been replaced.
@@ -190,6 +197,20 @@ public final class CommandTurn implements AutoCloseable {
             requireBack(peer.identity(), () -> guards.awaitBack(place, peer));
         }
         return true;
+    }
+
+    /** A member on a host that is left out cannot be awaited, so the guard must find it back or removed. */
+    private void requireHealthyPeers() throws Failure, InterruptedException {
+        for (AffectedMember member : members) {
+            Request request = new Request.ForAct(
+                    attempt, 0, RewritingMember.restartOf(member.member().unit()), DisruptedMembers.of(members), false);
+            if (guards.canSpare(request, member) instanceof GuardVerdict.Denied denied
+                    && denied.reason() == GuardVerdict.Reason.PEERS_UNHEALTHY) {
+                throw Failure.of(Failure.Kind.REFUSED, "the command may interrupt " + member.service() + " on " + on)
+                        .why(denied.why())
+                        .help(denied.help());
+            }
+        }
     }
 
     private record Recorded(Entry entry, Interruption interruption) {}

@@ -182,6 +182,13 @@ public record RestoreModule(MemberDiscovery discovery, SnapshotReader snapshots)
                         : JournalExplainer.failure(host.name(), act.subject(), log(host, call), reply);
             }
         }
+        // Now, because the task prints its message only if the member then starts.
+        if (isDataAct && act.kind() == Act.Kind.CHANGE) {
+            MemberToRestore.on(host, discovery, call.args().access().unit(), Optional.empty())
+                    .kept()
+                    .ifPresent(kept ->
+                            host.reportOutcome(act.subject() + " restored; the previous data is kept in " + kept));
+        }
         return ModuleCall.nothing();
     }
 

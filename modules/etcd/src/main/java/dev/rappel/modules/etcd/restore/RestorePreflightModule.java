@@ -123,10 +123,14 @@ public record RestorePreflightModule(MemberDiscovery discovery, SnapshotReader s
                 connections,
                 included,
                 QuorumProbe.FULL_TIMEOUT);
+        boolean sameSnapshot = call.resumed()
+                .filter(earlier -> new Value.Int(snapshot.revision())
+                        .equals(earlier.fields().get("revision")))
+                .isPresent();
         return new State(
                 call.resumedText("token")
                         .map(RestoreToken::new)
-                        .map(cluster::resuming)
+                        .map(earlier -> cluster.resuming(earlier, sameSnapshot))
                         .orElse(cluster),
                 quorum,
                 new ExcludedHostCheck(discovery, members.getFirst(), connections, included, QuorumProbe.FULL_TIMEOUT)

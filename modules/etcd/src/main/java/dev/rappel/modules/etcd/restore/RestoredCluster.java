@@ -69,10 +69,13 @@ record RestoredCluster(
 
     /**
      * Returns a copy that resumes the restore with this token, provided that the token is for the same snapshot and
-     * members.
+     * members. Once its cluster serves, the hosts may be others: starting over would discard the writes since.
+     *
+     * @param sameSnapshot whether the interrupted run was restoring this snapshot
      */
-    RestoredCluster resuming(RestoreToken earlier) {
-        return earlier.isOf(snapshot.sha256(), initialCluster())
+    RestoredCluster resuming(RestoreToken earlier, boolean sameSnapshot) {
+        boolean inService = sameSnapshot && serves && members.stream().anyMatch(member -> member.wasStarted(earlier));
+        return inService || earlier.isOf(snapshot.sha256(), initialCluster())
                 ? new RestoredCluster(snapshot, members, serves, earlier, requestedBump)
                 : this;
     }

@@ -90,6 +90,16 @@ final class RestoredClusterTest {
     }
 
     @Test
+    void a_restore_that_is_resumed_without_a_host_starts_over_only_if_it_does_not_serve() {
+        assertThat(resumed(started(a), started(b)).token().text()).isEqualTo(first);
+        assertThat(RestoredCluster.of(SNAPSHOT, List.of(a.prepared(first)), false, true, NOW.plusSeconds(60))
+                        .resuming(new RestoreToken(first), true)
+                        .token()
+                        .text())
+                .isNotEqualTo(first);
+    }
+
+    @Test
     void a_resumed_restore_is_blocked_instead_of_starting_over() {
         assertThat(resumed(started(a), started(b), c).resumeProblems())
                 .singleElement()
@@ -105,7 +115,7 @@ final class RestoredClusterTest {
 
     private RestoredCluster resumed(MemberToRestore... members) {
         return RestoredCluster.of(SNAPSHOT, List.of(members), true, true, NOW.plusSeconds(60))
-                .resuming(new RestoreToken(first));
+                .resuming(new RestoreToken(first), true);
     }
 
     @Test

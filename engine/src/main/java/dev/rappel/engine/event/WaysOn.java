@@ -1,0 +1,109 @@
+package dev.rappel.engine.event;
+
+import dev.rappel.engine.ledger.HostRecord;
+import dev.rappel.engine.ledger.Ledger;
+import dev.rappel.engine.module.RollbackRecipe;
+import dev.rappel.engine.plan.Plan;
+import dev.rappel.engine.plan.PlayPlan;
+import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.text.KnownSecrets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * Decides which commands a run offers that was stopped, has failed or was killed. The run itself and {@code status} both
+ * ask here, and get the same answer.
+ *
+ * <ol>
+ *   <li>A first run that was refused before any change is planned again.
+ *   <li>Any other can be resumed.
+ *   <li>It is taken back by its rollback playbook if it has one, and otherwise by {@code undo}, if that has anything to
+ *       revert, the backups are kept, and no outage has replaced a service's state.
+ *   <li>If hosts were lost, these are offered again without them.
+ * </ol>
+ */
+public final class WaysOn {
+    private final Plan plan;
+    private final RunState state;
+    private final Failure.Kind end;
+    private final NextCommands commands;
+    private final Ledger ledger;
+
+    /** @param end the kind of the run's failure; INTERRUPTED if it was killed */
+    public WaysOn(Plan plan, RunState state, Failure.Kind end, KnownSecrets secrets) {
+        this.plan = plan;
+        this.state = state;
+        this.end = end;
+        this.commands = new NextCommands(plan, secrets);
+        // The run asks before its last event has settled the ledger.
+        this.ledger = end == Failure.Kind.INTERRUPTED ? state.ledger() : LedgerFold.settledAfterFailure(state.ledger());
+    }
+
+    /** Returns the commands for the run of this name, the preferred one first. */
+    public List<NextCommand> of(String run) {
+        boolean refused = end == Failure.Kind.REFUSED || end == Failure.Kind.STALE;
+        boolean first = !plan.resumed().isResumed();
+        // What has locked out a restore may be another one, after which there is nothing to resume.
+        boolean overtaken = end == Failure.Kind.LOCKED && plan.plays().stream().anyMatch(PlayPlan::involvesOutage);
+        if (first && ledger.entries().isEmpty() && (refused || overtaken)) {
+            return List.of(commands.plan());
+        }
+        // A run that is refused at its start does not enter the history. The first one's name means the latest that
+        // has.
+        String name = refused ? ledger.origin() : run;
+        List<NextCommand> ways = new ArrayList<>(List.of(commands.resume(name)));
+        if (mayRunAgain()) {
+            ways.add(commands.runAgain());
+        }
+        reversal(name, List.of()).ifPresent(ways::add);
+        List<String> lost = state.lostHosts();
+        if (!lost.isEmpty()) {
+            ways.add(commands.without(commands.resume(name), List.of(), lost));
+            reversal(name, lost).ifPresent(ways::add);
+        }
+        return ways;
+    }
+
+    /**
+     * A new run would skip the tasks that react to a change which this one has made. It would also repeat an outage that
+     * only a resume knows to be over, such as a restore, and lose the writes since.
+     */
+    private boolean mayRunAgain() {
+        return ledger.undoing().isEmpty()
+                && state.missedFollowUps().tasks().isEmpty()
+                && !ledger.hasIrreversibleOutage();
+    }
+
+    private Optional<NextCommand> reversal(String run, List<String> lost) {
+        if (!ledger.undoing().isEmpty()) {
+            return Optional.empty(); // resuming it is the undo
+        }
+        if (ledger.playbookRollback().isPresent()) {
+            RollbackRecipe recipe = ledger.playbookRollback().get().recipe();
+            return commands.rollback(recipe, unfinishedUnder(recipe), lost);
+        }
+        Set<String> absent = Set.copyOf(
+                Stream.concat(ledger.leftOut().stream(), lost.stream()).toList());
+        boolean lacksBackups = ledger.records().stream()
+                .anyMatch(taken -> taken.moment() == HostRecord.Moment.DROPPED && !absent.contains(taken.host()));
+        if (lacksBackups || ledger.hasIrreversibleOutage() || !ledger.isUndoable(host -> !absent.contains(host))) {
+            return Optional.empty();
+        }
+        NextCommand undo = commands.undo(run);
+        return Optional.of(lost.isEmpty() ? undo : commands.without(undo, List.of(), lost));
+    }
+
+    /** A recipe for single hosts, such as the removal of a new member, is not for those that have finished. */
+    private List<String> unfinishedUnder(RollbackRecipe recipe) {
+        Stream<String> earlier = plan.resumed().playbookRollback().stream()
+                .flatMap(rollback -> rollback.hosts().stream())
+                .filter(host -> ledger.entries().stream()
+                        .anyMatch(
+                                entry -> entry.isOpen() && entry.place().host().equals(host)));
+        List<String> own = state.rollback().equals(Optional.of(recipe)) ? state.changingHosts() : List.of();
+        return Stream.concat(earlier, own.stream()).distinct().toList();
+    }
+}
