@@ -82,6 +82,8 @@ final class LostHostIT {
             String run = Operator.remedy(rappel(roll, "status", 0), "rappel resume (\\S+)")
                     .group(1);
             Operator.run(roll, 0, Command.PLAYBOOKS.resolve("etcd-replace-member.yml"), "-e", "etcd_remove=etcd1");
+            // Without a quorum, only the record of the restore shows that the cluster has served.
+            Operator.exec(roll, "etcd3", "systemctl stop etcd");
 
             assertThat(rappel(roll, "resume -y -l !etcd1 " + run, 0)).contains("Left out: etcd1.");
 

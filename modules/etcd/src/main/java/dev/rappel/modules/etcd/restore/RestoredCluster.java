@@ -69,13 +69,14 @@ record RestoredCluster(
 
     /**
      * Returns a copy that resumes the restore with this token, provided that the token is for the same snapshot and
-     * members. Once its cluster serves, the hosts may be others: starting over would discard the writes since.
+     * members. Once a restored member has started, the hosts may differ: the cluster may have served since, even if it
+     * does not now, and starting over would discard those writes.
      *
      * @param sameSnapshot whether the interrupted run was restoring this snapshot
      */
     RestoredCluster resuming(RestoreToken earlier, boolean sameSnapshot) {
-        boolean inService = sameSnapshot && serves && members.stream().anyMatch(member -> member.wasStarted(earlier));
-        return inService || earlier.isOf(snapshot.sha256(), initialCluster())
+        boolean started = sameSnapshot && members.stream().anyMatch(member -> member.wasStarted(earlier));
+        return started || earlier.isOf(snapshot.sha256(), initialCluster())
                 ? new RestoredCluster(snapshot, members, serves, earlier, requestedBump)
                 : this;
     }

@@ -90,13 +90,18 @@ final class RestoredClusterTest {
     }
 
     @Test
-    void a_restore_that_is_resumed_without_a_host_starts_over_only_if_it_does_not_serve() {
+    void a_restore_that_is_resumed_without_a_host_starts_over_only_if_no_member_has_started() {
         assertThat(resumed(started(a), started(b)).token().text()).isEqualTo(first);
-        assertThat(RestoredCluster.of(SNAPSHOT, List.of(a.prepared(first)), false, true, NOW.plusSeconds(60))
-                        .resuming(new RestoreToken(first), true)
-                        .token()
-                        .text())
-                .isNotEqualTo(first);
+        assertThat(tokenWithoutQuorum(started(a), true)).isEqualTo(first);
+        assertThat(tokenWithoutQuorum(a.prepared(first), true)).isNotEqualTo(first);
+        assertThat(tokenWithoutQuorum(started(a), false)).as("another snapshot").isNotEqualTo(first);
+    }
+
+    private String tokenWithoutQuorum(MemberToRestore remaining, boolean sameSnapshot) {
+        return RestoredCluster.of(SNAPSHOT, List.of(remaining), false, true, NOW.plusSeconds(60))
+                .resuming(new RestoreToken(first), sameSnapshot)
+                .token()
+                .text();
     }
 
     @Test
