@@ -126,6 +126,61 @@ final class RestoreSafetyIT {
         assertThat(revision(roll)).isGreaterThan(seen);
     }
 
+    @Test
+    void a_stopped_run_offers_resume_only_until_a_restore_replaces_its_cluster() throws Exception {
+        TestRoll roll = site.cluster(ClusterSpec.of(3, TestSite.NEW));
+        Path snapshot = takeSnapshot(roll);
+        Path failing = roll.written(
+                "fails.yml", "[{hosts: etcd, become: true, tasks: [{etcd.member: {}}, {command: /bin/false}]}]");
+        String other = resumable(roll.rappel("run", failing, "-y").out());
+        String dropIn = "/run/systemd/system/etcd.service.d";
+        Operator.exec(roll, "etcd3", """
+            mkdir -p %1$s; printf '[Unit]\\nRefuseManualStart=yes\\n' >%1$s/refuse.conf; systemctl daemon-reload
+            """.formatted(dropIn));
+        LocalCommand.Result failed;
+        try {
+            failed = roll.rappel(
+                    "run",
+                    Command.PLAYBOOKS.resolve("etcd-restore.yml"),
+                    "-y",
+                    "-e",
+                    "etcd_snapshot=" + snapshot,
+                    "-e",
+                    WHILE_SERVING);
+        } finally {
+            Operator.exec(roll, "etcd3", "rm " + dropIn + "/refuse.conf; systemctl daemon-reload");
+        }
+        String kept = Operator.exec(roll, "etcd3", "ls -d /var/lib/etcd/member.before-*");
+        assertThat(failed.out().replaceAll("\\s+", " ")).containsPattern("etcd3 ((?!etcd[12]).)* kept in " + kept);
+        String first = resumable(failed.out());
+        assertThat(resumable(status(roll, first))).isEqualTo(first);
+        assertOvertaken(roll, other, 5);
+
+        Operator.exec(roll, "etcd3", "systemctl start etcd");
+        restore(roll, 0, "run", snapshot, "-y", "-e", WHILE_SERVING);
+
+        assertOvertaken(roll, first, 4);
+    }
+
+    private static String resumable(String output) {
+        return Operator.remedy(output, "rappel resume (\\d\\S+)").group(1);
+    }
+
+    private static String status(TestRoll roll, String run) throws Exception {
+        return new Command(roll.directory()).run(List.of("status", run)).out();
+    }
+
+    /** The run offers a plan that works, and no {@code resume}, which is refused. */
+    private static void assertOvertaken(TestRoll roll, String run, int refusal) throws Exception {
+        String status = status(roll, run);
+        assertThat(status).doesNotContain("rappel resume " + run, "rappel undo " + run);
+        String plan = Operator.remedy(status, "rappel (plan .*)").group(1);
+        LocalCommand.Result planned = new Command(roll.directory()).run(List.of(plan.split(" ")));
+        assertThat(planned.status()).as(planned.out() + planned.err()).isZero();
+        LocalCommand.Result resumed = roll.resume(run);
+        assertThat(resumed.status()).as(resumed.out() + resumed.err()).isEqualTo(refusal);
+    }
+
     private static Path takeSnapshot(TestRoll roll) throws Exception {
         assertThat(roll.rappel("run", roll.written("take.yml", RecoveryIT.TAKE), "-y")
                         .status())

@@ -503,6 +503,10 @@ public final class LedgerFold {
         return recipe;
     }
 
+    synchronized boolean hasBegunPlay() {
+        return begun;
+    }
+
     /** Whether this run goes on without a host of the runs before it. */
     public synchronized boolean isLeftOut(String host) {
         return carried.leftOut().contains(host);

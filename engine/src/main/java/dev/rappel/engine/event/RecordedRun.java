@@ -6,6 +6,7 @@ import dev.rappel.engine.ledger.HostRecord;
 import dev.rappel.engine.ledger.Ledger;
 import dev.rappel.engine.ledger.Outline;
 import dev.rappel.engine.ledger.Subjects;
+import dev.rappel.engine.module.Act;
 import dev.rappel.engine.plan.Plan;
 import dev.rappel.engine.plan.PlayPlan;
 import dev.rappel.engine.plan.ValueJson;
@@ -20,6 +21,7 @@ import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.NavigableSet;
@@ -329,13 +331,28 @@ public final class RecordedRun {
 
     /** Whether a later run has replaced a service that this one is bound to, so that it cannot be resumed or undone. */
     public boolean isOvertakenBy(RecordedRun later) {
-        return later.hasIrreversibleOutage()
-                && !mayHaveReplacedServices(plan())
-                && later.plan().identities().stream()
-                        .anyMatch(before -> plan().identities().stream()
-                                .anyMatch(own -> own.identity()
-                                        .id()
-                                        .equals(before.identity().id())));
+        Set<String> restored = later.restoredMachines();
+        if (restored.isEmpty() || later.origin().equals(origin())) {
+            return false;
+        }
+        // A restore is bound to no identity, but it is not resumed over the data of a later one.
+        return mayHaveReplacedServices(plan())
+                ? !Collections.disjoint(restoredMachines(), restored)
+                : !Collections.disjoint(serviceIds(), later.serviceIds());
+    }
+
+    /** Returns the machines whose data was replaced during an outage. An outage that only restarts does not count. */
+    private Set<String> restoredMachines() {
+        return folded().ledger().entries().stream()
+                .filter(Entry::isIrreversible)
+                .filter(entry -> entry.acts().stream().anyMatch(Act::causesOutage))
+                .filter(entry -> entry.acts().stream().anyMatch(act -> act.kind() == Act.Kind.CHANGE))
+                .map(entry -> entry.invocation().machine())
+                .collect(Collectors.toSet());
+    }
+
+    private List<String> serviceIds() {
+        return plan().identities().stream().map(host -> host.identity().id()).toList();
     }
 
     private boolean mayHaveReplacedServices(Plan now) {

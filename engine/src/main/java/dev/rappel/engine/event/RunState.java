@@ -217,6 +217,10 @@ public final class RunState {
         return ledger.recipe();
     }
 
+    synchronized boolean hasBegunPlay() {
+        return ledger.hasBegunPlay();
+    }
+
     /** Returns the hosts that were unreachable when the run last tried them. */
     synchronized List<String> lostHosts() {
         return hosts.keySet().stream().filter(lost::contains).toList();

@@ -51,8 +51,7 @@ public final class WaysOn {
         if (first && ledger.entries().isEmpty() && (refused || overtaken)) {
             return List.of(commands.plan());
         }
-        // A run that is refused at its start does not enter the history. The first one's name means the latest that
-        // has.
+        // A refused run may be missing from the history. The first run's name resolves to its latest successor.
         String name = refused ? ledger.origin() : run;
         List<NextCommand> ways = new ArrayList<>(List.of(commands.resume(name)));
         if (mayRunAgain()) {
@@ -82,8 +81,8 @@ public final class WaysOn {
             return Optional.empty(); // resuming it is the undo
         }
         if (ledger.playbookRollback().isPresent()) {
-            RollbackRecipe recipe = ledger.playbookRollback().get().recipe();
-            return commands.rollback(recipe, unfinishedUnder(recipe), lost);
+            return applicable(ledger.playbookRollback().get().recipe())
+                    .flatMap(recipe -> commands.rollback(recipe, unfinishedUnder(recipe), lost));
         }
         Set<String> absent = Set.copyOf(
                 Stream.concat(ledger.leftOut().stream(), lost.stream()).toList());
@@ -94,6 +93,16 @@ public final class WaysOn {
         }
         NextCommand undo = commands.undo(run);
         return Optional.of(lost.isEmpty() ? undo : commands.without(undo, List.of(), lost));
+    }
+
+    /** A rollback playbook for the whole cluster applies only while the run is in a play that names it. */
+    private Optional<RollbackRecipe> applicable(RollbackRecipe recorded) {
+        Optional<RollbackRecipe> current = state.rollback();
+        boolean applies = recorded.hostsVariable().isPresent()
+                || !state.hasBegunPlay()
+                || current.filter(recipe -> recipe.playbook().equals(recorded.playbook()))
+                        .isPresent();
+        return applies ? Optional.of(recorded) : current;
     }
 
     /** A recipe for single hosts, such as the removal of a new member, is not for those that have finished. */

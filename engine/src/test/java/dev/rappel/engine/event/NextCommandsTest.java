@@ -71,6 +71,26 @@ final class NextCommandsTest {
     }
 
     @Test
+    void a_rollback_playbook_is_offered_only_in_a_play_that_names_it() {
+        Event next = new Event.PlayStarted(AT, 1, "Roll", List.of("h1"), true);
+        Event none = new Event.RollbackChanged(AT, Optional.empty());
+        Event other = rollback(
+                new RollbackRecipe(Optional.of("other.yml"), List.of(), List.of(), List.of(), Optional.empty()));
+
+        assertThat(lines(List.of(), rollback(BACK), act("h1"), next).getLast()).contains("back.yml");
+        assertThat(lines(List.of(), rollback(BACK), act("h1"), other, next).getLast())
+                .contains("other.yml");
+        assertThat(lines(List.of(), rollback(BACK), act("h1"), none, next)).hasSize(2);
+    }
+
+    @Test
+    void an_input_that_came_from_a_pipe_has_to_be_given_again() {
+        assertThat(lines(List.of("@/dev/fd/63")))
+                .hasSize(2)
+                .allSatisfy(line -> assertThat(line).contains("-e @PIPED_FILE").doesNotContain("/dev/fd"));
+    }
+
+    @Test
     void secrets_are_masked_and_have_to_be_given_again() {
         secrets.add("hunter2");
         assertThat(lines(List.of("password=hunter2")))

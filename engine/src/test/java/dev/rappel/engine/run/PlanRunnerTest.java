@@ -147,6 +147,20 @@ final class PlanRunnerTest {
     }
 
     @Test
+    void an_outage_that_was_locked_out_is_planned_again_instead_of_resumed() throws Exception {
+        String playbook = "- {hosts: all, allow_outage: %s, tasks: [keep: {key: a, value: one}]}";
+        trial.hosts.isLocked("h3");
+
+        assertThat(trial.run(playbook.formatted(true)).next())
+                .extracting(NextCommand::purpose)
+                .containsExactly(NextCommand.Purpose.PLAN);
+        Files.delete(trial.journal);
+        assertThat(trial.run(playbook.formatted(false)).next())
+                .extracting(NextCommand::purpose)
+                .containsExactly(NextCommand.Purpose.RESUME, NextCommand.Purpose.RUN_AGAIN);
+    }
+
+    @Test
     void leftover_processes_are_killed_and_reported_first() throws Exception {
         trial.hosts.isOrphaned("h3");
         assertThat(trial.run(ONE).failure()).isEmpty();
@@ -291,7 +305,7 @@ final class PlanRunnerTest {
         assertThat(end.hosts()).containsExactly(new Event.HostSummary("h1", Event.HostStatus.PARTLY, 1, 0, 0));
         assertThat(end.next())
                 .extracting(NextCommand::purpose)
-                .containsExactly(NextCommand.Purpose.RESUME, NextCommand.Purpose.RUN_AGAIN);
+                .containsExactly(NextCommand.Purpose.RESUME, NextCommand.Purpose.RUN_AGAIN, NextCommand.Purpose.UNDO);
         assertThat(end.next().getFirst().line()).isEqualTo("rappel resume " + end.run());
         assertThat(trial.all(Event.StopRequested.class)).hasSize(1);
         assertThat(end.failure().orElseThrow().why()).isEqualTo("partially changed: h1");
@@ -315,7 +329,9 @@ final class PlanRunnerTest {
         assertThat(end.failure().orElseThrow().help())
                 .endsWith("continue with `rappel resume`: a new run would find nothing changed and skip\n"
                         + "  h1  \"reload\"");
-        assertThat(end.next()).extracting(NextCommand::purpose).containsExactly(NextCommand.Purpose.RESUME);
+        assertThat(end.next())
+                .extracting(NextCommand::purpose)
+                .containsExactly(NextCommand.Purpose.RESUME, NextCommand.Purpose.UNDO);
     }
 
     @Test
