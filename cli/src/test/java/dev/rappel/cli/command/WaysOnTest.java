@@ -32,7 +32,7 @@ final class WaysOnTest {
     private static final List<String> HOSTS = List.of("one", "two", "three");
     private static final String EDIT = "copy: {dest: '@/{{inventory_hostname}}.conf', content: new}";
 
-    private enum Work {
+    enum Work {
         FILE(EDIT, ""),
         COMMAND("shell: {cmd: 'printf new > @/{{inventory_hostname}}.conf'}", ""),
         FILE_WITHOUT_BACKUPS(EDIT, "rappel_undo_runs: 0"),
@@ -47,7 +47,7 @@ final class WaysOnTest {
         }
     }
 
-    private enum Ending {
+    enum Ending {
         ROLLED_BACK,
         NOT_ROLLED_BACK,
         KILLED_IN_TASK,

@@ -35,10 +35,10 @@ final class LostHostIT {
 
     @Test
     void its_reservation_ends_with_its_membership_and_the_run_goes_on_without_it() throws Exception {
-        TestSite site = TestSite.up(LabName.of("lost"), 4, HostOptions.standard());
+        TestSite site = TestSite.up(LabName.of("lost"), 5, HostOptions.standard());
         try {
-            TestRoll roll = site.cluster(ClusterSpec.of(4, TestSite.NEW));
-            roll.lead("etcd4");
+            TestRoll roll = site.cluster(ClusterSpec.of(5, TestSite.NEW));
+            roll.lead("etcd5");
             Operator.exec(roll, "etcd2", "touch /run/doomed");
             FutureTask<LocalCommand.Result> run = roll.begin(
                     roll.written("restart.yml", RESTART), "--reconnect", "1s", "-e", "rappel_reservation_timeout=45s");
