@@ -21,7 +21,6 @@ import dev.rappel.modules.etcd.cluster.ClusterProblem;
 import dev.rappel.modules.etcd.cluster.InitialCluster;
 import dev.rappel.modules.etcd.cluster.JournalExplainer;
 import dev.rappel.modules.etcd.cluster.MemberAccessByHost;
-import dev.rappel.modules.etcd.host.member.DiscoveredMember;
 import dev.rappel.modules.etcd.host.member.MemberDiscovery;
 import dev.rappel.modules.etcd.rpc.ListedMember;
 import dev.rappel.modules.etcd.snapshot.SnapshotReader;
@@ -52,6 +51,8 @@ public record RestoreModule(MemberDiscovery discovery, SnapshotReader snapshots)
             return new State(changed, snapshot, splits);
         }
     }
+
+    private static final String KEPT_IN = "the previous data is kept in ";
 
     public static final ModuleSpec<RestoreArguments> SPEC = ModuleSpec.of(
                     "etcd.restore", RestoreArguments.class, """
@@ -179,15 +180,8 @@ public record RestoreModule(MemberDiscovery discovery, SnapshotReader snapshots)
             if (!reply.ok()) {
                 throw isDataAct
                         ? StepRunner.failure(act.subject() + " could not be created", reply)
-                        : JournalExplainer.failure(host.name(), act.subject(), log(host, call), reply);
+                        : serviceFailure(host, call, act, reply);
             }
-        }
-        // Now, because the task prints its message only if the member then starts.
-        if (isDataAct && act.kind() == Act.Kind.CHANGE) {
-            MemberToRestore.on(host, discovery, call.args().access().unit(), Optional.empty())
-                    .kept()
-                    .ifPresent(kept ->
-                            host.reportOutcome(act.subject() + " restored; the previous data is kept in " + kept));
         }
         return ModuleCall.nothing();
     }
@@ -197,9 +191,17 @@ public record RestoreModule(MemberDiscovery discovery, SnapshotReader snapshots)
                 snapshots, call, call.args().snapshot(), call.args().deadline());
     }
 
-    private String log(HostAccess host, ModuleCall<RestoreArguments> call) throws Failure, InterruptedException {
-        DiscoveredMember member = discovery.on(host, call.args().access().unit());
-        return member.supervisor().log(member.unit());
+    /** Explains a failed stop or start. It names the previous data, because a task that fails prints no message. */
+    private Failure serviceFailure(HostAccess host, ModuleCall<RestoreArguments> call, Act act, ScriptResult reply)
+            throws Failure, InterruptedException {
+        MemberToRestore member =
+                MemberToRestore.on(host, discovery, call.args().access().unit(), Optional.empty());
+        Failure failure = JournalExplainer.failure(
+                host.name(), act.subject(), member.member().supervisor().log(member.unit()), reply);
+        return member.kept()
+                .filter(_ -> member.isRestored(call.args().token()))
+                .map(kept -> failure.help(failure.help() + "\n" + KEPT_IN + kept))
+                .orElse(failure);
     }
 
     /** The values that the scripts record with the restored data. */
@@ -262,6 +264,6 @@ public record RestoreModule(MemberDiscovery discovery, SnapshotReader snapshots)
         return state.member
                 .kept()
                 .filter(_ -> call.done().isPresent() && !call.args().stage())
-                .map(kept -> new Message(new Value.Text("the previous data is kept in " + kept), 0));
+                .map(kept -> new Message(new Value.Text(KEPT_IN + kept), 0));
     }
 }
