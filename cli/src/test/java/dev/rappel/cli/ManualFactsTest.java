@@ -34,7 +34,8 @@ final class ManualFactsTest {
             "lab",
             "cli",
             "e2e",
-            "testkit");
+            "testkit",
+            "testkit/shards");
     private static final Pattern SHIPPED = Pattern.compile("(?<![/.\\w])etcd-[a-z][a-z0-9.-]*\\.(?:yml|ini)");
     private static final Pattern VARIABLE = Pattern.compile("\\betcd_[a-z_]+");
 
