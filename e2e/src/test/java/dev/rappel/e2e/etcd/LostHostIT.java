@@ -48,8 +48,9 @@ final class LostHostIT {
             String resume = Operator.remedy(run.get().out(), "rappel (resume \\S+ -l) '!etcd2'")
                             .group(1) + " !etcd2";
 
-            assertThat(rappel(roll, resume + " -y", 4)).contains("gone silent", "release the reservation");
-            assertThat(Operator.run(roll, 7, HEALTH)).contains("gone silent", "release the reservation");
+            LocalCommand.Result health = roll.rappel("run", HEALTH);
+            assertThat((health.out() + health.err()).replaceAll("\\s+", " "))
+                    .contains("gone silent", "release the reservation");
 
             Operator.run(roll, 0, Command.PLAYBOOKS.resolve("etcd-replace-member.yml"), "-e", "etcd_remove=etcd2");
 

@@ -154,9 +154,10 @@ final class RestoreSafetyIT {
         assertThat(failed.out().replaceAll("\\s+", " ")).containsPattern("etcd3 ((?!etcd[12]).)* kept in " + kept);
         String first = resumable(failed.out());
         assertThat(resumable(status(roll, first))).isEqualTo(first);
+        Operator.exec(roll, "etcd3", "systemctl start etcd");
+        String _ = roll.leader();
         assertOvertaken(roll, other, 5);
 
-        Operator.exec(roll, "etcd3", "systemctl start etcd");
         restore(roll, 0, "run", snapshot, "-y", "-e", WHILE_SERVING);
 
         assertOvertaken(roll, first, 4);
