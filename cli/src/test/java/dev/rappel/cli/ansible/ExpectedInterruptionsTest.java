@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -74,6 +75,7 @@ final class ExpectedInterruptionsTest {
     }
 
     @Test
+    @Tag("shell")
     void a_native_plan_marks_and_counts_both_kinds_also_when_it_is_shown_again() throws Exception {
         Path playbook = Files.writeString(directory.resolve("site.yml"), """
                 - hosts: localhost
