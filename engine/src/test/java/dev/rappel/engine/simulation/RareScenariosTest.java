@@ -92,7 +92,8 @@ final class RareScenariosTest {
                 1,
                 call("t1", "exec", "secretly: stop"),
                 call("t2", "unit", "state: started"),
-                call("t3", "put", "path: a, content: one"));
+                call("t3", "put", "path: a, content: one"),
+                call("t4", "exec", "item: once"));
 
         simulate("h3", true, List.of(play));
     }

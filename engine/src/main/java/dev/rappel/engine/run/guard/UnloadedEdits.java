@@ -135,7 +135,17 @@ public final class UnloadedEdits {
                 return leader.isEmpty() || !guards.leads(play, leader.get());
             }
         }
-        return false;
+        return hasCommandStoppedLeader(play, member);
+    }
+
+    /** A play that declares no interruption knows its leader only from the turns of its commands. */
+    private boolean hasCommandStoppedLeader(int play, AffectedMember member) {
+        return playbook.plan(play).turns().stream()
+                .flatMap(cluster -> cluster.leader().stream())
+                .flatMap(leader -> log.changesOn(leader).stream())
+                .filter(change -> change.place().play() == play)
+                .flatMap(change -> change.interruptions().stream())
+                .anyMatch(down -> down.undeclared() && down.member().mayShareClusterWith(member.identity()));
     }
 
     /** Returns the denial for an interruption after which a member would start without an edit. */
