@@ -208,10 +208,14 @@ final class StepChecks {
 
     /**
      * A resumed run redoes what a change of leader, a crash or a person has undone. A handler of a task that has changed
-     * the host again must then run again too, or that change would never take effect. The plan still has to say so.
+     * the host again must then run again too, or that change would never take effect. So must a command whose own edit
+     * a change of leader has reverted. The plan still has to say so.
      */
     private static boolean isTriggeredAgain(Operation command, TaskPlan task, Trace sinceItsEnd) {
         String host = command.host();
+        if (command.writes(HostState.CONFIG) && sinceItsEnd.hasRevertedEdit(host)) {
+            return true;
+        }
         boolean wasUndone = sinceItsEnd.hasRevertedEdit(host)
                 || sinceItsEnd
                         .operations(host)

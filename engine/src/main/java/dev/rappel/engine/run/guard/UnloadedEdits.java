@@ -260,16 +260,19 @@ public final class UnloadedEdits {
                 && !hasFailedOver(play, member);
     }
 
-    /** Returns the commands that may be the reason for this interruption, and that a change of leader has followed. */
+    /**
+     * Returns the commands that a change of leader has followed, from the first change on that may be the reason for
+     * this interruption. A planned handover precedes all of those.
+     */
     private List<Loss> uncertainCommands(Place place, AffectedMember member) throws Failure, InterruptedException {
         List<Loss> losses = new ArrayList<>();
-        for (Entry change : unloaded(member)) {
-            if (change.ranProgram()
-                    && !change.onlyRead()
-                    && change.place().play() == place.play()
-                    && playbook.plan(place.play())
-                            .mayRunBecauseOf(place.task(), change.place().task())
-                    && (hasHandedOverSince(change, member) || hasFailedOver(place.play(), member))) {
+        List<Entry> sinceReason = unloaded(member).stream()
+                .filter(change -> change.place().play() == place.play() && !change.onlyRead())
+                .dropWhile(change -> !playbook.plan(place.play())
+                        .mayRunBecauseOf(place.task(), change.place().task()))
+                .toList();
+        for (Entry change : sinceReason) {
+            if (change.ranProgram() && (hasHandedOverSince(change, member) || hasFailedOver(place.play(), member))) {
                 losses.add(new Loss(
                         change,
                         "the leader has changed since \"%s\" ran on %s, so %s may have overwritten its changes"
