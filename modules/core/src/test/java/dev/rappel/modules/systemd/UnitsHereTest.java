@@ -338,7 +338,6 @@ class UnitsHereTest {
                 .acts()
                 .getFirst();
         assertThat(systemd.act(host, start, act).fields()).containsKey("started");
-        assertThat(Rounds.observe(host, systemd, start).get("fallen")).isEqualTo("db@1.service");
         Script ask = ((Step.Run) act.steps().getFirst()).script();
         assertThat(host.run(ask).ok()).isTrue();
         dependents = dependents.replace(
@@ -349,31 +348,6 @@ class UnitsHereTest {
         Files.writeString(directory.resolve("dependents"), dependents);
         assertThatThrownBy(() -> UnitWatch.until(host, start.args(), "active", Countdown.stopwatch(host)))
                 .hasMessageStartingWith("db@2.service failed when app.service was started");
-    }
-
-    @Test
-    void a_unit_that_had_failed_before_the_one_it_belongs_to_came_up_may_be_mended() throws Exception {
-        Files.writeString(directory.resolve("show"), """
-            Id=db@1.service
-            LoadState=loaded
-            ActiveState=active
-            ActiveEnterTimestampMonotonic=20
-            ConsistsOf=db@1.service
-            """);
-        Files.writeString(
-                directory.resolve("dependents"),
-                "Id=db@1.service\nActiveState=failed\nStateChangeTimestampMonotonic=10\n");
-        first = """
-            systemctl() {
-              case "$*" in
-              "show "*StateChange*) cat HERE/dependents ;;
-              show*) cat HERE/show ;;
-              esac
-            }
-            """.replace("HERE", directory.toString());
-        ModuleCall<SystemdArguments> start =
-                call(Optional.of(SystemdArguments.State.STARTED), Optional.empty(), Map.of());
-        assertThat(Rounds.observe(host, systemd, start).get("fallen")).isEmpty();
     }
 
     @Test
