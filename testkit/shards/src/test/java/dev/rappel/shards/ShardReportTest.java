@@ -1,6 +1,7 @@
 package dev.rappel.shards;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.fail;
 import static org.junit.jupiter.api.Assumptions.abort;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -85,7 +86,7 @@ final class ShardReportTest {
     static final class Failing {
         @Test
         void fails() {
-            throw new AssertionError("first line\n  second line");
+            fail("first line\n  second line");
         }
     }
 
@@ -110,7 +111,7 @@ final class ShardReportTest {
     static final class FailingTearDown extends Passing {
         @AfterAll
         static void down() {
-            throw new IllegalStateException("the lab is still up");
+            fail("the lab is still up");
         }
     }
 }
