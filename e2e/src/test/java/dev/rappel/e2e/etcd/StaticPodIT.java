@@ -31,6 +31,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 @LabTest
 @Tag("versions")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Tag("slow")
 final class StaticPodIT {
     private static final String MANIFEST = "/etc/kubernetes/manifests/etcd.yaml";
 
@@ -95,7 +96,6 @@ final class StaticPodIT {
     /** The edit, its rollback and its undo each restart the pod. */
     @Test
     @Order(2)
-    @Tag("slow")
     void an_edit_of_the_manifest_interrupts_one_member_at_a_time() throws Exception {
         String edit = """
             - hosts: etcd
@@ -146,7 +146,6 @@ final class StaticPodIT {
     /** One static pod and two systemd units. */
     @Test
     @Order(3)
-    @Tag("slow")
     void a_mixed_cluster_is_downgraded_in_one_roll() throws Exception {
         roll = site.cluster(ClusterSpec.of(3, TestSite.OLD).tls(TlsMode.mutual(KeyFormat.PKCS8)));
         roll.cluster().moveToKubelet("etcd2", site.release(TestSite.OLD), ProgressListener.NO_OP);
@@ -162,7 +161,6 @@ final class StaticPodIT {
     /** The run completes although the host reboots during the member's restart. */
     @Test
     @Order(4)
-    @Tag("slow")
     void a_member_whose_host_boots_meanwhile_comes_back() throws Exception {
         roll = site.cluster(ClusterSpec.of(3, TestSite.OLD).style(ConfigStyle.KUBEADM));
         roll.lead("etcd3");
@@ -181,7 +179,6 @@ final class StaticPodIT {
     /** A process with the API server's name makes the restart use the bridge. */
     @Test
     @Order(3)
-    @Tag("slow")
     void a_restart_says_when_the_bridge_does_not_work() throws Exception {
         String proxy = "/lib/systemd/systemd-socket-proxyd";
         for (String host : List.of("etcd1", "etcd2")) {

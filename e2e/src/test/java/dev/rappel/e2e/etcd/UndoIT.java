@@ -22,6 +22,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @LabTest
 @ExtendWith(SharedLab.class)
 @Tag("maintenance")
+@Tag("slow")
 final class UndoIT {
     @Test
     void an_undo_that_is_killed_and_resumed_under_load_loses_no_write(TestSite site) throws Exception {
@@ -37,7 +38,6 @@ final class UndoIT {
         assertSettingIsGone(roll);
     }
 
-    @Tag("slow")
     @Test
     void an_undo_resumes_while_the_member_that_it_was_restarting_is_still_shutting_down(TestSite site)
             throws Exception {
@@ -101,7 +101,6 @@ final class UndoIT {
         }
     }
 
-    @Tag("slow")
     @Test
     void a_killed_run_is_no_longer_unfinished_after_its_printed_rollback(TestSite site) throws Exception {
         TestRoll roll = site.cluster(ClusterSpec.of(3, TestSite.OLD));
@@ -134,7 +133,6 @@ final class UndoIT {
         assertThat(undo.end()).isNotZero();
     }
 
-    @Tag("slow")
     @Test
     void the_undo_of_a_downgrade_prints_a_rollback_that_works(TestSite site) throws Exception {
         TestRoll roll = site.cluster(ClusterSpec.of(3, TestSite.OLD));
