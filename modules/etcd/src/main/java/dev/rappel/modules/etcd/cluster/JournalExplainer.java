@@ -60,7 +60,7 @@ public final class JournalExplainer {
      */
     public static Failure failure(String host, String unit, String log, ScriptResult reply) {
         List<String> lines = reply.lines();
-        if (reply.status() == DEPENDENT_UNIT_FAILED && !lines.isEmpty()) {
+        if (isAboutDependent(reply)) {
             List<String> others = lines.subList(1, lines.size());
             return failure(host, lines.getFirst(), JOURNAL + lines.getFirst(), others, reply.status());
         }
@@ -70,13 +70,22 @@ public final class JournalExplainer {
     /** Returns only the cause, for callers that name the member themselves. */
     public static String why(ScriptResult reply) {
         String why = failure("", "", reply).why();
-        return reply.status() == DEPENDENT_UNIT_FAILED
+        return isAboutDependent(reply)
                 ? reply.out()
                         .lines()
                         .findFirst()
                         .map(other -> other + ": " + why)
                         .orElse(why)
                 : why;
+    }
+
+    /**
+     * The script also passes on the status of systemctl, which exits with 4 if it refuses a job. Only its own report has
+     * the dependent's name in the first line and a {@code why} field in the second.
+     */
+    private static boolean isAboutDependent(ScriptResult reply) {
+        return reply.status() == DEPENDENT_UNIT_FAILED
+                && reply.out().lines().skip(1).limit(1).anyMatch(line -> line.startsWith("why "));
     }
 
     private static Failure failure(String host, String unit, String logCommand, List<String> lines, int status) {

@@ -32,6 +32,18 @@ final class JournalExplainerTest {
     }
 
     @Test
+    void a_refused_start_is_not_blamed_on_a_dependent_unit() {
+        String refusal = "Failed to start etcd.service: Operation refused";
+        Failure refused = JournalExplainer.failure("n2", "etcd.service", new ScriptResult(4, "", refusal + "\n"));
+        Failure dependent = JournalExplainer.failure(
+                "n2", "etcd.service", new ScriptResult(4, "flanneld.service\nwhy it failed to start again\n", ""));
+
+        assertThat(refused.what()).isEqualTo("etcd.service on n2 is not serving");
+        assertThat(refused.why()).isEqualTo(refusal);
+        assertThat(dependent.what()).isEqualTo("flanneld.service on n2 is not serving");
+    }
+
+    @Test
     void a_binary_older_than_its_data_suggests_a_cancelled_downgrade() {
         String log = """
             why it exited right after starting
