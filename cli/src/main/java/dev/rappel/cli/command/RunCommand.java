@@ -138,7 +138,7 @@ public final class RunCommand implements Callable<Integer> {
                 plan.playbooks(),
                 plan.options(options, run.secrets()),
                 plan.plan().request().become(),
-                now -> plan.check(now, run.secrets()));
+                now -> plan.check(now, run.output()));
     }
 
     private ExitCode runFleet(PlanAndRun run, FleetInput input, Optional<ClusterPlans.Saved> saved)

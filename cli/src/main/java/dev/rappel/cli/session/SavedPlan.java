@@ -9,6 +9,7 @@ import dev.rappel.engine.plan.Plan;
 import dev.rappel.engine.plan.PlanRequest;
 import dev.rappel.engine.plan.saved.PlanDifference;
 import dev.rappel.engine.plan.saved.PlanFile;
+import dev.rappel.engine.plan.saved.SecretDigests;
 import dev.rappel.engine.playbook.read.ExtraVariables;
 import dev.rappel.engine.registry.Modules;
 import dev.rappel.engine.registry.PluginDirectories;
@@ -328,7 +329,8 @@ public record SavedPlan(Path file, Plan plan) {
      *
      * @throws Failure of kind STALE if a run would now differ from the saved plan
      */
-    public void check(Plan now, KnownSecrets secrets) throws Failure {
+    public void check(Plan now, CommandOutput output) throws Failure {
+        KnownSecrets secrets = output.secrets();
         List<String> differences = PlanDifference.of(plan, now, secrets);
         if (!differences.isEmpty()) {
             List<String> shown =
@@ -339,6 +341,11 @@ public record SavedPlan(Path file, Plan plan) {
             throw Failure.of(Failure.Kind.STALE, file + " is out of date")
                     .why("hosts or files have changed since it was created; nothing was touched")
                     .evidence(shown);
+        }
+        List<String> uncompared = SecretDigests.uncomparable(plan, secrets.key());
+        if (!uncompared.isEmpty()) {
+            output.warnings(List.of("the plan was created with another digest.key, so the secrets in these files were"
+                    + " not compared with it: " + String.join(", ", uncompared)));
         }
     }
 }

@@ -185,7 +185,7 @@ final class PlanFilesTest {
         write("host_vars/one.yml", "port: 2\ndb_password: " + SECRET + "\n");
         run().expect(STALE);
         write("host_vars/one.yml", "port: 1\ndb_password: " + SECRET + "\n");
-        run().expect(0);
+        assertThat(run().expect(0).err()).contains("another digest.key", "host_vars/one.yml");
     }
 
     @Test

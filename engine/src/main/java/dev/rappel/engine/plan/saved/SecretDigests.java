@@ -98,6 +98,16 @@ public final class SecretDigests {
         }
     }
 
+    /** Returns the files of a saved plan whose secrets cannot be compared, because it was created with another key. */
+    public static List<String> uncomparable(Plan saved, DigestKey key) {
+        return saved.files().stream()
+                .filter(file -> file.secret()
+                        .filter(digest -> !digest.key().equals(key.id()))
+                        .isPresent())
+                .map(Plan.FileHash::path)
+                .toList();
+    }
+
     /** Removes the SHA-256 of each file of secrets from the acts of a plan. Its digest shows a change all the same. */
     static void hideHashes(List<Plan.FileHash> files, JsonNode plan) {
         Set<String> hashes = files.stream()
