@@ -149,6 +149,20 @@ final class UndoCommandTest {
     }
 
     @Test
+    void a_run_of_another_test_leaves_the_backups_of_this_one(@TempDir Path otherHome) throws Exception {
+        run(List.of(EDIT)).expect(0);
+        write("other.conf", "old\n");
+        write("other.yml", "- {hosts: one, tasks: [{copy: {dest: '@/other.conf', content: new}}]}\n");
+        String[] other = {
+            "run", "-y", directory + "/other.yml", "-i", directory + "/hosts.ini", "-e", "rappel_undo_runs=0"
+        };
+        LocalRuns.rappel(otherHome, other).expect(0);
+
+        rappel("undo", "-y").expect(0);
+        assertThat(read("one.conf") + read("two.conf")).isEqualTo("old\nold\n");
+    }
+
+    @Test
     void successive_runs_are_undone_newest_first_even_without_their_playbook() throws Exception {
         run(List.of(EDIT)).expect(0);
         String first = latestRun();

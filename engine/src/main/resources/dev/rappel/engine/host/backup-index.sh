@@ -3,9 +3,10 @@
 # link's target, along with any TARGET.SUFFIX. The directory "new" collects the links of the run that is ending.
 
 # Sets index to this user's index, creating it if $1 is "create". Another user's directory is never accepted, because
-# its links would choose what gets deleted.
+# its links would choose what gets deleted. A test that does not lock the machine must not prune its index either; see
+# TestLockDirectory.
 find_index() {
-  for index in /var/lib/rappel/undo "/var/tmp/rappel-undo-$(id -u)"; do
+  for index in "${test_lock_directory:-/var/lib/rappel}/undo" "/var/tmp/rappel-undo-$(id -u)"; do
     [ "$1" != create ] || (umask 077 && mkdir -p "$index") 2>/dev/null
     if [ -d "$index" ] && [ -O "$index" ] && [ ! -L "$index" ]; then return 0; fi
   done

@@ -4,11 +4,12 @@ import dev.rappel.engine.text.syntax.ShellWords;
 import java.nio.file.Path;
 
 /**
- * Gives a test its own lock on the control machine, so that it neither waits for real runs nor blocks them. No option,
- * property or environment variable enables this, because real runs must all lock the same directory.
+ * Gives a test its own lock on the control machine, so that it neither waits for real runs nor blocks them, and its own
+ * index of backups, so that it deletes none of theirs. No option, property or environment variable enables this,
+ * because real runs must all lock the same directory.
  */
 public final class TestLockDirectory {
-    /** The shell variable that {@code lock-holder.sh} prefers. It is removed from the environment of every new shell. */
+    /** The shell variable that names the directory. It is removed from the environment of every new shell. */
     static final String VARIABLE = "test_lock_directory";
 
     /** A resource of the engine's tests and of the testkit. Plug-ins cannot supply it: they have another class loader. */
