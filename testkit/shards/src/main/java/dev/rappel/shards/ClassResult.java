@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The results of one test class. {@code .ci/slow} reads the first two columns of its line in the report. */
+/** The results of one test class. {@code .ci/slow} reads the verdict, the name and the three counts from its line. */
 final class ClassResult {
     private static final int MAX_REASON_LENGTH = 200;
 
