@@ -19,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The same roles on two equal hosts, one run by ansible-core and the other by Rappel. */
 @LabTest
 @Tag("modules")
+@Tag("slow")
 final class DifferentialIT {
     private static final String ANSIBLE = "host1";
     private static final String RAPPEL = "host2";

@@ -175,6 +175,7 @@ final class RollServiceIT {
     }
 
     @Test
+    @Tag("slow")
     void names_of_one_machine_do_not_disturb_each_other() throws Exception {
         String one = "ansible_host: " + site.host("host1").address();
         site.write("twice.yml", """
@@ -207,6 +208,7 @@ final class RollServiceIT {
     }
 
     @Test
+    @Tag("slow")
     void a_host_is_not_interrupted_while_the_plays_own_guard_says_no() throws Exception {
         site.write(
                 "guarded.yml", Files.readString(directory.resolve("roll.yml")).replace("    soak: 1s\n", """
@@ -258,6 +260,7 @@ final class RollServiceIT {
     }
 
     @Test
+    @Tag("slow")
     void a_leader_that_moves_during_the_roll_is_still_the_last() throws Exception {
         site.write("slow.yml", Files.readString(directory.resolve("roll.yml")).replace("soak: 1s", "soak: 6s"));
         String[] words = words("run", "2.0.0");

@@ -104,7 +104,6 @@ abstract class ContainerScenario {
     }
 
     @Test
-    @Tag("slow")
     @Order(2)
     void a_rolling_restart_needs_no_variables_and_takes_the_leader_last() throws Exception {
         TestRoll bare = withoutVariables();
@@ -120,6 +119,7 @@ abstract class ContainerScenario {
 
     @Test
     @Order(3)
+    @Tag("slow")
     void a_killed_downgrade_is_resumed_and_then_rolled_back() throws Exception {
         Map<String, String> before = onEachHost("cat " + imageFile);
 

@@ -32,6 +32,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @LabTest
 @ExtendWith(SharedLab.class)
 @Tag("maintenance")
+@Tag("slow")
 final class ReservationIT {
     private static final String RESTART =
             "[{hosts: etcd, become: true, tasks: [systemd: {name: etcd, state: restarted}]}]";
@@ -114,7 +115,6 @@ final class ReservationIT {
     }
 
     @Test
-    @Tag("slow")
     void a_stop_that_outlasts_its_deadline_keeps_the_cluster_reserved_until_the_printed_command_is_run(TestSite site)
             throws Exception {
         TestRoll roll = cluster(site, ClusterSpec.of(3, TestSite.NEW));
@@ -139,7 +139,6 @@ final class ReservationIT {
     }
 
     @Test
-    @Tag("slow")
     void a_member_that_a_command_has_left_stopped_is_named_and_resume_repairs_it(TestSite site) throws Exception {
         TestRoll roll = cluster(site, ClusterSpec.of(3, TestSite.NEW));
         String late = HOLD.replace("disrupts: etcd", "disrupts: etcd\n        deadline: 15s");
@@ -155,7 +154,6 @@ final class ReservationIT {
         assertThat(mostDownTogether(roll)).isEqualTo(1);
     }
 
-    @Tag("slow")
     @ParameterizedTest
     @ValueSource(strings = {"KILL", "STOP"})
     void a_silent_runs_command_finishes_and_keeps_the_cluster_reserved(String signal, TestSite site) throws Exception {
@@ -177,7 +175,6 @@ final class ReservationIT {
         assertThat(mostDownTogether(roll)).isEqualTo(1);
     }
 
-    @Tag("slow")
     @Test
     void restarts_and_slow_reboots_exclude_each_other_with_and_without_a_login(TestSite site) throws Exception {
         TestRoll roll = cluster(site, ClusterSpec.of(3, TestSite.NEW));
@@ -219,7 +216,6 @@ final class ReservationIT {
                 .asText());
     }
 
-    @Tag("slow")
     @Test
     void twenty_pairs_of_restarts_under_load_never_overlap(TestSite site) throws Exception {
         TestRoll roll = cluster(site, ClusterSpec.of(3, TestSite.NEW).tls(TlsMode.mutual(KeyFormat.PKCS8)));

@@ -663,6 +663,7 @@ final class ConnectIT {
     }
 
     @Test
+    @Tag("slow")
     void a_jump_host_that_goes_silent_is_named_and_not_the_host_behind_it() throws Exception {
         SshTarget inner = target("inner", "-o", "ConnectTimeout=2");
         LabHost jump = hosts.host(LabHosts.JUMP);
