@@ -5,7 +5,7 @@ import java.nio.file.Path;
 
 /**
  * Gives a test its own lock on the control machine, so that it neither waits for real runs nor blocks them, and its own
- * index of backups, so that it deletes none of theirs. No option, property or environment variable enables this,
+ * backups, so that it deletes none of theirs. No option, property or environment variable enables this,
  * because real runs must all lock the same directory.
  */
 public final class TestLockDirectory {

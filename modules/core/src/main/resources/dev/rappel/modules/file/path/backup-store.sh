@@ -1,6 +1,8 @@
 # shellcheck shell=sh disable=SC3067,SC2034,SC2317
 # Functions that locate the backups of the change $rappel_change. BackupScripts describes the layout.
-store=/var/lib/rappel/backup change=${rappel_change:-0} nl='
+# Only tests set test_lock_directory; see TestLockDirectory.
+store=${test_lock_directory:+$test_lock_directory/.rappel-backup}
+store=${store:-/var/lib/rappel/backup} change=${rappel_change:-0} nl='
 '
 uid=${rappel_id:-$(id)} uid=${uid#uid=} uid=${uid%%[!0-9]*}
 
