@@ -163,6 +163,24 @@ final class RestoreSafetyIT {
         assertOvertaken(roll, first, 4);
     }
 
+    @Test
+    void a_restore_of_stopped_members_counts_as_a_replacement_too() throws Exception {
+        TestRoll roll = site.cluster(ClusterSpec.of(3, TestSite.NEW));
+        Path snapshot = takeSnapshot(roll);
+        Path failing = roll.written(
+                "fails.yml", "[{hosts: etcd, become: true, tasks: [{etcd.member: {}}, {command: /bin/false}]}]");
+        String other = resumable(roll.rappel("run", failing, "-y").out());
+        for (String host : List.of("etcd1", "etcd2", "etcd3")) {
+            Operator.exec(roll, host, "systemctl kill -s KILL etcd; systemctl stop etcd");
+        }
+
+        restore(roll, 0, "run", snapshot, "-y");
+
+        LocalCommand.Result undone = new Command(roll.directory()).run(List.of("undo", "-y"));
+        assertThat(undone.status()).as(undone.out() + undone.err()).isEqualTo(4);
+        assertOvertaken(roll, other, 5);
+    }
+
     private static String resumable(String output) {
         return Operator.remedy(output, "rappel resume (\\d\\S+)").group(1);
     }

@@ -29,6 +29,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -336,17 +337,29 @@ public final class RecordedRun {
             return false;
         }
         // A restore is bound to no identity, but it is not resumed over the data of a later one.
-        return mayHaveReplacedServices(plan())
-                ? !Collections.disjoint(restoredMachines(), restored)
+        if (!restoredMachines().isEmpty() || mayHaveReplacedServices(plan())) {
+            return !Collections.disjoint(restoredMachines(), restored);
+        }
+        // A restore of members that were all stopped has not seen the identity of the cluster that it replaced.
+        return later.serviceIds().isEmpty()
+                ? !serviceIds().isEmpty() && !Collections.disjoint(machinesOf(_ -> true), restored)
                 : !Collections.disjoint(serviceIds(), later.serviceIds());
     }
 
-    /** Returns the machines whose data was replaced during an outage. An outage that only restarts does not count. */
     private Set<String> restoredMachines() {
+        return machinesOf(entry -> entry.isIrreversible() && replacesData(entry.acts()));
+    }
+
+    /** Older journals show a restore only as an outage with a change. An outage that only restarts does not count. */
+    private static boolean replacesData(List<Act> acts) {
+        return acts.stream().anyMatch(Act::replacesService)
+                || (acts.stream().anyMatch(Act::causesOutage)
+                        && acts.stream().anyMatch(act -> act.kind() == Act.Kind.CHANGE));
+    }
+
+    private Set<String> machinesOf(Predicate<Entry> selected) {
         return folded().ledger().entries().stream()
-                .filter(Entry::isIrreversible)
-                .filter(entry -> entry.acts().stream().anyMatch(Act::causesOutage))
-                .filter(entry -> entry.acts().stream().anyMatch(act -> act.kind() == Act.Kind.CHANGE))
+                .filter(selected)
                 .map(entry -> entry.invocation().machine())
                 .collect(Collectors.toSet());
     }

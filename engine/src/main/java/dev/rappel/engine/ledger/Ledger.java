@@ -1,6 +1,5 @@
 package dev.rappel.engine.ledger;
 
-import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.RollbackRecipe;
 import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.value.Value;
@@ -222,12 +221,12 @@ public record Ledger(
                         || due.stream().anyMatch(blocks -> blocks.host().equals(host.getKey())));
     }
 
-    /** Whether a change that cannot be reverted has taken a whole service down, as a restore does. */
+    /** Whether a change that cannot be reverted has taken a whole service down or replaced it, as a restore does. */
     public boolean hasIrreversibleOutage() {
         return entries.stream()
                 .filter(Entry::isIrreversible)
                 .flatMap(entry -> entry.acts().stream())
-                .anyMatch(Act::causesOutage);
+                .anyMatch(act -> act.causesOutage() || act.replacesService());
     }
 
     /** Returns the ledger of a run that goes on without these hosts. */

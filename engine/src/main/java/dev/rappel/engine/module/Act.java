@@ -109,6 +109,11 @@ public record Act(
         return effects(Disruption.class).anyMatch(disruption -> disruption.extent() == Disruption.Extent.OUTAGE);
     }
 
+    /** Whether this act declares a {@link ServiceReplacement}. */
+    public boolean replacesService() {
+        return effects.contains(new ServiceReplacement());
+    }
+
     /** Whether this act declares a {@link ServiceStart}. */
     public boolean startsService() {
         return effects(ServiceStart.class).findAny().isPresent();

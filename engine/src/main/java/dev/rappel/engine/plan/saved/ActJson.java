@@ -20,6 +20,7 @@ import dev.rappel.engine.module.Effect;
 import dev.rappel.engine.module.FileContent;
 import dev.rappel.engine.module.ResumePoint;
 import dev.rappel.engine.module.Script;
+import dev.rappel.engine.module.ServiceReplacement;
 import dev.rappel.engine.module.ServiceStart;
 import dev.rappel.engine.module.Step;
 import dev.rappel.engine.module.Undo;
@@ -175,6 +176,9 @@ public final class ActJson {
         if (act.reloadsService()) {
             node.put("reloads", true);
         }
+        if (act.replacesService()) {
+            node.put("replaces_service", true);
+        }
         act.effects(HadProcesses.class).forEach(running -> append(node, "had_processes", running, to));
         act.effects(ResumePoint.class).forEach(point -> append(node, "resume_points", point, to));
         act.effects(InferredReload.class).forEach(reload -> append(node, "inferred_reloads", reload, to));
@@ -221,6 +225,9 @@ public final class ActJson {
         effects.addAll(SCHEMA.codec(ServiceStart.class).list().read(act.path("starts")));
         if (act.path("reloads").booleanValue()) {
             effects.add(new Disruption.Reload());
+        }
+        if (act.path("replaces_service").booleanValue()) {
+            effects.add(new ServiceReplacement());
         }
         effects.addAll(SCHEMA.codec(HadProcesses.class).list().read(act.path("had_processes")));
         effects.addAll(SCHEMA.codec(ResumePoint.class).list().read(act.path("resume_points")));

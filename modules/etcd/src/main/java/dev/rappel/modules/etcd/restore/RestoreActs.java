@@ -3,6 +3,7 @@ package dev.rappel.modules.etcd.restore;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Disruption;
 import dev.rappel.engine.module.Script;
+import dev.rappel.engine.module.ServiceReplacement;
 import dev.rappel.engine.module.Step;
 import dev.rappel.engine.module.Upload;
 import dev.rappel.engine.text.QuantityText;
@@ -63,12 +64,13 @@ record RestoreActs(MemberToRestore member, RestoreArguments args, SnapshotSummar
 
     Act replace() {
         return Act.quiet(
-                Act.Kind.CHANGE,
-                member.dataDir() + "/member",
-                member.hasData()
-                        ? "the restored data; the current data is kept as a backup next to it"
-                        : "the restored data",
-                step(text("replace.sh"), args.deadline(), member.dataDir(), member.walDir()));
+                        Act.Kind.CHANGE,
+                        member.dataDir() + "/member",
+                        member.hasData()
+                                ? "the restored data; the current data is kept as a backup next to it"
+                                : "the restored data",
+                        step(text("replace.sh"), args.deadline(), member.dataDir(), member.walDir()))
+                .withAddedEffects(List.of(new ServiceReplacement()));
     }
 
     Act start() {
