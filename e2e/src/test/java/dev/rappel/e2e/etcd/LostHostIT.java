@@ -52,6 +52,9 @@ final class LostHostIT {
             assertThat((health.out() + health.err()).replaceAll("\\s+", " "))
                     .contains("gone silent", "release the reservation");
 
+            assertThat(rappel(roll, resume + " -y", 3).replaceAll("\\s+", " "))
+                    .contains("bring etcd2 back", "remove its member");
+
             Operator.run(roll, 0, Command.PLAYBOOKS.resolve("etcd-replace-member.yml"), "-e", "etcd_remove=etcd2");
 
             assertThat(rappel(roll, resume + " -y", 0))

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
  */
 public record ClaimingRun(List<Claim> claims, boolean displaced, List<Work> work) {
     /** A reservation that was renewed longer ago may be that of a killed run, whose member can stay down. */
-    static final Duration MAX_LIVE_AGE = Duration.ofSeconds(3 * HostClaim.RENEWAL.toSeconds());
+    public static final Duration MAX_LIVE_AGE = Duration.ofSeconds(3 * HostClaim.RENEWAL.toSeconds());
 
     /** How long after its last renewal a run is the likely cause of a member that is down. */
     private static final Duration MAX_BLAME_AGE = Duration.ofHours(1);

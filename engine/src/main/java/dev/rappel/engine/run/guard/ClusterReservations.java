@@ -183,6 +183,10 @@ public final class ClusterReservations {
         }
         Optional<DownMemberCluster> cluster = guards.clusterOf(place.play(), member);
         if (cluster.isEmpty()) {
+            log.progress(
+                    place,
+                    "%s is down on %s, and no peer with a quorum answers, so its cluster is not reserved"
+                            .formatted(member.unit(), member.host()));
             return Optional.empty();
         }
         AffectedMember peer = cluster.get().member();
@@ -380,9 +384,7 @@ public final class ClusterReservations {
             if (watch.elapsed().compareTo(timeout) >= 0) {
                 throw Failure.of(Failure.Kind.LOCKED, "another run is interrupting " + cluster)
                         .why(why + "; waited " + DurationText.print(timeout))
-                        .help("wait for it to finish, or raise %s\n%s"
-                                .formatted(ReservationSettings.TIMEOUT_VARIABLE, blocker.remedy())
-                                .strip());
+                        .help(blocker.help());
             }
             if (watch.elapsed().toSeconds() > reported) {
                 reported = watch.elapsed().toSeconds();

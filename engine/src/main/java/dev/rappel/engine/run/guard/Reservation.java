@@ -14,7 +14,7 @@ import dev.rappel.engine.plan.observe.MemberHosts;
 import dev.rappel.engine.plan.observe.ReservationOutlook;
 import dev.rappel.engine.run.control.RunControl;
 import dev.rappel.engine.run.control.TimeSource;
-import java.time.Duration;
+import dev.rappel.engine.settings.ReservationSettings;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -53,21 +53,28 @@ final class Reservation {
      *
      * @param why continues a sentence that begins with the cluster's name
      * @param remedy what the operator can do apart from waiting; may be empty
+     * @param lostHost the host of a silent run's act, if it does not answer
      */
-    record Blocker(String why, String remedy) {
+    record Blocker(String why, String remedy, Optional<String> lostHost) {
+        Blocker(String why, String remedy) {
+            this(why, remedy, Optional.empty());
+        }
+
         /** Describes a silent run whose act may still be in progress. */
         static Blocker of(HostClaim.Owner holder, ClaimingRun.Work work, String releaseCommand) {
             return new Blocker(
                     "is reserved by " + holder.name() + ", which has gone silent: " + work.description(),
-                    work.kind() == ClaimingRun.Work.Kind.COMMAND
-                            ? "the host kills that command at its deadline; resuming that run kills it at once"
-                            : "if you are sure that nothing more will happen on " + work.host()
-                                    + ", release the reservation:\n  " + releaseCommand);
+                    work.remedy(releaseCommand),
+                    Optional.of(work.host()).filter(_ -> work.kind() == ClaimingRun.Work.Kind.UNKNOWN));
+        }
+
+        /** Says what to do once the wait has timed out. */
+        String help() {
+            String first = lostHost.map(host -> "bring " + host + " back; if it is lost for good, remove its member")
+                    .orElse("wait for it to finish, or raise " + ReservationSettings.TIMEOUT_VARIABLE);
+            return (first + "\n" + remedy).strip();
         }
     }
-
-    /** A repair does not wait for a run that has missed more renewals than this. */
-    private static final Duration MAX_LIVE_AGE = HostClaim.RENEWAL.multipliedBy(3);
 
     private static final Blocker UNKNOWN_HOLDER = new Blocker("is reserved by another run", "");
     private static final Blocker UNCONFIRMED = new Blocker("may be reserved: some of its hosts do not answer", "");
@@ -212,7 +219,7 @@ final class Reservation {
     }
 
     private static boolean isLive(ClaimingRun run) {
-        return run.isActiveWithin(MAX_LIVE_AGE)
+        return run.isActiveWithin(ClaimingRun.MAX_LIVE_AGE)
                 && run.claims().stream().noneMatch(claim -> claim.rival().state() == HostClaim.State.DISCONNECTED);
     }
 
