@@ -8,6 +8,7 @@ import dev.rappel.cli.session.EmptyRun;
 import dev.rappel.cli.session.History;
 import dev.rappel.cli.session.PlanCreation;
 import dev.rappel.cli.session.PlaybookOptions;
+import dev.rappel.cli.session.ReviewedFiles;
 import dev.rappel.cli.session.RunExecution;
 import dev.rappel.cli.session.RunFiles;
 import dev.rappel.cli.session.RunHistory;
@@ -265,7 +266,9 @@ final class PlanAndRun {
         }
         suggest(List.of());
         if (needsApproval(plan)) {
+            ReviewedFiles reviewed = new ReviewedFiles(plan);
             runOptions.requireApproval(output);
+            reviewed.requireUnchanged();
         }
         RunExecution execution =
                 new RunExecution(output, work.verbose(), interruption(), reconnect, runOptions.rollsBack(), metrics);

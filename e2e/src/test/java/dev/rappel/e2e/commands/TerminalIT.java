@@ -96,6 +96,26 @@ final class TerminalIT {
     }
 
     @Test
+    void a_template_that_is_edited_during_the_prompt_makes_the_plan_stale() throws Exception {
+        site.write("mark.mustache", "reviewed {{made.stdout}}");
+        site.write("later.yml", """
+            - hosts: all
+              become: true
+              tasks:
+                - {command: echo later, register: made}
+                - template: {src: mark.mustache, dest: /srv/mark}
+            """);
+        Site.Person person = run("later.yml").sees("Run it? [y/N]");
+
+        site.write("mark.mustache", "edited {{made.stdout}}");
+        person.types("y\r");
+
+        assertThat(person.end()).as(person.screen()).isEqualTo(5);
+        assertThat(person.screen()).contains("mark.mustache has changed");
+        assertThat(files("host1")).isEmpty();
+    }
+
+    @Test
     void ctrl_c_cancels_a_prompt() throws Exception {
         Site.Person person = run("short.yml");
         person.sees("Run it? [y/N]").types(CTRL_C);
