@@ -108,6 +108,7 @@ public final class RunCommand implements Callable<Integer> {
                 : Optional.empty();
         if (savedFleet.isPresent()) {
             try (ClusterPlans _ = savedFleet.get().plans()) {
+                SavedPlan.warnOfUncompared(savedFleet.get().uncomparable(), run.output());
                 return runFleet(
                         run,
                         FleetInput.of(files.getFirst(), savedFleet.get().request(), options, run.secrets()),

@@ -22,6 +22,7 @@ import dev.rappel.engine.text.syntax.ShellWords;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -342,10 +343,14 @@ public record SavedPlan(Path file, Plan plan) {
                     .why("hosts or files have changed since it was created; nothing was touched")
                     .evidence(shown);
         }
-        List<String> uncompared = SecretDigests.uncomparable(plan, secrets.key());
-        if (!uncompared.isEmpty()) {
+        warnOfUncompared(SecretDigests.uncomparable(plan, secrets.key()), output);
+    }
+
+    /** Warns of the files whose secrets a saved plan cannot vouch for, if there are any. */
+    public static void warnOfUncompared(Collection<String> files, CommandOutput output) {
+        if (!files.isEmpty()) {
             output.warnings(List.of("the plan was created with another digest.key, so the secrets in these files were"
-                    + " not compared with it: " + String.join(", ", uncompared)));
+                    + " not compared with it: " + String.join(", ", files)));
         }
     }
 }

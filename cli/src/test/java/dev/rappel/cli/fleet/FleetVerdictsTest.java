@@ -97,6 +97,15 @@ final class FleetVerdictsTest {
     }
 
     @Test
+    void a_saved_plan_names_the_secrets_that_another_key_cannot_compare() throws Exception {
+        write("release.yml", "release: new\ndb_password: !secret correct-horse\n");
+        rappel("plan @/p.yml -i @/hosts.ini --each cluster --out @/plan.json");
+        Files.delete(directory.resolve(".local/state/rappel/digest.key"));
+
+        assertThat(rappel("run @/plan.json -y").expect(0).err()).contains("another digest.key", "release.yml");
+    }
+
+    @Test
     void a_canary_that_is_reverted_stops_the_next_wave_and_goes_first_again() throws Exception {
         playbook(HOOK, COPY + ", notify: Load");
         write("b.sh", "printf old > @/a.conf");

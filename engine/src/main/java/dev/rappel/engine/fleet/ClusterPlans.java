@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.rappel.engine.plan.Plan;
 import dev.rappel.engine.plan.saved.PlanFile;
 import dev.rappel.engine.plan.saved.PlanJson;
+import dev.rappel.engine.plan.saved.SecretDigests;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.text.KnownSecrets;
 import java.io.BufferedReader;
@@ -17,6 +18,8 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
 
 /**
  * The plans of a fleet's clusters, kept in a file so that memory does not grow with the fleet. Thread-safe.
@@ -29,7 +32,8 @@ public final class ClusterPlans implements AutoCloseable {
 
     private record Position(long start, int length) {}
 
-    public record Saved(Path file, FleetRequest request, ClusterPlans plans) {}
+    /** @param uncomparable see {@link SecretDigests#uncomparable} */
+    public record Saved(Path file, FleetRequest request, ClusterPlans plans, SortedSet<String> uncomparable) {}
 
     private final ObjectMapper mapper = new ObjectMapper();
     private final Map<String, Position> positions = new HashMap<>();
@@ -64,13 +68,16 @@ public final class ClusterPlans implements AutoCloseable {
         int number = 1;
         try (BufferedReader lines = Files.newBufferedReader(path)) {
             FleetRequest request = FleetJson.readRequest(plans.mapper.readTree(lines.readLine()));
+            SortedSet<String> uncomparable = new TreeSet<>();
             for (String line = lines.readLine(); line != null; line = lines.readLine()) {
                 number++;
                 if (!line.isBlank()) {
-                    plans.put(PlanJson.read(plans.mapper.readTree(line)));
+                    Plan plan = PlanJson.read(plans.mapper.readTree(line));
+                    plans.put(plan);
+                    uncomparable.addAll(SecretDigests.uncomparable(plan, secrets.key()));
                 }
             }
-            return Optional.of(new Saved(path, request, plans));
+            return Optional.of(new Saved(path, request, plans, uncomparable));
         } catch (IOException | IllegalArgumentException e) {
             plans.close();
             throw Failure.of(Failure.Kind.INVALID, path + ":" + number + " is not a valid plan")
