@@ -2,12 +2,9 @@ package dev.rappel.cli.command;
 
 import dev.rappel.cli.fleet.RolloutOptions;
 import dev.rappel.cli.help.Examples;
-import dev.rappel.cli.help.OptionGroup;
-import dev.rappel.cli.help.OptionGroup.Heading;
 import dev.rappel.cli.session.AccessOptions;
 import dev.rappel.cli.session.ConnectingCommandOptions;
 import dev.rappel.cli.session.History;
-import dev.rappel.cli.session.InventoryOptions;
 import dev.rappel.cli.session.LoadedPlaybooks;
 import dev.rappel.cli.session.PlanCreation;
 import dev.rappel.cli.session.PlaybookOptions;
@@ -28,7 +25,6 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
@@ -58,26 +54,8 @@ public final class ResumeCommand implements Callable<Integer> {
             description = "A run name, or its last three characters; see rappel status.")
     private @Nullable String name;
 
-    @OptionGroup(Heading.INVENTORY)
-    @Option(
-            names = {"-e", "--extra-vars"},
-            paramLabel = "NAME=VALUE|@FILE",
-            description = "Variables in addition to those of the original run. Marked secrets must be passed again.")
-    private List<String> extra = List.of();
-
-    @OptionGroup(Heading.INVENTORY)
-    @Option(
-            names = {"-l", "--limit"},
-            paramLabel = "PATTERN",
-            description = "Continue only on those of the run's hosts that match the pattern.")
-    private @Nullable String limit;
-
-    @OptionGroup(Heading.INVENTORY)
-    @Option(
-            names = {"-i", "--inventory"},
-            paramLabel = "INVENTORY",
-            description = "Use this inventory instead of the run's. Repeatable.")
-    private List<String> inventories = List.of();
+    @Mixin
+    private ContinuationOptions inputs = new ContinuationOptions();
 
     @Mixin
     private ConnectingCommandOptions connectionOptions = new ConnectingCommandOptions();
@@ -104,12 +82,11 @@ public final class ResumeCommand implements Callable<Integer> {
                 .orElseThrow(() -> Failure.of(Failure.Kind.REFUSED, "no run to resume")
                         .why("the latest run with changes has finished")
                         .help("to resume another run: rappel resume RUN (rappel status lists them)"));
-        PlaybookOptions extraOptions =
-                PlaybookOptions.of(new InventoryOptions(List.of(), extra, Optional.empty(), access));
+        PlaybookOptions extraOptions = inputs.added(access);
         return switch (previous) {
             case History.Single(RunHistory.Entry entry) -> resume(run, history, entry, extraOptions);
             case History.OfFleet(RecordedFleet fleet) -> {
-                if (limit != null || !inventories.isEmpty()) {
+                if (inputs.selectsHosts()) {
                     throw Failure.of(Failure.Kind.USAGE, "-l and -i do not apply to the run of a fleet")
                             .help(
                                     "resume the run of one cluster, which `rappel status` names; or delete a lost host from the inventory");
@@ -125,7 +102,7 @@ public final class ResumeCommand implements Callable<Integer> {
         // A run that has been resumed before is continued from where its latest successor stopped.
         List<RunHistory.Entry> chain = history.chainOf(named);
         RunHistory.Entry previous = chain.getLast();
-        RemainingHosts remaining = new RemainingHosts(Optional.ofNullable(limit), inventories, extra);
+        RemainingHosts remaining = inputs.remainingHosts();
         previous.requireEnded();
         SavedPlan plan = new SavedPlan(
                 previous.journal(), remaining.withInputs(previous.run().plan()));

@@ -1,13 +1,9 @@
 package dev.rappel.cli.command;
 
 import dev.rappel.cli.help.Examples;
-import dev.rappel.cli.help.OptionGroup;
-import dev.rappel.cli.help.OptionGroup.Heading;
 import dev.rappel.cli.session.AccessOptions;
 import dev.rappel.cli.session.ConnectingCommandOptions;
 import dev.rappel.cli.session.History;
-import dev.rappel.cli.session.InventoryOptions;
-import dev.rappel.cli.session.PlaybookOptions;
 import dev.rappel.cli.session.RunHistory;
 import dev.rappel.cli.session.RunOptions;
 import dev.rappel.cli.terminal.ExitCode;
@@ -53,26 +49,8 @@ public final class UndoCommand implements Callable<Integer> {
             description = "A run name, or its last three characters; see rappel status.")
     private @Nullable String name;
 
-    @OptionGroup(Heading.INVENTORY)
-    @Option(
-            names = {"-l", "--limit"},
-            paramLabel = "PATTERN",
-            description = "Revert only the hosts matching the pattern; @FILE reads one pattern per line.")
-    private @Nullable String limit;
-
-    @OptionGroup(Heading.INVENTORY)
-    @Option(
-            names = {"-e", "--extra-vars"},
-            paramLabel = "NAME=VALUE|@FILE",
-            description = "Variables in addition to those of the original run. Marked secrets must be passed again.")
-    private List<String> extra = List.of();
-
-    @OptionGroup(Heading.INVENTORY)
-    @Option(
-            names = {"-i", "--inventory"},
-            paramLabel = "INVENTORY",
-            description = "Use this inventory instead of the run's. Repeatable.")
-    private List<String> inventories = List.of();
+    @Mixin
+    private ContinuationOptions inputs = new ContinuationOptions();
 
     @Option(
             names = "--skip",
@@ -111,8 +89,8 @@ public final class UndoCommand implements Callable<Integer> {
             case History.Single(RunHistory.Entry entry) ->
                 new RunReversal(run, history, entry)
                         .undo(
-                                PlaybookOptions.of(new InventoryOptions(List.of(), extra, Optional.empty(), access)),
-                                new RemainingHosts(Optional.ofNullable(limit), inventories, extra),
+                                inputs.added(access),
+                                inputs.remainingHosts(),
                                 new UndoOptions(skip, overwrite, List.of(), true));
             case History.OfFleet(RecordedFleet fleet) -> throw eachCluster(run, history, fleet);
         };
