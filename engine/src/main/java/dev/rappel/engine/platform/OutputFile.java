@@ -167,7 +167,7 @@ public final class OutputFile {
         } catch (CompletionException e) {
             throw e.getCause() instanceof IOException cause
                     ? cause
-                    : refusal(target, "no process is reading from the pipe");
+                    : refusal(target, "no process is reading from the pipe; start the reader first");
         }
     }
 
