@@ -9,8 +9,13 @@ import java.util.Optional;
  *
  * @param unit the unit as written; empty if the command does not name one literally, so that it may affect any
  * @param detached whether it may take effect after the command line has returned
+ * @param rebootsAtOnce whether it is a {@link Action#SHUTDOWN} that is due now, and after which the host comes back
  */
-public record DisruptingCommand(Action action, Optional<String> unit, boolean detached) {
+public record DisruptingCommand(Action action, Optional<String> unit, boolean detached, boolean rebootsAtOnce) {
+    DisruptingCommand(Action action, Optional<String> unit) {
+        this(action, unit, false, false);
+    }
+
     /** What the command does. */
     public enum Action {
         /** Starts the unit, which interrupts nothing. */
@@ -61,6 +66,6 @@ public record DisruptingCommand(Action action, Optional<String> unit, boolean de
     }
 
     DisruptingCommand asDetached() {
-        return new DisruptingCommand(action, unit, true);
+        return new DisruptingCommand(action, unit, true, false);
     }
 }

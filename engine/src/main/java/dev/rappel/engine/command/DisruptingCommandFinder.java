@@ -142,9 +142,16 @@ final class DisruptingCommandFinder {
                 arguments.has("--help", "-w", "--wtmp-only")
                                 || !List.of("", "now").contains(arguments.operand(0))
                         ? List.of()
-                        : anything(Action.SHUTDOWN);
-            case "shutdown" -> arguments.has("--help", "--show", "-c", "-k") ? List.of() : anything(Action.SHUTDOWN);
-            case "init", "telinit" -> arguments.operand(0).matches("[06]") ? anything(Action.SHUTDOWN) : List.of();
+                        : shutdown(program.equals("reboot") && !arguments.has("-p", "--poweroff", "--halt"));
+            case "shutdown" ->
+                arguments.has("--help", "--show", "-c", "-k")
+                        ? List.of()
+                        : shutdown(arguments.has("-r", "--reboot")
+                                && arguments.operand(0).matches("now|\\+?0"));
+            case "init", "telinit" ->
+                arguments.operand(0).matches("[06]")
+                        ? shutdown(arguments.operand(0).equals("6"))
+                        : List.of();
             case "kill", "pkill", "killall", "killall5" -> sendsNoSignal(rest) ? List.of() : anything(Action.KILL);
             case "fuser" ->
                 arguments.options().stream().anyMatch(option -> option.matches("-\\w*k\\w*|--kill"))
@@ -178,7 +185,7 @@ final class DisruptingCommandFinder {
                         && !names.isEmpty()
                         && names.stream().allMatch(LITERAL.asMatchPredicate())
                 ? names.stream()
-                        .map(name -> new DisruptingCommand(Action.CONTAINER, Optional.of(name), false))
+                        .map(name -> new DisruptingCommand(Action.CONTAINER, Optional.of(name)))
                         .toList()
                 : anything(Action.KILL);
     }
@@ -215,10 +222,11 @@ final class DisruptingCommandFinder {
         }
         String verb = arguments.operand(0);
         List<String> units = arguments.operandsFrom(1);
-        if (SHUTDOWN_VERB.matcher(verb).matches()
-                || (verb.matches("start|isolate")
-                        && arguments.operand(1).matches("(?:" + SHUTDOWN_VERB + ")\\.target"))) {
-            return anything(Action.SHUTDOWN);
+        String goal = verb.matches("start|isolate") && arguments.operand(1).endsWith(".target")
+                ? arguments.operand(1).replaceFirst("\\.target$", "")
+                : verb;
+        if (SHUTDOWN_VERB.matcher(goal).matches()) {
+            return shutdown(!goal.matches("poweroff|halt") && !arguments.has("--when"));
         }
         return switch (verb) {
             case "isolate", "rescue", "emergency", "default", "suspend", "hibernate", "hybrid-sleep" ->
@@ -239,13 +247,17 @@ final class DisruptingCommandFinder {
         };
         return action.stream()
                 .flatMap(known -> (units.isEmpty() ? Stream.of(UNKNOWN) : units.stream())
-                        .map(unit -> new DisruptingCommand(
-                                known, Optional.of(unit).filter(LITERAL.asMatchPredicate()), false)))
+                        .map(unit ->
+                                new DisruptingCommand(known, Optional.of(unit).filter(LITERAL.asMatchPredicate()))))
                 .toList();
     }
 
     private static List<DisruptingCommand> anything(Action action) {
-        return List.of(new DisruptingCommand(action, Optional.empty(), false));
+        return List.of(new DisruptingCommand(action, Optional.empty()));
+    }
+
+    private static List<DisruptingCommand> shutdown(boolean rebootsAtOnce) {
+        return List.of(new DisruptingCommand(Action.SHUTDOWN, Optional.empty(), false, rebootsAtOnce));
     }
 
     private static List<DisruptingCommand> detachedIf(boolean detached, List<DisruptingCommand> commands) {

@@ -187,6 +187,15 @@ record CommandDisruptions(List<DisruptingCommand> found, Optional<String> declar
                         .matches();
     }
 
+    /**
+     * Whether a task waits for the command's reboot even if it interrupts no member. It must not wait there for a host that
+     * is powered off, or for a reboot that is scheduled for the night.
+     */
+    boolean awaitsRebootAnywhere() {
+        return declared.equals(Optional.of(WHOLE_HOST))
+                || (!declared.equals(Optional.of(NONE)) && found.stream().anyMatch(DisruptingCommand::rebootsAtOnce));
+    }
+
     /** Whether a background job may request a shutdown after the command has returned. */
     boolean rebootsLater() {
         return found.stream()

@@ -254,12 +254,12 @@ public final class CommandOrShellModule<A extends Record & CommandOrShellArgumen
         if (EarlierReboot.isFinishedBy(act)) {
             return CommandResultFormat.write(CommandRunner.finishReboot(host, call, script.deadline(), success));
         }
-        boolean awaitsReboot = options.disruptsHost()
+        CommandDisruptions disruptions = disruptions(call.args());
+        boolean awaitsReboot = disruptions.awaitsRebootAnywhere()
                 || (host.interruptsMembers() && act.effects().contains(new Disruption.MayReboot()));
         Ran ran = CommandResultFormat.trimmed(
                 awaitsReboot
-                        ? CommandRunner.runAndAwaitReboot(
-                                host, script, success, disruptions(call.args()).rebootsLater())
+                        ? CommandRunner.runAndAwaitReboot(host, script, success, disruptions.rebootsLater())
                         : CommandRunner.run(host, script));
         if (!options.ok().contains(ran.status())) {
             throw CommandResultFormat.failure(isSecret(call) ? "the command" : "`" + shown(call) + "`", ran);

@@ -25,6 +25,7 @@ import java.time.Duration;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** How the tasks that reboot wait for a host, in a run and after a kill. */
@@ -96,6 +97,26 @@ final class RebootWaitTest {
         var _ = Rounds.run(host, shell, command("systemctl reboot"));
 
         assertThat(host.hasBooted()).isTrue();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "systemctl reboot, true",
+        "sudo reboot, true",
+        "sync && shutdown -r now, true",
+        "systemctl start reboot.target, true",
+        "init 6, true",
+        "shutdown -r 03:00, false",
+        "systemctl reboot --when=+2h, false",
+        "systemctl poweroff, false",
+        "shutdown -h now, false",
+        "systemd-run --on-active=1h reboot, false"
+    })
+    void on_a_host_without_members_a_command_waits_only_for_a_reboot_that_is_due(String text, boolean waits)
+            throws Exception {
+        var _ = Rounds.run(host, shell, Arguments.call(ShellArguments.class, "{cmd: '" + text + "'}"));
+
+        assertThat(host.hasBooted()).isEqualTo(waits);
     }
 
     @Test
