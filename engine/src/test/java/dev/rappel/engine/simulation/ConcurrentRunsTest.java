@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -31,6 +32,13 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("full")
 final class ConcurrentRunsTest {
     private static final int SAMPLE_SEEDS = 200;
+
+    /**
+     * In the first, two runs have to renew their reservations at once. In the second, a connection breaks while systemd
+     * holds a restart in its queue.
+     */
+    private static final List<Integer> RARE_SEEDS = List.of(1174, 5919);
+
     private static final int MAX_RETURN_ODDS = 80;
     private static final List<String> HOSTS = List.of("h1", "h2", "h3", "h4", "h5");
     private static final List<List<String>> LIMITS = List.of(List.of("h1"), List.of("h2", "h4"), List.of("h3"));
@@ -53,8 +61,9 @@ final class ConcurrentRunsTest {
     @Test
     void interruptions_of_different_runs_never_overlap() throws Exception {
         int waits = 0;
-        int first = Integer.getInteger("simulation.first", 1);
-        for (int seed = first; seed < first + Integer.getInteger("simulation.concurrent", SAMPLE_SEEDS); seed++) {
+        List<String> failures = new ArrayList<>();
+        String firstTrace = "";
+        for (int seed : seeds()) {
             SplittableRandom random = new SplittableRandom(seed);
             Scenario scenario =
                     new Scenario(seed, HOSTS, oneOf(HOSTS, random), true, true, false, List.of(), List.of());
@@ -85,9 +94,21 @@ final class ConcurrentRunsTest {
 
             waits += Collections.frequency(Parallel.untilFailure(operators), true);
 
-            assertThat(site.violations()).as("seed %d\n%s", seed, site.trace()).isEmpty();
+            if (!site.violations().isEmpty()) {
+                firstTrace = failures.isEmpty() ? site.trace() : firstTrace;
+                failures.add("seed " + seed + ": " + site.violations());
+            }
         }
+        assertThat(failures).as("the trace of the first:%n%s", firstTrace).isEmpty();
         assertThat(waits).as("runs that waited for another").isPositive();
+    }
+
+    private static int[] seeds() {
+        int first = Integer.getInteger("simulation.first", 1);
+        return IntStream.concat(
+                        RARE_SEEDS.stream().mapToInt(Integer::intValue),
+                        IntStream.range(first, first + Integer.getInteger("simulation.concurrent", SAMPLE_SEEDS)))
+                .toArray();
     }
 
     private static <T> T oneOf(List<T> choices, SplittableRandom random) {

@@ -84,6 +84,13 @@ public final class ClusterReservations {
             this.name = name;
             this.reservation = reservation;
         }
+
+        /** Whether the tasks of another host of the run interrupt the same member. */
+        boolean isSharedWithOthers(String holder, String member) {
+            return holders.entrySet().stream()
+                    .anyMatch(other ->
+                            !other.getKey().equals(holder) && other.getValue().contains(member));
+        }
     }
 
     /** @param host the host whose variables set the timeout */
@@ -159,6 +166,11 @@ public final class ClusterReservations {
             Optional<Reservation.Blocker> blocker = findOwnBlocker(member, found);
             if (blocker.isEmpty()) {
                 blocker = slot.reservation.acquire(member, found);
+                if (blocker.isPresent() && !slot.isSharedWithOthers(place.host(), member.host())) {
+                    // Two runs that both have to renew a reservation, after a pause or a reboot, would wait for each
+                    // other.
+                    var _ = slot.reservation.finish(member.host(), false);
+                }
             }
             if (blocker.isEmpty()) {
                 reserved(place, slot, found);
@@ -440,6 +452,18 @@ public final class ClusterReservations {
         release(host, _ -> true, back);
     }
 
+    /** Keeps what a host has reserved until its members' hosts show that no act is in progress. */
+    void markBusy(String host) throws InterruptedException {
+        for (Slot slot : byHolder.getOrDefault(host, Set.of())) {
+            slot.lock.lockInterruptibly();
+            try {
+                slot.holders.getOrDefault(host, Set.of()).forEach(slot.reservation::markBusy);
+            } finally {
+                slot.lock.unlock();
+            }
+        }
+    }
+
     /** Gives up what a host has reserved for members that were down, unless its act may still be in progress. */
     void endRepairs(String host) {
         release(host, slot -> slot.repair, false);
@@ -453,7 +477,7 @@ public final class ClusterReservations {
                 slot.lock.lockInterruptibly();
                 try {
                     for (String member : Objects.requireNonNullElse(slot.holders.remove(host), Set.<String>of())) {
-                        if (slot.holders.values().stream().noneMatch(others -> others.contains(member))) {
+                        if (!slot.isSharedWithOthers(host, member)) {
                             var _ = slot.reservation.finish(member, back && !slot.repair);
                         }
                     }

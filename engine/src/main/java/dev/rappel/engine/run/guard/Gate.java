@@ -340,6 +340,14 @@ public final class Gate {
             return exclusive;
         }
 
+        /**
+         * Follows an act whose end was not seen. systemd may still hold its restart in the queue, so a member that serves is
+         * no evidence that the interruption is over.
+         */
+        public void distrustReturn() throws InterruptedException {
+            reservations.markBusy(holder);
+        }
+
         /** Waits for the members that the host has interrupted so far, which any change may have started again. */
         public void awaitMembers(Request.ForAct ended) throws Failure, InterruptedException {
             if (ended.act().kind().changes()) {

@@ -89,7 +89,7 @@ final class Reservation {
     /** The members that the run is interrupting, by host. */
     private final Map<String, AffectedMember> members = new ConcurrentSkipListMap<>();
 
-    /** The hosts on which an act was found in progress, whatever a guard says about their members. */
+    /** The hosts on which an act was found or may be in progress, whatever a guard says about their members. */
     private final Set<String> busy = ConcurrentHashMap.newKeySet();
 
     /** The hosts that may be rebooting for a run whose only trace is there. */
@@ -434,6 +434,10 @@ final class Reservation {
             release();
         }
         return Optional.empty();
+    }
+
+    void markBusy(String host) {
+        busy.add(host);
     }
 
     /** Returns what is in progress on a member's host. One that holds no claims gives no evidence, and needs none. */

@@ -107,6 +107,7 @@ public final class ChangePipeline {
                     runner.awaitEffect(act);
                 } catch (Failure failure) {
                     runner.recover(act, turn.members(), failure);
+                    pass.distrustReturn();
                 }
                 journal.actEnded(act, admitted.get(), watch.elapsed());
                 pass.awaitMembers(act);
