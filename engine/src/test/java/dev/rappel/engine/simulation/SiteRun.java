@@ -421,6 +421,8 @@ final class SiteRun implements Hosts, ClusterLease, TimeSource {
 
     @Override
     public void revoke() throws Failure, InterruptedException {
+        // The renewals end even if the request fails.
+        stalledAtRenewal = stalled.minus(HostClaim.VALIDITY);
         step(name(), "revoke");
         site.setLeaseHolder(Optional.empty());
     }

@@ -166,11 +166,7 @@ public final class ClusterReservations {
             Optional<Reservation.Blocker> blocker = findOwnBlocker(member, found);
             if (blocker.isEmpty()) {
                 blocker = slot.reservation.acquire(member, found);
-                if (blocker.isPresent() && !slot.isSharedWithOthers(place.host(), member.host())) {
-                    // Two runs that both have to renew a reservation, after a pause or a reboot, would wait for each
-                    // other.
-                    var _ = slot.reservation.finish(member.host(), false);
-                }
+                giveWayIfIdle(place, slot, member);
             }
             if (blocker.isEmpty()) {
                 reserved(place, slot, found);
@@ -184,6 +180,18 @@ public final class ClusterReservations {
             return blocker.map(why -> new Blocked(member.host(), slot.name, why));
         } finally {
             slot.lock.unlock();
+        }
+    }
+
+    /**
+     * Two runs that both have to renew a reservation, after a pause or a reboot, would wait for each other. One whose member
+     * is not down starts over instead.
+     */
+    private void giveWayIfIdle(Place place, Slot slot, AffectedMember member) throws InterruptedException {
+        if (slot.reservation.isWaiting()
+                && log.ledger().awaited(place.host()).isEmpty()
+                && !slot.isSharedWithOthers(place.host(), member.host())) {
+            var _ = slot.reservation.finish(member.host(), false);
         }
     }
 

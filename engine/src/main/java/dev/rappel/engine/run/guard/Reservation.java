@@ -436,6 +436,11 @@ final class Reservation {
         return Optional.empty();
     }
 
+    /** Whether the last attempt has met the reservation of another run. */
+    boolean isWaiting() {
+        return waiting;
+    }
+
     void markBusy(String host) {
         busy.add(host);
     }
