@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What counts as a crash on a real systemd. Each test kills Rappel in the soak time, and continues with {@code resume}. */
+/** What counts as a crash on a real systemd. Most tests kill Rappel in the soak time, and continue with {@code resume}. */
 @LabTest
 @Tag("commands")
 @Tag("slow")
@@ -45,8 +45,55 @@ final class ServiceCrashIT {
         restartUntilSoak("hidden");
         crash("hidden");
 
-        resume(8, "hidden.service has stopped since it was started", "it has crashed");
+        resume(8, "hidden.service has stopped since it was started", "it has crashed", "status=9/KILL");
         assertThat(site.on("host1", "find /etc -name hidden.conf")).isEmpty();
+    }
+
+    @Test
+    void a_service_that_the_resumed_run_cannot_start_again_is_rolled_back() throws Exception {
+        install("broken", """
+            [Service]
+            ExecStartPre=/bin/sh -c '[ ! -e /run/broken ] || [ ! -e /etc/broken.conf ]'
+            ExecStart=/bin/sleep infinity""");
+        site.write("broken.yml", """
+            - hosts: host1
+              become: true
+              strategy: {serial: 1, soak: 3s}
+              tasks:
+                - copy: {content: new, dest: /etc/broken.conf, mode: "0644"}
+                - systemd: {name: broken, state: started, reads: [/etc/broken.conf]}
+            """);
+        killInSoak("run", "-y", "broken.yml", "-i", "hosts.yml");
+        String _ = site.on("host1", "touch /run/broken; systemctl kill -s KILL broken");
+
+        resume(8, "rolled back");
+
+        assertThat(site.on("host1", "find /etc -name broken.conf; systemctl is-active broken"))
+                .isEqualTo("active\n");
+    }
+
+    @Test
+    void a_service_that_an_ansible_roll_has_restarted_is_watched_too() throws Exception {
+        install("plain", "[Service]\nExecStart=/bin/sleep infinity");
+        site.write("plain.yml", """
+            - hosts: host1
+              become: true
+              gather_facts: false
+              serial: 1
+              tasks:
+                - copy: {content: new, dest: /etc/plain.conf, mode: "0644"}
+                - service: {name: plain, state: restarted}
+                - wait_for: {path: /run/go, timeout: 120}
+            """);
+        Path output = Files.createTempFile(directory, "output", ".txt");
+        Process rappel = site.started(output, "run", "-y", "--json", "--ansible", "plain.yml", "-i", "hosts.yml");
+        awaitEvent(rappel, output, "services_seen");
+
+        String _ = site.on("host1", "systemctl kill -s KILL plain; touch /run/go");
+
+        assertThat(rappel.waitFor()).as(Files.readString(output)).isEqualTo(8);
+        assertThat(site.on("host1", "find /etc -name plain.conf; systemctl is-active plain"))
+                .isEqualTo("active\n");
     }
 
     @Test
@@ -126,12 +173,16 @@ final class ServiceCrashIT {
         String[] json = Stream.concat(Stream.of(arguments), Stream.of("--json")).toArray(String[]::new);
         Process rappel = site.started(output, json);
         try {
-            while (!Files.readString(output).contains("\"soaking\"")) {
-                assertThat(rappel.isAlive()).as(Files.readString(output)).isTrue();
-                TimeUnit.MILLISECONDS.sleep(30);
-            }
+            awaitEvent(rappel, output, "soaking");
         } finally {
             rappel.destroyForcibly().waitFor();
+        }
+    }
+
+    private static void awaitEvent(Process rappel, Path output, String event) throws Exception {
+        while (!Files.readString(output).contains('"' + event + '"')) {
+            assertThat(rappel.isAlive()).as(Files.readString(output)).isTrue();
+            TimeUnit.MILLISECONDS.sleep(30);
         }
     }
 

@@ -37,6 +37,7 @@ record BatchRunner(
     /** Returns the hosts that have failed. */
     List<HostFailure> run(int play, List<String> batch) throws InterruptedException {
         control.beginBatch(batch);
+        Set<String> crashed = crashedBeforeResume(play, batch);
         BatchSchedule schedule = schedules.create(play, batch);
         Optional<BatchSchedule.Failures> failures = schedule.run();
         List<String> unfinished = batch.stream()
@@ -73,8 +74,22 @@ record BatchRunner(
                         .map(host -> new BatchFailure.HostState(
                                 host,
                                 Optional.ofNullable(byHost.get(host)),
-                                false,
+                                crashed.contains(host) && byHost.containsKey(host),
                                 schedule.openBlocks(host, byHost.containsKey(host)))));
+    }
+
+    /**
+     * Returns the hosts that an earlier run has finished, and whose service has crashed since. The resumed plan may show a
+     * task that starts it again. If that fails, the host is rolled back as it would have been without the kill.
+     */
+    private Set<String> crashedBeforeResume(int play, List<String> batch) throws InterruptedException {
+        return playbook.plan().resumed().isResumed() && !new ResumedPlay(log, playbook, play).isBehind()
+                ? services.hostsWithCrash(
+                        play,
+                        batch.stream()
+                                .filter(host -> log.ledger().open(host).isEmpty())
+                                .toList())
+                : Set.of();
     }
 
     private List<Entry> open(List<String> some) {

@@ -4,12 +4,13 @@
 set -f
 for unit do
   echo --
-  active='' pid=0 group='' restarts=0 dependents=''
+  active='' pid=0 group='' restarts=0 invocation='' dependents=''
   while IFS='=' read -r key value; do
     case $key in
     ActiveState) active=$value ;;
     MainPID) pid=$value ;;
     NRestarts) restarts=$value ;;
+    InvocationID) invocation=$value ;;
     ControlGroup) group=$value && continue ;;
     RequiredBy | RequisiteOf | BoundBy | ConsistsOf | PropagatesStopTo) dependents=$dependents${value:+ $value} && continue ;;
     esac
@@ -28,6 +29,10 @@ END
     fi
   fi
   if [ "$active" != active ] || [ "$pid" = 0 ] || [ "$restarts" != 0 ]; then
-    journalctl -q -b -n 10 -o cat --no-pager -u "$unit" | sed 's/^/Log=/'
+    # After an automatic restart, the cause of the crash precedes the lines of the new process.
+    newer=0
+    [ "$active" != active ] || [ "$restarts" = 0 ] || [ -z "$invocation" ] ||
+      newer=$(journalctl -q -b -n 200 -o cat --no-pager "_SYSTEMD_INVOCATION_ID=$invocation" | wc -l)
+    journalctl -q -b -n $((newer + 10)) -o cat --no-pager -u "$unit" | sed -n '1,10s/^/Log=/p'
   fi
 done 2>/dev/null

@@ -89,6 +89,22 @@ public record RestartedUnitCheck(RunLog log, RunControl control, RunHosts hosts,
         }
     }
 
+    /**
+     * Returns the units that were running before the run, and that a service module has started again in a rolling play.
+     * Elsewhere, Ansible's roles start services that keep failing until a later play has configured them.
+     */
+    List<String> restartedInRoll(Attempt<?, ?> attempt, Entry change) {
+        if (!attempt.plan().rolls() || !(attempt.module() instanceof UnitController<?, ?>)) {
+            return List.of();
+        }
+        return change.acts().stream()
+                .flatMap(act -> possiblyStarted(act).stream())
+                .filter(unit -> lastSeenRunning(attempt, unit).isPresent())
+                .map(Disruption.Unit::name)
+                .distinct()
+                .toList();
+    }
+
     private static boolean hasRecordedProcesses(Entry change) {
         return change.acts().stream()
                 .anyMatch(act -> act.effects(HadProcesses.class).findAny().isPresent());

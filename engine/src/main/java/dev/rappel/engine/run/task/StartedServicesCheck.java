@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.SequencedMap;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
@@ -30,7 +31,8 @@ import java.util.function.Predicate;
  * would take down the next host in the same way.
  *
  * <p>What it expects is a {@link ServiceWatch} in the ledger, so a resumed run expects the same. A watch covers the
- * service that a module names, or else the members that a guard has seen come back. Thread-safe.
+ * service that a module names, or else the members that a guard has seen come back, or else the running units that a
+ * roll has restarted. Thread-safe.
  */
 public final class StartedServicesCheck {
     private final RunLog log;
@@ -58,7 +60,7 @@ public final class StartedServicesCheck {
         Optional<ServiceInstance> own = attempt.module().service(state, attempt.call());
         List<ServiceInstance> services;
         if (own.isEmpty()) {
-            services = returnedMembers(attempt, current.get(), state);
+            services = restarted(attempt, current.get(), state);
         } else if (own.get().needsProcess()) {
             services = List.of(own.get());
         } else {
@@ -77,12 +79,26 @@ public final class StartedServicesCheck {
                 .findFirst();
     }
 
-    private <A extends Record, S> List<ServiceInstance> returnedMembers(Attempt<A, S> attempt, Entry change, S state)
+    /** Returns the services to watch for a module that names none. */
+    private <A extends Record, S> List<ServiceInstance> restarted(Attempt<A, S> attempt, Entry change, S state)
             throws Failure, InterruptedException {
-        if (!change.has(Entry.Mark.MEMBER_RETURNED)) {
+        List<String> names = change.has(Entry.Mark.MEMBER_RETURNED)
+                ? returnedMembers(change)
+                : units.restartedInRoll(attempt, change);
+        if (names.isEmpty()) {
             return List.of();
         }
-        List<String> members = log.ledger().entries(change.place().host()).stream()
+        Optional<String> known = RestartedUnitCheck.runningInvocation(attempt, state)
+                .filter(invocation -> !invocation.isEmpty() && names.size() == 1)
+                .filter(_ -> names.equals(Subjects.units(change)));
+        return known.isPresent()
+                ? List.of(new ServiceInstance(
+                        Optional.of(names.getFirst()), known.get(), OptionalInt.empty(), true, List.of()))
+                : running(attempt, names);
+    }
+
+    private List<String> returnedMembers(Entry change) {
+        return log.ledger().entries(change.place().host()).stream()
                 .filter(entry -> entry.place().play() == change.place().play() && entry.id() <= change.id())
                 .flatMap(entry -> entry.interruptions().stream())
                 .filter(interruption ->
@@ -90,13 +106,6 @@ public final class StartedServicesCheck {
                 .map(interruption -> interruption.member().unit())
                 .distinct()
                 .toList();
-        Optional<String> known = RestartedUnitCheck.runningInvocation(attempt, state)
-                .filter(invocation -> !invocation.isEmpty() && members.size() == 1)
-                .filter(_ -> members.equals(Subjects.units(change)));
-        return known.isPresent()
-                ? List.of(new ServiceInstance(
-                        Optional.of(members.getFirst()), known.get(), OptionalInt.empty(), true, List.of()))
-                : running(attempt, members);
     }
 
     /** Returns those of the units that are active. A member in a static pod, for example, has no unit. */
@@ -216,6 +225,33 @@ public final class StartedServicesCheck {
         return check(names, change -> change.watch().isPresent(), this::requireUp);
     }
 
+    /** Like {@link #findCrashed} for the services of one play, but reports nothing, and omits hosts that cannot be checked. */
+    public Set<String> hostsWithCrash(int play, List<String> names) throws InterruptedException {
+        Predicate<Entry> watched =
+                change -> change.place().play() == play && change.watch().isPresent();
+        return check(names, watched, this::requireNoKnownCrash).keySet();
+    }
+
+    private void requireNoKnownCrash(Entry change) throws Failure, InterruptedException {
+        List<Finding> findings;
+        try {
+            findings = query.observe(change, expected(change));
+        } catch (Failure unknown) {
+            return; // The host's tasks report it.
+        }
+        Optional<Failure> crash = firstCrash(findings);
+        if (crash.isPresent()) {
+            throw crash.get();
+        }
+    }
+
+    private static Optional<Failure> firstCrash(List<Finding> findings) {
+        return findings.stream()
+                .filter(finding -> !finding.liveness().isUp() && finding.liveness() != Liveness.UNKNOWN)
+                .map(Finding::failure)
+                .findFirst();
+    }
+
     private interface ChangeCheck {
         void run(Entry change) throws Failure, InterruptedException;
     }
@@ -249,10 +285,9 @@ public final class StartedServicesCheck {
             log.report(change.place(), what + ": " + unknown.getMessage());
             return;
         }
-        for (Finding finding : findings) {
-            if (!finding.liveness().isUp() && finding.liveness() != Liveness.UNKNOWN) {
-                throw fail(change, finding.failure());
-            }
+        Optional<Failure> crash = firstCrash(findings);
+        if (crash.isPresent()) {
+            throw fail(change, crash.get());
         }
     }
 
