@@ -21,6 +21,10 @@ import dev.rappel.engine.platform.OutputFile;
 import dev.rappel.engine.report.PlanText;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.text.KnownSecrets;
+import dev.rappel.engine.text.syntax.ShellWords;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.time.ZoneId;
 import java.util.List;
@@ -110,8 +114,8 @@ public final class PlanCommand implements Callable<Integer> {
         Optional<SavedPlan> old = SavedPlan.among(files);
         if (old.isPresent()) {
             throw Failure.of(Failure.Kind.USAGE, old.get().file() + " is already a plan")
-                    .help("rappel show " + old.get().file() + " prints it, and rappel run "
-                            + old.get().file() + " applies it; or plan again: rappel plan "
+                    .help("rappel show " + ShellWords.quote(old.get().file().toString()) + " prints it, and "
+                            + SavedPlan.runCommand(old.get().file()) + " applies it; or plan again: rappel plan "
                             + old.get().plan().request().quotedArguments());
         }
         Optional<String> each = fleetOptions.fleet();
@@ -141,7 +145,7 @@ public final class PlanCommand implements Callable<Integer> {
 
     /** Returns the file that the plan can be run from. */
     private Optional<Path> save(Plan plan, CommandOutput output) throws Failure {
-        Optional<Path> file = destination(plan.id(), plan.mayChange() && !plan.blocked());
+        Optional<Path> file = destination(plan.id(), plan.mayChange() && !plan.blocked(), plan.files());
         return file.isPresent()
                         && SavedPlan.report(PlanFile.write(plan, file.get(), output.secrets()), file.get(), output)
                 ? file
@@ -149,11 +153,24 @@ public final class PlanCommand implements Callable<Integer> {
     }
 
     /** @param worthSaving whether the plan is saved even without {@code --out} */
-    private Optional<Path> destination(String id, boolean worthSaving) {
+    private Optional<Path> destination(String id, boolean worthSaving, List<Plan.FileHash> inputs) throws Failure {
         if (noSave || (out == null && !worthSaving)) {
             return Optional.empty();
         }
-        return Optional.of(out == null ? Path.of("plan-" + id + ".json") : out);
+        Path file = out == null ? Path.of("plan-" + id + ".json") : out;
+        if (Files.isRegularFile(file) && inputs.stream().anyMatch(input -> isSameFile(file, input.path()))) {
+            throw Failure.of(Failure.Kind.USAGE, "--out " + file + " would overwrite a file that the plan reads")
+                    .help("name another file, such as plan.json");
+        }
+        return Optional.of(file);
+    }
+
+    private static boolean isSameFile(Path file, String other) {
+        try {
+            return Files.isSameFile(file, Path.of(other));
+        } catch (IOException | InvalidPathException noSuchFile) {
+            return false;
+        }
     }
 
     private void show(PlanCreation.Result.Created made, Optional<Path> saved, CommandOutput output) {

@@ -132,7 +132,7 @@ public final class RunCommand implements Callable<Integer> {
         if (fleetOptions.selectsClusters()) {
             throw Failure.of(Failure.Kind.USAGE, "clusters cannot be selected for a saved plan")
                     .why("--each and --cluster apply when the plan is created")
-                    .help("rappel run " + plan.file() + ", or plan again");
+                    .help(SavedPlan.runCommand(plan.file()) + ", or plan again");
         }
         run.lockFirst(plan.plan());
         return run.execute(

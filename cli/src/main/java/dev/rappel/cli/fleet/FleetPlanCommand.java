@@ -11,6 +11,7 @@ import dev.rappel.engine.fleet.FleetRequest;
 import dev.rappel.engine.fleet.FleetState;
 import dev.rappel.engine.fleet.RolloutPolicy;
 import dev.rappel.engine.fleet.Shard;
+import dev.rappel.engine.plan.Plan;
 import dev.rappel.engine.text.Failure;
 import java.nio.file.Path;
 import java.util.List;
@@ -21,7 +22,8 @@ public record FleetPlanCommand(
         CommandOutput output, ConnectingCommandOptions connectionOptions, ParallelOption parallel) {
     /** Where to save a plan. */
     public interface Destination {
-        Optional<Path> of(String id, boolean hasChanges);
+        /** @throws Failure if that would overwrite one of the inputs */
+        Optional<Path> of(String id, boolean hasChanges, List<Plan.FileHash> inputs) throws Failure;
     }
 
     /** @param detailed whether changes give an exit code of their own */
@@ -53,7 +55,8 @@ public record FleetPlanCommand(
                     .plan(request, own, limit);
             boolean hasChanges = !plan.groups().isEmpty();
             view.plan(plan, plans, Optional.empty(), true);
-            Optional<Path> file = destination.of(request.plan().id(), hasChanges);
+            Optional<Path> file = destination.of(
+                    request.plan().id(), hasChanges, survey.get().revision().files());
             if (file.isPresent() && SavedPlan.report(plans.save(request, file.get()), file.get(), output)) {
                 view.saved(file.get());
             }

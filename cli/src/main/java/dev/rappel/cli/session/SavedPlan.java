@@ -37,7 +37,7 @@ public record SavedPlan(Path file, Plan plan) {
         for (Path file : files) {
             if (ClusterPlans.isFleetPlan(file)) {
                 throw Failure.of(Failure.Kind.USAGE, file + " is the saved plan of a fleet")
-                        .help("run it alone, without --each: rappel run " + file);
+                        .help("run it alone, without --each: " + runCommand(file));
             }
             Optional<Plan> plan = PlanFile.read(file);
             if (plan.isPresent()) {
@@ -45,12 +45,17 @@ public record SavedPlan(Path file, Plan plan) {
                     throw Failure.of(
                                     Failure.Kind.USAGE,
                                     file + " is a saved plan; it cannot be run together with" + " other files")
-                            .help("rappel run " + file);
+                            .help(runCommand(file));
                 }
                 return Optional.of(new SavedPlan(file, plan.get()));
             }
         }
         return Optional.empty();
+    }
+
+    /** Returns the command line that runs the plan in a file. */
+    public static String runCommand(Path file) {
+        return "rappel run " + ShellWords.quote(file.toString());
     }
 
     /** Warns if a plan was written without its secrets, and returns whether {@code rappel run} can read it back. */
@@ -74,13 +79,13 @@ public record SavedPlan(Path file, Plan plan) {
         if (!given.onlyExtra()) {
             throw Failure.of(Failure.Kind.USAGE, "hosts and tasks cannot be selected for a saved plan")
                     .why("-i, -l, -t and --skip-tags apply when the plan is created")
-                    .help("rappel run " + file + ", or plan again");
+                    .help(runCommand(file) + ", or plan again");
         }
         if (!given.ansible().agreesWith(plan.request())) {
             throw Failure.of(
                             Failure.Kind.USAGE,
                             "--ansible, --ansible-config and --ansible-version apply when the plan is created")
-                    .help("rappel run " + file + ", or plan again");
+                    .help(runCommand(file) + ", or plan again");
         }
         requireGuards();
         rejectPipes();
@@ -297,18 +302,19 @@ public record SavedPlan(Path file, Plan plan) {
 
     /**
      * Returns the path as given if it exists. Otherwise returns the absolute path recorded in the plan, because a
-     * plan may be run from another directory.
+     * plan may be run from another directory; or the path beside the plan, if both have moved.
      */
     private String resolvePath(String input) {
         if (Files.exists(Path.of(input))) {
             return input;
         }
+        Path moved = file.resolveSibling(input);
         return plan.directFiles().stream()
                 .filter(path -> Path.of(path).endsWith(Path.of(input).normalize()))
                 .findFirst()
                 .map(path -> Files.exists(Path.of(path))
                         ? path
-                        : shipped(Path.of(path)).orElse(path))
+                        : shipped(Path.of(path)).orElse(Files.exists(moved) ? moved.toString() : path))
                 .orElse(input);
     }
 

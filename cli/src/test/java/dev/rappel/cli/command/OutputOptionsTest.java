@@ -3,6 +3,7 @@ package dev.rappel.cli.command;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rappel.cli.RappelProcess;
+import dev.rappel.cli.ansible.LocalRuns;
 import dev.rappel.engine.plan.saved.PlanFile;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -13,6 +14,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The options that name a file for output, given something other than a regular file. */
 @Tag("full")
@@ -59,6 +62,48 @@ final class OutputOptionsTest {
         assertThat(directory).isDirectoryNotContaining("glob:**.secrets");
 
         rappel("run out --yes -e db_password=" + SECRET);
+        assertThat(directory.resolve("conf")).hasContent(SECRET);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"--out site.yml", "--out hosts.ini", "--out link", "--each cluster --out hosts.ini"})
+    void a_plan_never_overwrites_its_own_input(String options) throws Exception {
+        String playbook = "[{hosts: all, tasks: [{command: /bin/true}]}]";
+        String inventory = "one cluster=a ansible_connection=local";
+        Files.writeString(directory.resolve("site.yml"), playbook);
+        Files.writeString(directory.resolve("hosts.ini"), inventory);
+        Files.createSymbolicLink(directory.resolve("link"), Path.of("site.yml"));
+        String line = "plan @/site.yml -i @/hosts.ini " + options.replace("--out ", "--out @/");
+
+        LocalRuns.rappel(directory, line.replace("@", directory.toString()).split(" ", -1))
+                .expect(64);
+
+        assertThat(directory.resolve("site.yml")).hasContent(playbook);
+        assertThat(directory.resolve("hosts.ini")).hasContent(inventory);
+    }
+
+    @Test
+    void the_printed_command_runs_a_plan_with_a_space_in_its_name() throws Exception {
+        String plan = directory + "/my plan.json";
+        String out = LocalRuns.rappel(
+                        directory, "plan", directory + "/site.yml", "-e", "db_password=" + SECRET, "--out", plan)
+                .expect(0)
+                .out();
+
+        assertThat(out).contains("rappel run '" + plan + "'");
+        LocalRuns.rappel(directory, "run", plan, "-y").expect(0);
+    }
+
+    @Test
+    void a_plan_that_has_moved_with_its_playbook_runs_from_another_directory() throws Exception {
+        rappel("plan site.yml --out plan.json -e db_password=" + SECRET);
+        Path moved = Files.createDirectory(directory.resolve("moved"));
+        for (String file : List.of("site.yml", "plan.json", "plan.json.secrets")) {
+            Files.move(directory.resolve(file), moved.resolve(file));
+        }
+
+        rappel("run moved/plan.json --yes");
+
         assertThat(directory.resolve("conf")).hasContent(SECRET);
     }
 

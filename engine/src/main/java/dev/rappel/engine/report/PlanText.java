@@ -11,6 +11,7 @@ import dev.rappel.engine.plan.RewritingMember;
 import dev.rappel.engine.plan.TaskPlan;
 import dev.rappel.engine.text.QuantityText;
 import dev.rappel.engine.text.TerminalCapabilities.TextStyle;
+import dev.rappel.engine.text.syntax.ShellWords;
 import java.time.Duration;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
@@ -176,7 +177,7 @@ public final class PlanText {
         saved.ifPresent(file -> {
             line.append("\n")
                     .append(blocked == 0 ? "Saved. Run it: rappel run " : "Saved: ")
-                    .append(style.text(file));
+                    .append(style.text(ShellWords.quote(file)));
         });
         return line.toString();
     }
