@@ -59,7 +59,9 @@ final class ShardScriptTest {
         LocalCommand.Result second = run(".ci/slow one --continue", FIRST_PASSED + SECOND_SKIPPED, 0);
 
         assertThat(second.status()).isZero();
-        assertThat(second.out()).contains(SECOND_SKIPPED, "to continue: ").endsWith("\n3 passed, 0 failed, 1 skipped\n");
+        assertThat(second.out())
+                .contains(SECOND_SKIPPED, "to continue: ")
+                .endsWith("\n3 passed, 0 failed, 1 skipped\n");
         assertThat(mavenArguments()).contains("-Dtest=None", "-Dit.test=FirstIT,SecondIT,None", "-Dseed=42");
 
         assertThat(run(".ci/slow one --continue -Dvariants=all", "", 0).out()).contains("not run SecondIT\n");
