@@ -130,6 +130,13 @@ public record Entry(long id, Place place, Invocation invocation, int batch, Inte
         return state() == State.DONE || (isReverting() && progress.done().isPresent());
     }
 
+    /** Whether it acts on everything that another change acts on. */
+    public boolean coversSubjectsOf(Entry other) {
+        List<String> subjects = acts().stream().map(Act::subject).toList();
+        return invocation().sharesMachine(other.invocation())
+                && other.acts().stream().map(Act::subject).allMatch(subjects::contains);
+    }
+
     /** Whether its rollback has begun, or ended. */
     public boolean isReverting() {
         return state().hasReached(State.REVERTING);

@@ -27,9 +27,15 @@ public final class Settlement {
     private final Set<HostTask> failedTasks = new HashSet<>();
     private final boolean failed;
 
+    /** The changes whose undo steps have run, in a rollback that has not finished. */
+    private final List<Entry> restored;
+
     /** @param failed whether the run has failed */
     public Settlement(List<Entry> entries, List<BatchFailure> failures, boolean failed) {
         this.failed = failed;
+        this.restored = entries.stream()
+                .filter(entry -> entry.isInEffect() && entry.state().hasReached(State.RESTORED))
+                .toList();
         entries.stream()
                 .filter(entry -> entry.isReverting() && entry.undo() instanceof Undo.Steps)
                 .filter(entry -> entry.place().task() != Place.REMOVED)
@@ -57,7 +63,7 @@ public final class Settlement {
         if (entry.isReverting()) {
             // A later rollback starts over, because a person may have intervened. Without steps there is nothing to do.
             settled = entry.undo() instanceof Undo.Steps
-                    ? entry.with(State.REVERTING)
+                    ? entry.with(isRestoredFurther(entry) ? State.RESTORED : State.REVERTING)
                     : entry.with(entry.hasSucceeded() ? State.DONE : State.FAILED)
                             .with(Mark.COMMITTED);
         }
@@ -65,6 +71,15 @@ public final class Settlement {
         settled = settled.withWatch(Optional.empty());
         boolean outdated = isRepeated(entry.place()) || (settled.state() == State.FAILED && hasFailed(entry.place()));
         return Optional.of(outdated ? settled.with(Mark.OUTDATED) : settled);
+    }
+
+    /**
+     * Whether the rollback has gone on to revert an older change of the same subjects. The steps of this one cannot run
+     * again then: its backup is used up, and the file is no longer what that backup held.
+     */
+    private boolean isRestoredFurther(Entry entry) {
+        return entry.state().hasReached(State.RESTORED)
+                && restored.stream().anyMatch(older -> older.id() < entry.id() && older.coversSubjectsOf(entry));
     }
 
     /** Whether a resumed run may still replay an outcome. After a failure, it checks and queries the hosts again. */

@@ -7,6 +7,7 @@ import dev.rappel.engine.ledger.Place;
 import dev.rappel.engine.ledger.StoredValues;
 import dev.rappel.engine.ledger.TaskIndex;
 import dev.rappel.engine.ledger.TaskOutcome;
+import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.plan.resolve.CallHistory.Fact;
 import dev.rappel.engine.playbook.model.Play;
 import dev.rappel.engine.playbook.model.Task;
@@ -131,7 +132,9 @@ final class ResumedTasks {
         Set<Fact> facts =
                 facts(place, ended, finished.filter(_ -> task.register().isPresent()));
         boolean resultNeeded = facts.contains(Fact.RESULT_NEEDED);
+        long redone = finished.map(this::lastRedoBefore).orElse(-1L);
         List<Entry> later = entriesByHost.getOrDefault(host, List.of()).stream()
+                .filter(entry -> entry.id() > redone)
                 .filter(entry -> place.isBefore(entry.place()) && entry.on().equals(call.on()))
                 .filter(entry -> !entry.has(Entry.Mark.OUTDATED) && !attempts.contains(entry))
                 .toList();
@@ -145,6 +148,19 @@ final class ResumedTasks {
                 ledger.batches()
                         .subList(0, finished.map(entry -> entry.batch() + 1).orElse(0)),
                 facts);
+    }
+
+    /**
+     * Returns the ID of the last change with which an earlier task has overwritten this one, or -1. A resumed run does that
+     * when it repairs drift, and may be killed before it repeats this task. No older change explains the subject's state.
+     */
+    private long lastRedoBefore(Entry finished) {
+        return entriesByHost.getOrDefault(finished.place().host(), List.of()).stream()
+                .filter(entry -> entry.id() > finished.id() && entry.place().isBefore(finished.place()))
+                .filter(entry -> entry.undo() instanceof Undo.Steps && entry.coversSubjectsOf(finished))
+                .mapToLong(Entry::id)
+                .max()
+                .orElse(-1);
     }
 
     /** @param registered the finished change, if its task registers the result */
