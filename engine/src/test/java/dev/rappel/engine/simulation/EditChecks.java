@@ -23,6 +23,12 @@ record EditChecks(Scenario scenario, Trace trace, Invariant.Reporter reporter) {
             } else if (entry instanceof Trace.Logged(Event.UndoStepStarted undo)
                     && undo.place().host().equals(host)) {
                 edit = edit.filter(write -> !write.task().equals(undo.place().title()));
+            } else if (entry instanceof Trace.Logged(Event.TaskEnded ended)
+                    && ended.place().host().equals(host)
+                    && ended.end() == Event.TaskEnd.SAME) {
+                // An edit is not missed if a later task of the playbook would replace it, and finds its own content
+                // there.
+                edit = edit.filter(write -> !replacesConfigAfter(ended.place().title(), write));
             } else if (entry instanceof Operation operation && operation.host().equals(host)) {
                 if (operation.writes(HostState.CONFIG)) {
                     edit = Optional.of(operation).filter(write -> write.kind().isChange() && write.succeeded());
@@ -39,6 +45,16 @@ record EditChecks(Scenario scenario, Trace trace, Invariant.Reporter reporter) {
             }
         }
         missed.forEach(start -> reporter.report(Invariant.RESTART_LOADS_EDITS, start));
+    }
+
+    private boolean replacesConfigAfter(String task, Operation edit) {
+        return scenario.plays().stream()
+                .flatMap(Scenario.PlaySpec::calls)
+                .dropWhile(call -> !call.name().equals(edit.task()))
+                .skip(1)
+                .anyMatch(call -> call.name().equals(task)
+                        && call.module().equals("put")
+                        && call.arguments().contains("path: " + HostState.CONFIG + ","));
     }
 
     private boolean misses(Operation start, Operation edit) {

@@ -72,6 +72,20 @@ final class RareScenariosTest {
         simulate("h3", false, List.of(play), new Fault(Fault.Kind.LATE_CRASH, "t2", "h1", ""));
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "30430, a kill between the repair of an earlier task and the task that it overwrites",
+        "1030045, a second rollback of two edits of one file",
+        "1030288, an early handover after the command of a killed run",
+        "1030597, a reverted edit that was made again and replaced"
+    })
+    void generated_scenarios_that_have_found_a_fault_still_pass(long seed, String situation) throws Exception {
+        Simulation.Result result =
+                new Simulation(ScenarioGenerator.generate(seed), directory).runUntil(soFar -> soFar.trials() >= 4);
+
+        assertThat(result.violations()).as(situation).isEmpty();
+    }
+
     @Test
     void a_command_does_not_hide_a_crash() throws Exception {
         PlaySpec play = play(0, call("t1", "unit", "state: restarted"), call("t2", "exec", "item: once"));

@@ -47,7 +47,12 @@ record ResumeChecks(Trace reference, Trace killed, Trace resumed, Invariant.Repo
             return false;
         }
         // It cannot tell whether a command or a change of leader has overwritten an edit, and assumes the worse.
-        if (resumed.events(Event.ChangeOverwritten.class).findAny().isPresent()
+        // So does a reference that is itself the resume of a failed run.
+        if (Stream.of(resumed, reference)
+                        .filter(trace -> trace.events(Event.RunStarted.class).count() > 1)
+                        .anyMatch(trace -> trace.events(Event.ChangeOverwritten.class)
+                                .findAny()
+                                .isPresent())
                 && resumed.operations()
                         .anyMatch(operation -> operation.kind() == Operation.Kind.COMMAND
                                 && HostState.SERVICE_FILES.stream().anyMatch(operation::writes))) {

@@ -238,7 +238,8 @@ final class SimulatedCluster implements Hosts {
         private ScriptResult command() throws Failure {
             String path = arguments.get(1);
             HostState after = switch (arguments.get(2)) {
-                case "stop" -> before.stopped();
+                // As in systemd, a unit that has failed stays so.
+                case "stop" -> before.isRunning() ? before.stopped() : before;
                 case "start" -> before.isRunning() ? before : start();
                 case "restart" -> start();
                 default -> path.isEmpty() ? before : before.withFile(path, "by-" + task);

@@ -138,9 +138,9 @@ public final class HostPrecheck {
      */
     public void aroundHandover(Place place, List<String> members, RunControl.Action<Failure> handover)
             throws Failure, InterruptedException {
-        List<TaskLookahead.Observed> before = lookahead.observe(place, _ -> true, _ -> true);
-        requireApproved(before.stream().filter(call -> isPending(call.ready())).toList());
-        List<ActSignature> known = before.stream()
+        // Without the finished tasks: one that a later task has overwritten seems to need work, but is not repeated.
+        requireApproved(lookahead.observe(place, _ -> true, HostPrecheck::isPending));
+        List<ActSignature> known = lookahead.observe(place, _ -> true, _ -> true).stream()
                 .flatMap(call -> call.acts().stream())
                 .map(ActSignature::of)
                 .toList();

@@ -207,7 +207,9 @@ public final class UnloadedEdits {
                 }
                 for (AffectedMember member : guards.findRewriting(
                         Guards.placeOf(play, host), host, cluster.getKey().unit(), cluster.getValue())) {
-                    Optional<String> why = report(revertedEdits(play, member));
+                    Optional<String> why = report(
+                            Stream.concat(revertedEdits(play, member).stream(), commandsOfKilledRun(play, member))
+                                    .toList());
                     if (why.isPresent()) {
                         return Optional.of(Failure.of(Failure.Kind.FAILED, "an edit was reverted on " + host)
                                 .why(why.get())
@@ -237,7 +239,8 @@ public final class UnloadedEdits {
         List<Entry> changes = unloaded(member);
         List<Loss> losses = new ArrayList<>();
         for (Entry edit : changes) {
-            Optional<String> file = revertedFile(edit, changes);
+            // The task that has replaced an edit may have been loaded since.
+            Optional<String> file = revertedFile(edit, finished(member.host()));
             if (file.isPresent() && !isReplacedByProgram(play, edit, changes, member)) {
                 losses.add(new Loss(
                         edit,
@@ -273,13 +276,28 @@ public final class UnloadedEdits {
                 .toList();
         for (Entry change : sinceReason) {
             if (change.ranProgram() && (hasHandedOverSince(change, member) || hasFailedOver(place.play(), member))) {
-                losses.add(new Loss(
-                        change,
-                        "the leader has changed since \"%s\" ran on %s, so %s may have overwritten its changes"
-                                .formatted(change.place().title(), member.host(), member.service())));
+                losses.add(possibleLoss(change, member));
             }
         }
         return losses;
+    }
+
+    /** A resumed plan may make a leader hand over after its command, although no restart then follows and checks that. */
+    private Stream<Loss> commandsOfKilledRun(int play, AffectedMember member) {
+        if (handovers.stream().noneMatch(attempt -> attempt.leader().isSame(member.identity()))) {
+            return Stream.empty();
+        }
+        return unloaded(member).stream()
+                .filter(change -> change.place().play() == play && !log.ledger().isSincePlan(change))
+                .filter(change -> change.ranProgram() && !change.onlyRead() && hasHandedOverSince(change, member))
+                .map(change -> possibleLoss(change, member));
+    }
+
+    private static Loss possibleLoss(Entry command, AffectedMember member) {
+        return new Loss(
+                command,
+                "the leader has changed since \"%s\" ran on %s, so %s may have overwritten its changes"
+                        .formatted(command.place().title(), member.host(), member.service()));
     }
 
     private boolean hasHandedOverSince(Entry change, AffectedMember member) {
