@@ -116,8 +116,15 @@ final class RestartedUnitTest {
 
     @Test
     void a_known_main_pid_saves_the_query() throws Exception {
-        assertThat(cluster.run(play("serial: 1", "service: name=app state=restarted")))
+        assertThat(cluster.run(play("allow_outage: true", "service: name=app state=restarted")))
                 .isEmpty();
         assertThat(cluster.processQueries).hasValue(0);
+    }
+
+    @Test
+    void a_roll_queries_its_finished_hosts_once_after_each_batch() throws Exception {
+        assertThat(cluster.run(play("serial: 1", "service: name=app state=restarted")))
+                .isEmpty();
+        assertThat(cluster.processQueries).hasValue(1 + 2 + 3);
     }
 }

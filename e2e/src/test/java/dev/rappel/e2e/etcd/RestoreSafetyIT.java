@@ -130,9 +130,7 @@ final class RestoreSafetyIT {
     void a_stopped_run_offers_resume_only_until_a_restore_replaces_its_cluster() throws Exception {
         TestRoll roll = site.cluster(ClusterSpec.of(3, TestSite.NEW));
         Path snapshot = takeSnapshot(roll);
-        Path failing = roll.written(
-                "fails.yml", "[{hosts: etcd, become: true, tasks: [{etcd.member: {}}, {command: /bin/false}]}]");
-        String other = resumable(roll.rappel("run", failing, "-y").out());
+        String other = failedRun(roll);
         String dropIn = "/run/systemd/system/etcd.service.d";
         Operator.exec(roll, "etcd3", """
             mkdir -p %1$s; printf '[Unit]\\nRefuseManualStart=yes\\n' >%1$s/refuse.conf; systemctl daemon-reload
@@ -167,9 +165,7 @@ final class RestoreSafetyIT {
     void a_restore_of_stopped_members_counts_as_a_replacement_too() throws Exception {
         TestRoll roll = site.cluster(ClusterSpec.of(3, TestSite.NEW));
         Path snapshot = takeSnapshot(roll);
-        Path failing = roll.written(
-                "fails.yml", "[{hosts: etcd, become: true, tasks: [{etcd.member: {}}, {command: /bin/false}]}]");
-        String other = resumable(roll.rappel("run", failing, "-y").out());
+        String other = failedRun(roll);
         for (String host : List.of("etcd1", "etcd2", "etcd3")) {
             Operator.exec(roll, host, "systemctl kill -s KILL etcd; systemctl stop etcd");
         }
@@ -179,6 +175,13 @@ final class RestoreSafetyIT {
         LocalCommand.Result undone = new Command(roll.directory()).run(List.of("undo", "-y"));
         assertThat(undone.status()).as(undone.out() + undone.err()).isEqualTo(4);
         assertOvertaken(roll, other, 5);
+    }
+
+    /** Returns the name of a run that is bound to the cluster, and can be resumed. */
+    private static String failedRun(TestRoll roll) throws Exception {
+        Path failing = roll.written(
+                "fails.yml", "[{hosts: etcd, become: true, tasks: [{etcd.member: {}}, {command: /bin/false}]}]");
+        return resumable(roll.rappel("run", failing, "-y").out());
     }
 
     private static String resumable(String output) {

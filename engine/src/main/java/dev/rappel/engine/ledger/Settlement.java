@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * Closes the books when a run ends by itself. Until then a resumed run continues where the killed one was, even in a
@@ -27,15 +28,15 @@ public final class Settlement {
     private final Set<HostTask> failedTasks = new HashSet<>();
     private final boolean failed;
 
-    /** The changes whose undo steps have run, in a rollback that has not finished. */
-    private final List<Entry> restored;
+    /** The changes whose undo steps have run, in a rollback that has not finished, by machine. */
+    private final Map<String, List<Entry>> restored;
 
     /** @param failed whether the run has failed */
     public Settlement(List<Entry> entries, List<BatchFailure> failures, boolean failed) {
         this.failed = failed;
         this.restored = entries.stream()
                 .filter(entry -> entry.isInEffect() && entry.state().hasReached(State.RESTORED))
-                .toList();
+                .collect(Collectors.groupingBy(entry -> entry.invocation().machine()));
         entries.stream()
                 .filter(entry -> entry.isReverting() && entry.undo() instanceof Undo.Steps)
                 .filter(entry -> entry.place().task() != Place.REMOVED)
@@ -79,7 +80,8 @@ public final class Settlement {
      */
     private boolean isRestoredFurther(Entry entry) {
         return entry.state().hasReached(State.RESTORED)
-                && restored.stream().anyMatch(older -> older.id() < entry.id() && older.coversSubjectsOf(entry));
+                && restored.getOrDefault(entry.invocation().machine(), List.of()).stream()
+                        .anyMatch(older -> older.id() < entry.id() && older.coversSubjectsOf(entry));
     }
 
     /** Whether a resumed run may still replay an outcome. After a failure, it checks and queries the hosts again. */
