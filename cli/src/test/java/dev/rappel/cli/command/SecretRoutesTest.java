@@ -159,9 +159,11 @@ final class SecretRoutesTest {
         return home + "/plan.json";
     }
 
+    /** Omits the backups of the hosts' files, which belong to the hosts although a test keeps them in its home. */
     private List<Path> storedFiles() throws IOException {
         try (Stream<Path> files = Files.walk(home)) {
-            return files.filter(Files::isRegularFile).toList();
+            return files.filter(file -> Files.isRegularFile(file) && !file.startsWith(home.resolve(".rappel-backup")))
+                    .toList();
         }
     }
 
