@@ -13,6 +13,7 @@ import dev.rappel.engine.text.SecretsFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
@@ -159,10 +160,11 @@ final class SecretRoutesTest {
         return home + "/plan.json";
     }
 
-    /** Omits the backups of the hosts' files, which belong to the hosts although a test keeps them in its home. */
+    /** Omits the hosts' backups and the links to them, which belong to the hosts although a test keeps them here. */
     private List<Path> storedFiles() throws IOException {
         try (Stream<Path> files = Files.walk(home)) {
-            return files.filter(file -> Files.isRegularFile(file) && !file.startsWith(home.resolve(".rappel-backup")))
+            return files.filter(file -> Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS))
+                    .filter(file -> !file.startsWith(home.resolve(".rappel-backup")))
                     .toList();
         }
     }
