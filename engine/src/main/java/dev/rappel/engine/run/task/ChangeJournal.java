@@ -43,11 +43,10 @@ public record ChangeJournal(
         Undo undo = attempt.changeId()
                 .bind(ImpliedDisruptions.withWaits(
                         attempt.module().undo(before, attempt.call(), needed), needed.acts()));
-        if (!(undo instanceof Undo.Nothing)
+        // Also before an act with nothing to revert, and before a command that claims to change nothing.
+        if (!attempt.module().writesOnlyLocally()
                 && needed.acts().stream()
-                        .anyMatch(act -> act.disrupts()
-                                || (act.kind().changes()
-                                        && !(undo instanceof Undo.Impossible && attempt.neverReportsChange())))) {
+                        .anyMatch(act -> act.disrupts() || act.kind().changes())) {
             recorder.beforeChange(attempt);
         }
         try {
