@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -36,7 +37,8 @@ record ExtractionUndo(UnpackedState before, HostPath staged, Optional<String> so
 
     private static final String PREPARE = FUNCTIONS + load("prepare.sh");
     private static final String ROLL_BACK = BackupScripts.UNDO_FUNCTIONS + load("manifest.sh") + load("roll-back.sh");
-    private static final String INSPECT = FUNCTIONS + BackupScripts.REPORT + load("inspect-extraction.sh");
+    private static final String INSPECT =
+            FUNCTIONS + BackupScripts.INSPECTION_FUNCTIONS + load("inspect-extraction.sh");
 
     /** The step that begins the notes. It is not among the act's steps, whose parameters saved plans compare. */
     record Preparation(Step step) implements Effect {}
@@ -71,9 +73,17 @@ record ExtractionUndo(UnpackedState before, HostPath staged, Optional<String> so
                 .map(name -> Objects.requireNonNull(before.there().get(name)))
                 .map(entry -> "%x %d %s".formatted(entry.mode(), entry.size(), entry.changed()))
                 .collect(Collectors.joining("\n")));
+        parameters.add(String.join("\n", topmost(before.fresh())));
         steps.add(UndoInspection.step(script(INSPECT, parameters, names)));
         return new Undo.Steps(
                 steps, List.of(), List.of(BackupScripts.tidy(directory().in(".rappel-archive"), false)));
+    }
+
+    private static List<String> topmost(List<String> names) {
+        Set<String> all = Set.copyOf(names);
+        return names.stream()
+                .filter(name -> !all.contains(name.substring(0, Math.max(0, name.lastIndexOf('/')))))
+                .toList();
     }
 
     private HostPath directory() {

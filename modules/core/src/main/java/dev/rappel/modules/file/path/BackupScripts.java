@@ -28,11 +28,17 @@ public final class BackupScripts {
     /** The shell function {@code report STATUS SUBJECT}. */
     public static final String REPORT = load("report.sh");
 
-    /** All of the above, and {@code preserve PATH}. */
+    /** The shell functions of an inspection: {@code report}, and {@code forecast KIND SUBJECT VALUE}. */
+    public static final String INSPECTION_FUNCTIONS = REPORT + load("forecast.sh");
+
+    /** {@link #FUNCTIONS}, {@link #REPORT} and {@code preserve PATH}. */
     public static final String UNDO_FUNCTIONS = FUNCTIONS + REPORT + load("save.sh");
 
     /** Notes the hash of the staged file $1 as the new content of $2, for content that is unknown in advance. */
     public static final String NOTE_WRITTEN = "(\n" + FUNCTIONS + load("note-written.sh") + ") || exit\n";
+
+    /** Notes the creation time of the file $1, which is being copied to $6. */
+    static final String NOTE_SOURCE = "(\n" + FUNCTIONS + load("note-source.sh") + ")\n";
 
     private static final String BACK_UP = FUNCTIONS + load("back-up.sh");
     private static final String TIDY = FUNCTIONS + BackupIndex.FUNCTIONS + load("tidy.sh");

@@ -10,9 +10,10 @@ import java.util.Optional;
  */
 public record HostContent(HostPath source, HostPath dest, String sha256) implements FetchedContent {
     /**
-     * Copies a file. $1 source, $2 temporary path, $3 destination, $4 mode, $5 uid:gid or empty.
+     * Copies a file. $1 source, $2 temporary path, $3 destination, $4 mode, $5 uid:gid or empty, $6 the
+     * final destination.
      */
-    private static final String COPY = """
+    private static final String COPY = BackupScripts.NOTE_SOURCE + """
         rm -f -- "$2"
         umask 077
         cp -- "$1" "$2" && { [ -z "$5" ] || chown -- "$5" "$2"; } && chmod -- "$4" "$2" || {
@@ -44,6 +45,7 @@ public record HostContent(HostPath source, HostPath dest, String sha256) impleme
                 dest.stagingPath().text(),
                 target.text(),
                 PathChangeSteps.octal(permissions),
-                ids.orElse(""));
+                ids.orElse(""),
+                dest.text());
     }
 }

@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  * <ul>
  *   <li>An entry is deleted only if it is <em>disposable</em>: as the change wrote it and, if it was copied from
  *       another file on the host, still equal to that file.
- *   <li>A new entry that is not disposable is kept. One that has to make way for a backup is saved.
+ *   <li>A new entry that is not disposable is kept, unless the engine has it saved. One that has to make way for a backup is saved.
  *   <li>Without the backup, the undo fails and changes nothing.
  * </ul>
  *
@@ -30,10 +30,12 @@ public final class PathUndo {
     private static final String COMPARE = BackupScripts.load("path-change.sh");
     private static final String RESTORE =
             BackupScripts.UNDO_FUNCTIONS + PathChangeSteps.MAKE_LINK + COMPARE + BackupScripts.load("restore-path.sh");
-    private static final String INSPECT =
-            BackupScripts.FUNCTIONS + BackupScripts.REPORT + COMPARE + BackupScripts.load("inspect-path.sh");
+    private static final String INSPECT = BackupScripts.FUNCTIONS
+            + BackupScripts.INSPECTION_FUNCTIONS
+            + COMPARE
+            + BackupScripts.load("inspect-path.sh");
     private static final String REMOVE_DIRECTORIES = BackupScripts.REPORT + BackupScripts.load("remove-directories.sh");
-    private static final String INSPECT_NEW = BackupScripts.REPORT + BackupScripts.load("inspect-new.sh");
+    private static final String INSPECT_NEW = BackupScripts.INSPECTION_FUNCTIONS + BackupScripts.load("inspect-new.sh");
     private static final String INSPECT_PERMISSIONS =
             BackupScripts.REPORT + BackupScripts.load("inspect-permissions.sh");
 
@@ -131,7 +133,9 @@ public final class PathUndo {
             written.fingerprint(),
             written.source()
         };
-        boolean leavesBackup = original.backedUp() || written.fingerprint().equals(Written.NOTED.fingerprint());
+        boolean leavesBackup = original.backedUp()
+                || written.fingerprint().equals(Written.NOTED.fingerprint())
+                || !written.source().isEmpty();
         return new Undo.Steps(
                 List.of(PathChangeSteps.run(RESTORE, parameters), inspection(INSPECT, parameters)),
                 List.of(),
@@ -141,7 +145,7 @@ public final class PathUndo {
     /** Returns the undo of creating directories, which are given deepest first. */
     public static Undo.Steps ofDirectories(List<HostPath> created) {
         String[] paths = created.stream().map(HostPath::text).toArray(String[]::new);
-        return new Undo.Steps(List.of(PathChangeSteps.run(REMOVE_DIRECTORIES, paths), inspectNew(paths[0])));
+        return new Undo.Steps(List.of(PathChangeSteps.run(REMOVE_DIRECTORIES, paths), inspection(INSPECT_NEW, paths)));
     }
 
     /** Returns the inspection of a new directory. */

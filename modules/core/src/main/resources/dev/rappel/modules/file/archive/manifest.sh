@@ -1,6 +1,7 @@
 # shellcheck shell=sh disable=SC2154,SC2016
-# The notes of an extraction: .id identifies it, .names lists its entries, .source has the hash of an archive on the
-# host, .original and .written are the manifests before and after it, and .tar holds the entries that it replaces.
+# The notes of an extraction: .id identifies it, .names lists its entries, .source and .created have the hash and the
+# creation time of an archive on the host,
+# .original and .written are the manifests before and after it, and .tar holds the entries that it replaces.
 notes=$1/.rappel-archive
 
 # Prints a line for each listed entry in the current directory that is not a directory. Lines end with "  ./NAME".

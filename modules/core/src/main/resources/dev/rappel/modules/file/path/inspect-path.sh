@@ -7,6 +7,14 @@ if is_original "$path" && has_owner && has_mode; then
   exit
 fi
 case $before in
+link:*) forecast links_to "$subject" "${before#link:}" ;;
+*) [ ! -L "$backup" ] || forecast links_to "$subject" "$(readlink -- "$backup")" ;;
+esac
+if [ -n "$source" ] && [ "$after" != copy ]; then
+  forecast source "$subject" "$source"
+  forecast source_created "$subject" "$(cat -- "$backup.created" 2>/dev/null)"
+fi
+case $before in
 absent)
   if is_disposable; then
     status=applied
