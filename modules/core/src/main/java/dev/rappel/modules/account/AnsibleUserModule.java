@@ -62,7 +62,8 @@ public final class AnsibleUserModule implements Remover<AnsibleUserArguments, An
                             details.has("same_password"),
                             user.sshKey().or(() -> details.get("public_key")),
                             user.sshDirectory(),
-                            user.sharedGroup()),
+                            user.sharedGroup(),
+                            user.namesakeGid()),
                     details,
                     false);
         });
@@ -139,9 +140,12 @@ public final class AnsibleUserModule implements Remover<AnsibleUserArguments, An
         boolean isNew = state.user().entry().isEmpty();
         boolean setsPassword = args.password().isPresent()
                 && (isNew || (converted.updatesPassword() && !state.user().password()));
-        List<String> aging = args.aging().options(details.get("aging"));
-        List<String> descriptions = new ArrayList<>(aging.stream()
-                .map(option -> option.substring(2).replace('=', ' '))
+        List<AttributeChange> changes = new ArrayList<>(args.aging().changes(details.get("aging")));
+        List<String> aging = changes.stream()
+                .map(change -> "--" + change.name() + "=" + change.after())
+                .toList();
+        List<String> descriptions = new ArrayList<>(changes.stream()
+                .map(change -> change.name() + " " + (isNew ? "" : change.before() + " → ") + change.after())
                 .toList());
         List<Step> steps = new ArrayList<>();
         if (!aging.isEmpty()) {
@@ -155,17 +159,21 @@ public final class AnsibleUserModule implements Remover<AnsibleUserArguments, An
                         && (lock || !details.has("no_password")))
                 .ifPresent(lock -> {
                     descriptions.add(lock ? "lock the password" : "unlock the password");
+                    changes.add(AttributeChange.ofSwitch("locked", lock));
                     steps.add(UserModule.step(converted, "change", lock ? "-L" : "-U"));
                 });
         if (steps.isEmpty()) {
             return List.of();
         }
-        // Setting the password has already saved the shadow entry for the rollback.
         if (!setsPassword) {
             steps.addFirst(UserModule.step(converted, "keep"));
         }
         return List.of(Act.quiet(
-                Act.Kind.CHANGE, "user " + args.name(), String.join("\n", descriptions), steps.toArray(Step[]::new)));
+                        Act.Kind.CHANGE,
+                        "user " + args.name(),
+                        String.join("\n", descriptions),
+                        steps.toArray(Step[]::new))
+                .withEffects(changes));
     }
 
     @Override

@@ -24,28 +24,29 @@ public record PasswordAging(
     private static final long SECONDS_PER_DAY = 86_400;
 
     /**
-     * Returns the options of {@code chage} for the fields that differ.
+     * Returns the fields that differ, by the names of their options of {@code chage}.
      *
      * @param current the fields of the user's shadow entry after the password; empty for a new user
      */
-    List<String> options(Optional<String> current) {
+    List<AttributeChange> changes(Optional<String> current) {
         List<String> fields = current.map(text -> List.of(text.split(":", -1))).orElse(List.of());
-        List<String> names = List.of("--mindays", "--maxdays", "--warndays", "--inactive", "--expiredate");
+        List<String> names = List.of("mindays", "maxdays", "warndays", "inactive", "expiredate");
         List<Optional<? extends Number>> wanted = List.of(
                 passwordExpireMin,
                 passwordExpireMax,
                 passwordExpireWarn,
                 passwordExpireAccountDisable,
                 expires.map(seconds -> seconds < 0 ? -1 : seconds.longValue() / SECONDS_PER_DAY));
-        List<String> options = new ArrayList<>();
+        List<AttributeChange> changes = new ArrayList<>();
         for (int i = 0; i < names.size(); i++) {
-            String now = i + 1 < fields.size() ? fields.get(i + 1) : "unknown";
+            String field = i + 1 < fields.size() ? fields.get(i + 1) : "unknown";
+            String now = field.isEmpty() ? "-1" : field;
             String name = names.get(i);
             wanted.get(i)
                     .map(Object::toString)
-                    .filter(value -> !value.equals(now.isEmpty() ? "-1" : now))
-                    .ifPresent(value -> options.add(name + "=" + value));
+                    .filter(value -> !value.equals(now))
+                    .ifPresent(value -> changes.add(new AttributeChange(name, now, value)));
         }
-        return options;
+        return changes;
     }
 }

@@ -48,6 +48,7 @@ public final class UserModule implements Remover<UserArguments, UserModule.User>
      * @param sshDirectory whether the key file's directory exists
      * @param sharedGroup the default primary group of a new user; empty if it is named after the
      *     user
+     * @param namesakeGid the GID of the group that has the user's name
      */
     public record User(
             boolean root,
@@ -58,7 +59,8 @@ public final class UserModule implements Remover<UserArguments, UserModule.User>
             boolean password,
             Optional<String> sshKey,
             boolean sshDirectory,
-            Optional<String> sharedGroup) {}
+            Optional<String> sharedGroup,
+            Optional<String> namesakeGid) {}
 
     /** The user's {@code /etc/passwd} entry, plus the name of the primary group. */
     public record Entry(long uid, String gid, String group, String comment, String home, String shell) {}
@@ -137,7 +139,8 @@ public final class UserModule implements Remover<UserArguments, UserModule.User>
                 output.containsKey("password"),
                 Optional.ofNullable(output.get("key")),
                 output.containsKey("ssh"),
-                Optional.ofNullable(output.get("shared_group")));
+                Optional.ofNullable(output.get("shared_group")),
+                Optional.ofNullable(output.get("namesake")).filter(gid -> !gid.isEmpty()));
     }
 
     private static Set<String> names(Map<String, String> output, String kind) {
@@ -165,7 +168,8 @@ public final class UserModule implements Remover<UserArguments, UserModule.User>
                 observed.password(),
                 observed.sshKey(),
                 observed.sshDirectory(),
-                observed.sharedGroup().filter(_ -> !created.contains(call.args().name())));
+                observed.sharedGroup().filter(_ -> !created.contains(call.args().name())),
+                observed.namesakeGid());
     }
 
     /**
@@ -292,7 +296,8 @@ public final class UserModule implements Remover<UserArguments, UserModule.User>
         if (!steps.isEmpty()) {
             Act.Kind kind = now.isEmpty() ? Act.Kind.CREATE : Act.Kind.CHANGE;
             acts.add(act(kind, args, String.join("\n", options.texts), steps)
-                    .withEffects(now.isEmpty() ? createdAccounts(state, args) : List.of()));
+                    .withEffects(
+                            now.isEmpty() ? createdAccounts(state, args) : changedAttributes(state, args, groups)));
         }
         String home = home(state, args);
         String ownership = args.name() + ":" + primaryGroup(state, args);
@@ -315,6 +320,23 @@ public final class UserModule implements Remover<UserArguments, UserModule.User>
         }
         acts.addAll(extras.acts());
         return acts;
+    }
+
+    private static List<AttributeChange> changedAttributes(User state, UserArguments args, Set<String> groups) {
+        Entry now = state.entry().orElseThrow();
+        return Stream.concat(
+                        Stream.of(
+                                        args.uid().map(uid -> new AttributeChange("uid", "" + now.uid(), "" + uid)),
+                                        args.group()
+                                                .map(group -> new AttributeChange(
+                                                        "gid", now.group().isEmpty() ? now.gid() : now.group(), group)),
+                                        args.comment().map(text -> new AttributeChange("comment", now.comment(), text)),
+                                        args.home().map(home -> new AttributeChange("home", now.home(), home)),
+                                        args.shell().map(shell -> new AttributeChange("shell", now.shell(), shell)))
+                                .flatMap(Optional::stream)
+                                .filter(change -> !change.before().equals(change.after())),
+                        AttributeChange.ofGroups(state.groups(), groups))
+                .toList();
     }
 
     private static List<PlannedAccount> createdAccounts(User state, UserArguments args) {

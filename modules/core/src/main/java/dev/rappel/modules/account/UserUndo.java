@@ -19,14 +19,25 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The undo of a change to a user. A new user, with a new home directory and key, is deleted once the processes that
- * later tasks started as that user have stopped. A home directory that has been written to stays, and so does a user who still owns files. A removed user is
- * recreated with the same attributes.
+ * The undo of a change to a user.
+ *
+ * <ul>
+ *   <li>A new user, with a new home directory and key, is deleted once the processes that later tasks started as that user
+ *       have stopped. A home directory that has been written to stays, and so does a user who still owns files.
+ *   <li>A changed user gets back the attributes that the change has altered, and keeps all others as they are by then.
+ *   <li>A removed user is recreated.
+ * </ul>
  */
 record UserUndo(UserModule.User before, UserArguments args, List<Act> acts) {
     private static final String REMOVE_HOME =
             BackupScripts.REPORT + ScriptFactory.text(UserUndo.class, "remove-home.sh");
     private static final String INSPECT = BackupScripts.REPORT + ScriptFactory.text(UserUndo.class, "inspect-user.sh");
+    private static final String ATTRIBUTES = ShellResource.compact(UserUndo.class, "user-attributes.sh");
+    private static final String RESTORE_ATTRIBUTES =
+            ATTRIBUTES + ShellResource.compact(UserUndo.class, "restore-attributes.sh");
+    private static final String INSPECT_ATTRIBUTES = BackupScripts.INSPECTION_FUNCTIONS
+            + ATTRIBUTES
+            + ShellResource.compact(UserUndo.class, "inspect-attributes.sh");
     private static final String ANY = "*";
 
     /** The shell functions {@code report} and {@code owns_files}. */
@@ -49,11 +60,15 @@ record UserUndo(UserModule.User before, UserArguments args, List<Act> acts) {
         Undo.Steps removals = PathUndo.combine(files);
         List<Step> steps = new ArrayList<>();
         List<Step> then = new ArrayList<>();
-        before.entry().ifPresent(entry -> steps.add(restore(entry)));
         removals.steps().forEach(step -> (UndoInspection.isInspection(step) ? steps : then).add(step));
-        steps.add(inspection());
         if (before.entry().isEmpty()) {
-            then.add(PathChangeSteps.run(DELETE, args.name()));
+            steps.add(inspection());
+            then.add(PathChangeSteps.run(
+                    DELETE, args.name(), before.namesakeGid().orElse("")));
+        } else if (args.state() == GroupArguments.State.ABSENT) {
+            steps.addAll(List.of(recreate(before.entry().get()), inspection()));
+        } else {
+            steps.addAll(restoreAttributes());
         }
         List<Step> tidy = new ArrayList<>(removals.tidy());
         tidy.add(PathChangeSteps.run(TIDY, args.name(), savesShadow() ? UndoInspection.SECRET : ""));
@@ -96,7 +111,27 @@ record UserUndo(UserModule.User before, UserArguments args, List<Act> acts) {
         return parts;
     }
 
-    private Step restore(UserModule.Entry entry) {
+    private List<Step> restoreAttributes() {
+        String[] parameters = Stream.concat(
+                        Stream.of(args.name(), savesShadow() ? "shadow" : ""),
+                        acts.stream()
+                                .flatMap(act -> act.effects(AttributeChange.class))
+                                .flatMap(change -> Stream.of(change.name(), change.before(), change.after())))
+                .toArray(String[]::new);
+        List<Step> steps = new ArrayList<>();
+        if (parameters.length > 2) {
+            steps.add(PathChangeSteps.run(RESTORE_ATTRIBUTES, parameters));
+        }
+        if (savesShadow()) {
+            steps.add(UserModule.step(args, "password-back"));
+        }
+        if (!steps.isEmpty()) {
+            steps.add(PathUndo.inspection(INSPECT_ATTRIBUTES, parameters));
+        }
+        return steps;
+    }
+
+    private Step recreate(UserModule.Entry entry) {
         return UserModule.step(
                 args,
                 "back",
@@ -116,25 +151,21 @@ record UserUndo(UserModule.User before, UserArguments args, List<Act> acts) {
 
     private boolean savesShadow() {
         return before.entry().isPresent()
-                && Stream.of("password", "keep", "remove")
+                && Stream.of("password", "remove")
                         .anyMatch(name -> operation(name).isPresent());
     }
 
+    /** Returns the inspection of a user that the change creates or removes. */
     private Step inspection() {
         Optional<UserModule.Entry> old = before.entry();
 
         String written = String.join(
                 ":",
-                args.uid()
-                        .or(() -> old.map(UserModule.Entry::uid))
-                        .map(String::valueOf)
-                        .orElse(ANY),
-                old.filter(_ -> args.group().isEmpty())
-                        .map(UserModule.Entry::gid)
-                        .orElse(ANY),
-                args.comment().or(() -> old.map(UserModule.Entry::comment)).orElse(ANY),
-                args.home().or(() -> old.map(UserModule.Entry::home)).orElse(ANY),
-                args.shell().or(() -> old.map(UserModule.Entry::shell)).orElse(ANY));
+                args.uid().map(String::valueOf).orElse(ANY),
+                ANY,
+                args.comment().orElse(ANY),
+                args.home().orElse(ANY),
+                args.shell().orElse(ANY));
         return PathUndo.inspection(
                 INSPECT,
                 args.name(),

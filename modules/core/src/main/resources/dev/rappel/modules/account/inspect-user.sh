@@ -1,5 +1,5 @@
 # shellcheck shell=sh
-# Reports on the user $1. $2 is "shadow" if the change saves the shadow entry. $3 is the previous passwd entry from the
+# Reports on the new or removed user $1. $2 is "shadow" if the change saves the shadow entry. $3 is the previous passwd entry from the
 # UID on, or empty if the user is new, and $4 the previous groups. $5 is that entry as the change leaves it, with * for
 # a field that is not known in advance, or empty if it removes the user.
 subject="user $1"

@@ -33,6 +33,7 @@ look) # hash, home, file of an SSH key or nothing, groups that must be there
     g=$(useradd -D 2>/dev/null | sed -n 's/^GROUP=//p')
     [ -z "$g" ] || echo "shared_group=$(getent group "$g" | cut -d : -f 1)"
   fi
+  echo "namesake=$(getent group "$n" | cut -d : -f 3)"
   l=${l#*:*:*:}
   echo "group=$(getent group "${l%%:*}" | cut -d : -f 1)"
   l=${l#*:*:} home=${home:-${l%%:*}}
@@ -101,7 +102,12 @@ back) # number of the first group, its name, options of useradd and usermod
   chage -d "${last:--1}" -m "${min:--1}" -M "${max:--1}" -W "${warn:--1}" -I "${idle:--1}" -E "${end:--1}" "$n" || exit
   forget
   ;;
-keep) keep ;;
+password-back)
+  [ -s "$kept" ] || exit 0
+  IFS=: read -r hash last _ < "$kept"
+  printf '%s:%s\n' "$n" "$hash" | chpasswd -e && chage -d "${last:--1}" "$n" && forget
+  ;;
+keep) ;; # Released plans have this step, and are compared with today's steps.
 age) # options of chage
   exec chage "$@" "$n"
   ;;

@@ -44,7 +44,9 @@ class AnsibleAccountsTest {
     void agesOnlyTheFieldsThatDiffer() {
         PasswordAging aging =
                 Arguments.of(PasswordAging.class, "{expires: -1, password_expire_min: 0, password_expire_max: 90}");
-        assertThat(aging.options(Optional.of("20000:0:99999:7:::"))).containsExactly("--maxdays=90");
-        assertThat(aging.options(Optional.of("20000:0:90:7::20100:"))).containsExactly("--expiredate=-1");
+        assertThat(aging.changes(Optional.of("20000:0:99999:7:::")))
+                .containsExactly(new AttributeChange("maxdays", "99999", "90"));
+        assertThat(aging.changes(Optional.of("20000:0:90:7::20100:")))
+                .containsExactly(new AttributeChange("expiredate", "20100", "-1"));
     }
 }
