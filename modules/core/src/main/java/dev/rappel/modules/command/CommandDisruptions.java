@@ -34,6 +34,9 @@ record CommandDisruptions(List<DisruptingCommand> found, Optional<String> declar
 
     private static final Pattern LEADING_SLEEP = Pattern.compile("^sleep \\d+s? *(?:;|&&)");
 
+    /** Matches nginx's own way to reload, which roles often use instead of systemctl. */
+    private static final Pattern NGINX_RELOAD = Pattern.compile("(?<![\\w.-])nginx +-s +reload\\b");
+
     static void checkDeclared(Optional<String> disrupts) {
         if (disrupts.filter(unit -> !UnitName.isValid(unit)).isPresent()) {
             throw new IllegalArgumentException("`disrupts` takes the name of one unit, `host` or `none`");
@@ -94,7 +97,7 @@ record CommandDisruptions(List<DisruptingCommand> found, Optional<String> declar
     /** Returns the effects of the command with this text. */
     List<Effect> effects(String text) {
         boolean stopsOnly = stopsOnly(text);
-        List<Effect> effects = new ArrayList<>();
+        List<Effect> effects = new ArrayList<>(ownReloads(text));
         for (Disruption.Target target : targets()) {
             effects.add(new Disruption(target, stopsOnly ? Disruption.Extent.LASTING : Disruption.Extent.UNKNOWN));
             if (stopsOnly && target instanceof Disruption.Unit(String unit)) {
@@ -141,7 +144,7 @@ record CommandDisruptions(List<DisruptingCommand> found, Optional<String> declar
                 })
                 .distinct()
                 .toList();
-        List<Effect> effects = new ArrayList<>();
+        List<Effect> effects = new ArrayList<>(ownReloads(text));
         if (!inferred.isEmpty() && !declared.equals(Optional.of(WHOLE_HOST))) {
             effects.add(new InferredEffects(inferred, isDetached()));
         }
@@ -157,6 +160,13 @@ record CommandDisruptions(List<DisruptingCommand> found, Optional<String> declar
             effects.add(new Disruption.MayReboot());
         }
         return effects;
+    }
+
+    /** Returns the reloads that a rollback must repeat, although they interrupt nothing and name no unit. */
+    private List<Effect> ownReloads(String text) {
+        return found.isEmpty() && NGINX_RELOAD.matcher(text).find()
+                ? List.of(new InferredReload(new Disruption.Unit("nginx.service")))
+                : List.of();
     }
 
     private boolean stopsOnly(String text) {
