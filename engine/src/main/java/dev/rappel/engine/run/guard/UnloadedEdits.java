@@ -237,10 +237,11 @@ public final class UnloadedEdits {
 
     private List<Loss> revertedEdits(int play, AffectedMember member) throws Failure, InterruptedException {
         List<Entry> changes = unloaded(member);
+        // The task that has replaced an edit may have been loaded since.
+        List<Entry> finished = finished(member.host());
         List<Loss> losses = new ArrayList<>();
         for (Entry edit : changes) {
-            // The task that has replaced an edit may have been loaded since.
-            Optional<String> file = revertedFile(edit, finished(member.host()));
+            Optional<String> file = revertedFile(edit, finished);
             if (file.isPresent() && !isReplacedByProgram(play, edit, changes, member)) {
                 losses.add(new Loss(
                         edit,
