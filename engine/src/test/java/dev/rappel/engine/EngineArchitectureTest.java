@@ -51,6 +51,8 @@ final class EngineArchitectureTest {
             .definedBy("dev.rappel.engine.ledger..")
             .layer("plan")
             .definedBy("dev.rappel.engine.plan..")
+            .layer("undo")
+            .definedBy("dev.rappel.engine.undo..")
             .layer("event")
             .definedBy("dev.rappel.engine.event..")
             .layer("run")
@@ -102,6 +104,9 @@ final class EngineArchitectureTest {
                     "template",
                     "value",
                     "text")
+            .whereLayer("undo")
+            .mayOnlyAccessLayers(
+                    "command", "host", "ledger", "plan", "playbook", "module", "inventory", "value", "text")
             .whereLayer("event")
             .mayOnlyAccessLayers("host", "platform", "ledger", "plan", "module", "value", "text")
             .whereLayer("run")
@@ -113,6 +118,7 @@ final class EngineArchitectureTest {
                     "settings",
                     "ledger",
                     "plan",
+                    "undo",
                     "event",
                     "playbook",
                     "module",

@@ -117,7 +117,7 @@ final class PlanAndRun {
             output.line(new EventJson(secrets()).write(ended));
         } else {
             output.text(List.of("None of its hosts remains, so nothing was touched."));
-            output.text(new RunSummaryText(OutputCapabilities.out(secrets())).lines(ended));
+            output.text(new RunSummaryText(OutputCapabilities.out(secrets()), ledger.isUndo()).lines(ended));
         }
     }
 
@@ -145,7 +145,7 @@ final class PlanAndRun {
     Optional<History.Run> announceOthers(History history, Optional<History.Run> chosen) throws Failure {
         if (!output.json()) {
             output.text(RecordedRunText.forStandardOutput(secrets())
-                    .list("other unfinished runs:", history.unfinishedBesides(chosen)));
+                    .list("other unfinished runs:", history.unfinishedBesides(chosen), history));
         }
         return chosen;
     }

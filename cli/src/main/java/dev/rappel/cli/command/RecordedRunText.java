@@ -3,6 +3,7 @@ package dev.rappel.cli.command;
 import dev.rappel.cli.session.History;
 import dev.rappel.cli.session.RunHistory;
 import dev.rappel.cli.terminal.OutputCapabilities;
+import dev.rappel.engine.event.Event;
 import dev.rappel.engine.event.NextCommand;
 import dev.rappel.engine.event.RecordedRun;
 import dev.rappel.engine.fleet.RecordedFleet;
@@ -54,13 +55,19 @@ record RecordedRunText(OutputSanitizer style, ZoneId zone) {
                         + run.start().by())));
         if (run.state() instanceof RecordedRun.State.Running) {
             lines.add("");
-            lines.addAll(new RunSummaryText(style).hosts(run.hosts()));
+            lines.addAll(new RunSummaryText(style, run.isUndo()).hosts(run.hosts()));
             lines.add("");
             run.unfinished().forEach(line -> lines.add(style.line("now: " + line)));
             lines.add(
                     style.paint(TextStyle.BOLD, "Running.") + (" Elapsed: " + OutputSanitizer.time(run.took()) + "."));
         } else {
-            lines.addAll(new RunSummaryText(style).lines(run.summary(zone, next)));
+            for (Event event : run.events()) {
+                if (event instanceof Event.UndoEnded ended && !ended.kept().isEmpty()) {
+                    lines.addAll(style.wrap(
+                            0, "  ", style.line("stays on " + ended.host() + ": " + String.join(", ", ended.kept()))));
+                }
+            }
+            lines.addAll(new RunSummaryText(style, run.isUndo()).lines(run.summary(zone, next)));
         }
         return lines;
     }
@@ -78,9 +85,28 @@ record RecordedRunText(OutputSanitizer style, ZoneId zone) {
             case RecordedRun.State.Running() -> "running";
             case RecordedRun.State.Killed() -> "interrupted";
             case RecordedRun.State.Ended(Optional<Failure> failure) ->
-                failure.map(Failure::what).orElse("done");
+                failure.map(Failure::what).orElse(run.isUndo() ? undone(run) : "done");
         };
         return title(run) + ": " + style.line(state);
+    }
+
+    private static String undone(RecordedRun undo) {
+        return undo.isUndoable()
+                        || undo.hosts().stream().anyMatch(host -> host.standing() == Event.HostStatus.PARTLY_PUT_BACK)
+                ? "undone in part"
+                : "undone";
+    }
+
+    /** Like {@link #line(History.Run)}, but says so if a later run has undone it. */
+    private String lineByNow(History.Run run, History history) throws Failure {
+        if (run instanceof History.Single(RunHistory.Entry entry)
+                && !entry.run().isUndo()) {
+            RecordedRun latest = history.runs().withSuccessors(entry).getLast().run();
+            if (latest.isUndo() && latest.isDone()) {
+                return title(entry.run()) + ": " + style.line(undone(latest) + " by " + latest.name());
+            }
+        }
+        return line(run);
     }
 
     /** Returns the name of a run and what it ran. */
@@ -89,12 +115,11 @@ record RecordedRunText(OutputSanitizer style, ZoneId zone) {
     }
 
     /** Returns a heading and one line for each run; nothing if there is no run. */
-    List<String> list(String heading, List<History.Run> runs) {
-        return runs.isEmpty()
-                ? List.of()
-                : Stream.concat(
-                                Stream.of(heading),
-                                runs.stream().flatMap(run -> style.wrap(0, "  ", line(run)).stream()))
-                        .toList();
+    List<String> list(String heading, List<History.Run> runs, History history) throws Failure {
+        List<String> lines = new ArrayList<>(runs.isEmpty() ? List.of() : List.of(heading));
+        for (History.Run run : runs) {
+            lines.addAll(style.wrap(0, "  ", lineByNow(run, history)));
+        }
+        return lines;
     }
 }

@@ -54,6 +54,13 @@ record RemainingHosts(Optional<String> limit, List<String> inventories, List<Str
                 : limit.map(given -> HostLimit.narrow(previous, given)).or(() -> previous);
     }
 
+    /** Returns the limit that a run had. A file that it names may have been edited or deleted, so the hosts stand for it. */
+    static Optional<String> limitOf(List<RunHistory.Entry> chain, Optional<String> saved) {
+        List<String> hosts =
+                except(of(chain), chain.getLast().run().plan().resumed().leftOut());
+        return saved.map(limit -> limit.contains("@") && !hosts.isEmpty() ? String.join(",", hosts) : limit);
+    }
+
     /** Returns those of the hosts that the inventory and the limit admit; all if either could not be read. */
     static List<String> admitted(List<String> hosts, LoadedPlaybooks loaded) {
         Optional<Inventory> inventory = loaded.request().inventory();

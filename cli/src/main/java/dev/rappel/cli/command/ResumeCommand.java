@@ -58,6 +58,9 @@ public final class ResumeCommand implements Callable<Integer> {
     private ContinuationOptions inputs = new ContinuationOptions();
 
     @Mixin
+    private ConflictOptions conflicts = new ConflictOptions();
+
+    @Mixin
     private ConnectingCommandOptions connectionOptions = new ConnectingCommandOptions();
 
     @Mixin
@@ -86,6 +89,7 @@ public final class ResumeCommand implements Callable<Integer> {
         return switch (previous) {
             case History.Single(RunHistory.Entry entry) -> resume(run, history, entry, extraOptions);
             case History.OfFleet(RecordedFleet fleet) -> {
+                conflicts.requireAbsent();
                 if (inputs.selectsHosts()) {
                     throw Failure.of(Failure.Kind.USAGE, "-l and -i do not apply to the run of a fleet")
                             .help(
@@ -110,8 +114,9 @@ public final class ResumeCommand implements Callable<Integer> {
         plan.requireGuards();
         run.suggest(history.next(previous));
         if (previous.run().isUndo() && !previous.run().isDone()) {
-            return new RunReversal(run, history, previous).resume(extraOptions, remaining);
+            return new RunReversal(run, history, previous).resume(extraOptions, remaining, conflicts.choices());
         }
+        conflicts.requireAbsent();
         if (named.run().isUndo()) {
             throw Failure.of(Failure.Kind.REFUSED, "no run to resume").why("the undo has finished");
         }
@@ -124,8 +129,10 @@ public final class ResumeCommand implements Callable<Integer> {
         run.suggestIfUnreachable(
                 lost -> remaining.retry(commands, commands.resume(named.run().name()), List.of(), hosts, lost));
         PlaybookOptions saved = plan.options(extraOptions, run.secrets());
-        PlaybookOptions options =
-                remaining.limitAfter(saved.limit()).map(saved::withLimit).orElse(saved);
+        PlaybookOptions options = remaining
+                .limitAfter(RemainingHosts.limitOf(chain, saved.limit()))
+                .map(saved::withLimit)
+                .orElse(saved);
         boolean limited = chain.getFirst().run().plan().request().limit().isPresent();
         PlanCreation.Continuation continuation = PlanCreation.Continuation.after(previous.run(), hosts);
         PlanAndRun.Planning step = planning -> {

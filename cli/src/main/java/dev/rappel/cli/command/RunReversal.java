@@ -29,7 +29,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
-import java.util.SortedSet;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -88,11 +87,10 @@ final class RunReversal {
 
     /** A misspelt {@code --skip} must not let its subject be reverted. */
     private void requireKnown(UndoOptions options) throws Failure {
-        SortedSet<String> known = chain.getLast().run().subjects();
         for (String given : Stream.concat(options.skip().stream(), options.overwrite().stream())
                 .toList()) {
             String name = given.startsWith("/") ? given : given.substring(given.lastIndexOf(' ') + 1);
-            if (known.stream().noneMatch(subject -> Subjects.names(name, subject))) {
+            if (!chain.getLast().run().hasSubject(name)) {
                 throw Failure.of(Failure.Kind.USAGE, "the run has not changed " + given)
                         .help("name a subject as the plan shows it: run `rappel undo` without this option");
             } else if (options.skip().contains(given) && options.overwrite().contains(given)) {
@@ -115,16 +113,19 @@ final class RunReversal {
                 .filter(entry -> entry.undo() instanceof Undo.Steps)
                 .forEach(entry -> Subjects.of(entry)
                         .forEach(subject -> changes.putLast(
-                                List.of(entry.on(), subject),
-                                new UndoOptions.LaterChange(entry.on(), subject, name)))));
+                                List.of(entry.on(), subject.text()),
+                                new UndoOptions.LaterChange(entry.on(), subject.text(), name)))));
         return List.copyOf(changes.values());
     }
 
     /** Continues an undo that was stopped, has failed or was killed. */
-    ExitCode resume(PlaybookOptions given, RemainingHosts remaining) throws Failure, InterruptedException {
-        Ledger ledger = chain.getLast().run().plan().resumed();
+    ExitCode resume(PlaybookOptions given, RemainingHosts remaining, UndoOptions further)
+            throws Failure, InterruptedException {
+        requireKnown(further);
+        UndoOptions choices =
+                chain.getLast().run().plan().resumed().undoOptions().amendedBy(further);
         run.announce(text -> "resuming " + text.line(chain.getLast().run()));
-        return execute(given, remaining, ledger.undoOptions(), true);
+        return execute(given, remaining, choices, true);
     }
 
     /** A version change, for example, needs steps that no reversal of files and restarts provides. */
@@ -151,14 +152,17 @@ final class RunReversal {
         SavedPlan saved = complete.forUndo(remaining.inventories(), run.secrets());
         PlaybookOptions original = saved.options(given, run.secrets());
         PlaybookOptions options = remaining
-                .limitAfter(resumes ? Optional.of(String.join(",", changed)) : original.limit())
+                .limitAfter(
+                        resumes
+                                ? Optional.of(String.join(",", changed))
+                                : RemainingHosts.limitOf(chain, original.limit()))
                 .map(original::withLimit)
                 .orElse(original);
         NextCommands commands = new NextCommands(saved.plan(), run.secrets());
         run.suggestIfUnreachable(lost -> remaining.retry(
                 commands,
                 resumes ? commands.resume(recorded.name()) : commands.undo(recorded.name()),
-                resumes ? List.of() : arguments(choices),
+                arguments(choices),
                 RemainingHosts.of(chain),
                 lost));
         PlanRequest request =

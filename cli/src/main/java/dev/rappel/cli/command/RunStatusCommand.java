@@ -106,10 +106,17 @@ public final class RunStatusCommand implements Callable<Integer> {
             return ExitCode.DONE.number();
         }
         text.lines(recent.getFirst(), history).forEach(out::println);
-        successor(history, recent.getFirst())
-                .ifPresent(latest -> text.list(
-                                "\nThat was its state when it ended. It has been continued by:", List.of(latest))
-                        .forEach(out::println));
+        Optional<History.Run> successor = successor(history, recent.getFirst());
+        boolean undone = successor
+                .filter(run -> run instanceof History.Single(RunHistory.Entry entry)
+                        && entry.run().isUndo()
+                        && run.isDone())
+                .isPresent();
+        text.list(
+                        "\nThat was its state when it ended. It has been " + (undone ? "undone" : "continued") + " by:",
+                        successor.stream().toList(),
+                        history)
+                .forEach(out::println);
         List<History.Run> unfinished =
                 name == null ? history.unfinishedBesides(Optional.of(recent.getFirst())) : List.of();
         List<History.Run> others = recent.stream()
@@ -118,11 +125,11 @@ public final class RunStatusCommand implements Callable<Integer> {
                 .toList();
         if (!unfinished.isEmpty()) {
             out.println();
-            text.list("other unfinished runs:", unfinished).forEach(out::println);
+            text.list("other unfinished runs:", unfinished, history).forEach(out::println);
         }
         if (!others.isEmpty()) {
             out.println();
-            text.list("other runs:", others).forEach(out::println);
+            text.list("other runs:", others, history).forEach(out::println);
         }
         return ExitCode.DONE.number();
     }

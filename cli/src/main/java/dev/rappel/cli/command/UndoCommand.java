@@ -9,7 +9,6 @@ import dev.rappel.cli.session.RunOptions;
 import dev.rappel.cli.terminal.ExitCode;
 import dev.rappel.engine.event.NextCommand;
 import dev.rappel.engine.fleet.RecordedFleet;
-import dev.rappel.engine.ledger.UndoOptions;
 import dev.rappel.engine.text.Failure;
 import java.util.List;
 import java.util.Optional;
@@ -18,7 +17,6 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
@@ -52,17 +50,8 @@ public final class UndoCommand implements Callable<Integer> {
     @Mixin
     private ContinuationOptions inputs = new ContinuationOptions();
 
-    @Option(
-            names = "--skip",
-            paramLabel = "SUBJECT",
-            description = "Leave a path, package, unit or account as it is. Repeatable.")
-    private List<String> skip = List.of();
-
-    @Option(
-            names = "--overwrite",
-            paramLabel = "SUBJECT",
-            description = "Save a subject that has changed since the run, and revert it. Repeatable.")
-    private List<String> overwrite = List.of();
+    @Mixin
+    private ConflictOptions conflicts = new ConflictOptions();
 
     @Mixin
     private ConnectingCommandOptions connectionOptions = new ConnectingCommandOptions();
@@ -88,10 +77,7 @@ public final class UndoCommand implements Callable<Integer> {
         return switch (chosen) {
             case History.Single(RunHistory.Entry entry) ->
                 new RunReversal(run, history, entry)
-                        .undo(
-                                inputs.added(access),
-                                inputs.remainingHosts(),
-                                new UndoOptions(skip, overwrite, List.of(), true));
+                        .undo(inputs.added(access), inputs.remainingHosts(), conflicts.choices());
             case History.OfFleet(RecordedFleet fleet) -> throw eachCluster(run, history, fleet);
         };
     }

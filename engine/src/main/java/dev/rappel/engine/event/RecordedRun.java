@@ -5,8 +5,11 @@ import dev.rappel.engine.ledger.Entry;
 import dev.rappel.engine.ledger.HostRecord;
 import dev.rappel.engine.ledger.Ledger;
 import dev.rappel.engine.ledger.Outline;
+import dev.rappel.engine.ledger.Subject;
 import dev.rappel.engine.ledger.Subjects;
 import dev.rappel.engine.module.Act;
+import dev.rappel.engine.module.Undo;
+import dev.rappel.engine.module.UndoInspection;
 import dev.rappel.engine.plan.Plan;
 import dev.rappel.engine.plan.PlayPlan;
 import dev.rappel.engine.plan.ValueJson;
@@ -24,11 +27,8 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
-import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedSet;
-import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
@@ -296,29 +296,44 @@ public final class RecordedRun {
         return plan().resumed().isResumed() ? plan().resumed().origin() : name();
     }
 
-    /** Returns everything that the options of an {@code undo} can name. */
-    public SortedSet<String> subjects() {
+    /** Whether an option of an {@code undo} names something that the run has changed, checked or seen running. */
+    public boolean hasSubject(String given) {
         Ledger ledger = folded().ledger();
-        NavigableSet<String> subjects = new TreeSet<>();
-        for (Entry entry : ledger.entries()) {
-            subjects.addAll(Subjects.of(entry));
-            subjects.addAll(Subjects.units(entry));
-        }
-        for (HostRecord taken : ledger.records()) {
-            taken.checks().forEach(check -> subjects.add(check.condition().subject()));
-            for (HostRecord.State state : taken.states()) {
-                subjects.add(state.subject());
-                state.attributes().keySet().stream()
-                        .filter(unit -> unit.contains("."))
-                        .forEach(subjects::add);
-            }
-        }
-        return subjects;
+        Predicate<String> named = text -> Subject.parse(text).isNamedBy(given);
+        Stream<String> units = ledger.entries().stream()
+                .flatMap(entry -> Stream.concat(
+                        Subjects.units(entry).stream(),
+                        Subjects.packages(entry).stream().flatMap(change -> change.units().stream())));
+        Stream<String> recorded = ledger.records().stream()
+                .flatMap(taken -> Stream.concat(
+                        taken.checks().stream().map(check -> check.condition().subject()),
+                        taken.states().stream()
+                                .flatMap(state -> Stream.concat(
+                                        Stream.of(state.subject()),
+                                        state.attributes().keySet().stream().filter(unit -> unit.contains("."))))));
+        return ledger.entries().stream()
+                        .anyMatch(entry -> Subjects.of(entry).stream().anyMatch(subject -> subject.isNamedBy(given))
+                                // An inspection may name a directory without the links that the task's path has.
+                                || entry.inspections().stream()
+                                        .anyMatch(step -> given.startsWith("/") && UndoInspection.names(step, named)))
+                || Stream.concat(units, recorded).anyMatch(named);
+    }
+
+    /** Whether it has begun no change: it has run nothing but commands and refreshes that reported none. */
+    public boolean hasOnlyProbed() {
+        List<Entry> entries = entries();
+        return !isUndo()
+                && (isDone() || !entries.isEmpty())
+                && events.stream().noneMatch(Event.UndoStepStarted.class::isInstance)
+                && entries.stream()
+                        .allMatch(entry -> entry.onlyRead()
+                                || entry.isFailedCheck()
+                                || (entry.undo() instanceof Undo.Nothing && entry.has(Entry.Mark.REPORTED_UNCHANGED)));
     }
 
     /** Whether it is an {@code undo} of another run. */
     public boolean isUndo() {
-        return !plan().resumed().undoing().isEmpty();
+        return plan().resumed().isUndo();
     }
 
     /**

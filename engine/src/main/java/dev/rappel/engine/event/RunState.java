@@ -62,6 +62,10 @@ public final class RunState {
     private final Map<String, HostState> hosts = new LinkedHashMap<>();
     private final Set<String> changingHosts = new LinkedHashSet<>();
     private final Set<String> lost = new LinkedHashSet<>();
+
+    /** The results of hosts that an undo had finished when another host's turn began to revert a file that they share. */
+    private final Map<HostState, HostStatus> revertedByOthers = new HashMap<>();
+
     private List<PlayPlan> plays = List.of();
     private boolean countsLoopOnce;
 
@@ -147,8 +151,18 @@ public final class RunState {
                         .forEach(host.unfinished::add);
                 host.unfinished.forEach(place -> host.reached.remove(place.taskIndex()));
             }
-            case Event.UndoStepStarted step -> of(step.place().host()).status = HostStatus.PARTLY;
+            case Event.UndoStepStarted step -> {
+                HostState host = of(step.place().host());
+                if (host.status.isRolledBack() && ledger.isUndo()) {
+                    revertedByOthers.put(host, host.status);
+                }
+                host.status = HostStatus.PARTLY;
+            }
             case Event.UndoEnded ended -> {
+                if (ended.stuck().isEmpty()) {
+                    revertedByOthers.forEach((host, status) -> host.status = status);
+                }
+                revertedByOthers.clear();
                 of(ended.host()).unfinished.clear();
                 of(ended.host()).status = undone(ended, of(ended.host()).status);
                 if (isUnreachable(ended.stuck())) {

@@ -179,6 +179,15 @@ public record Entry(long id, Place place, Invocation invocation, int batch, Inte
                 && !hasUndeclaredInterruption();
     }
 
+    /** Whether it is a command with {@code changed_when: false} that has ended with a failure. */
+    public boolean isFailedCheck() {
+        return invocation.has(Invocation.Trait.NEVER_REPORTS_CHANGE)
+                && undo() instanceof Undo.Impossible
+                && state() == State.FAILED
+                && !has(Mark.LOST)
+                && !disrupts();
+    }
+
     /** Whether its task reports it as a change, and so notifies its handlers. */
     public boolean reportsChange() {
         return !has(Mark.REPORTED_UNCHANGED) && !has(Mark.TOLERATED);

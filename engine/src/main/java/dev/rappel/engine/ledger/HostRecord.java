@@ -35,6 +35,8 @@ public record HostRecord(
         AFTER,
         /** When an {@code undo} began. */
         UNDO,
+        /** When a rollback or an {@code undo} was about to start, restart or reload these units. */
+        LOADED,
         /** When the backups of these subjects were deleted, because they hold secrets. */
         PRUNED,
         /** When all backups of the run were deleted, because they exceed the retention limits. */

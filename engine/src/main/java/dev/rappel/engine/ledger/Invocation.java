@@ -21,6 +21,8 @@ public record Invocation(
         READ_ONLY,
         /** If it passes without a change, it has seen the host's services work. */
         PROBE,
+        /** Its task has {@code changed_when: false}. */
+        NEVER_REPORTS_CHANGE,
         /** Later tasks can read its result. */
         REGISTERS,
         /** Its result selects the phase of a procedure. */

@@ -136,6 +136,10 @@ public record Ledger(
         return !origin.isEmpty();
     }
 
+    public boolean isUndo() {
+        return !undoing.isEmpty();
+    }
+
     /** Whether the run reverts changes instead of running the playbook. */
     public boolean isReverting() {
         return !failures.isEmpty() || !undoing.isEmpty();

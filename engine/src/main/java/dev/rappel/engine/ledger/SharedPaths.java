@@ -35,8 +35,8 @@ public final class SharedPaths {
 
     private static Stream<List<String>> paths(Entry entry) {
         return Subjects.of(entry).stream()
-                .filter(subject -> subject.startsWith("/") && entry.undo() instanceof Undo.Steps)
-                .map(path -> List.of(entry.on(), path));
+                .filter(subject -> subject instanceof Subject.FilePath && entry.undo() instanceof Undo.Steps)
+                .map(path -> List.of(entry.on(), path.text()));
     }
 
     /** Gives all changes on a machine with such a path to one host: the machine itself, or else the last that changed it. */

@@ -1,6 +1,7 @@
 package dev.rappel.engine.ledger;
 
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * How an {@code undo} treats what has happened since the run.
@@ -22,11 +23,26 @@ public record UndoOptions(List<String> skip, List<String> overwrite, List<LaterC
     /** A subject that a later run has changed on a host. */
     public record LaterChange(String on, String subject, String run) {}
 
-    public boolean skips(String subject) {
-        return skip.stream().anyMatch(given -> Subjects.names(given, subject));
+    /** Adds the subjects that a resumed undo is given. The later choice for a subject counts. */
+    public UndoOptions amendedBy(UndoOptions further) {
+        return new UndoOptions(
+                merge(skip, further.skip, further.overwrite),
+                merge(overwrite, further.overwrite, further.skip),
+                later,
+                runsAlways);
     }
 
-    public boolean overwrites(String subject) {
-        return overwrite.stream().anyMatch(given -> Subjects.names(given, subject));
+    private static List<String> merge(List<String> earlier, List<String> added, List<String> withdrawn) {
+        return Stream.concat(earlier.stream().filter(subject -> !withdrawn.contains(subject)), added.stream())
+                .distinct()
+                .toList();
+    }
+
+    public boolean skips(Subject subject) {
+        return skip.stream().anyMatch(subject::isNamedBy);
+    }
+
+    public boolean overwrites(Subject subject) {
+        return overwrite.stream().anyMatch(subject::isNamedBy);
     }
 }

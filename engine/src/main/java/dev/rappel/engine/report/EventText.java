@@ -64,6 +64,7 @@ public final class EventText implements RunText {
     /** The heading of such a play, which is printed only if a line follows it. */
     private List<String> heading = List.of();
 
+    private boolean isUndo;
     private int play;
     private int hostWidth;
 
@@ -93,7 +94,10 @@ public final class EventText implements RunText {
 
     private List<String> render(Event event) {
         return switch (event) {
-            case Event.RunStarted started -> started(started);
+            case Event.RunStarted started -> {
+                isUndo = started.plan().resumed().isUndo();
+                yield started(started);
+            }
             case Event.PlayStarted started -> {
                 play = started.play();
                 yield List.of("", style.paint(TextStyle.BOLD, started.title()));
@@ -113,7 +117,9 @@ public final class EventText implements RunText {
             case Event.TaskEnded ended -> ended(ended);
             case Event.TaskFailed failed -> failed(failed.place(), failed.failure());
             case Event.UndoStarted started ->
-                List.of(mark(TextStyle.WARNING, "▸") + host(started.host()) + "  rolling back");
+                List.of(mark(TextStyle.WARNING, "▸")
+                        + host(started.host())
+                        + (isUndo ? "  undoing" : "  rolling back"));
             case Event.UndoEnded ended -> undone(ended);
             case Event.SoakStarted(var _, int _, var time) ->
                 List.of(mark(TextStyle.FAINT, "▸") + "watching for " + DurationText.print(time));
@@ -132,7 +138,7 @@ public final class EventText implements RunText {
                         + "stopping: finishing the current step (Ctrl-C again stops at once)");
             case Event.HostLost(var _, String host, Failure failure) -> lost(host, failure);
             case Event.BackgroundEnded background -> backgroundEnded(background);
-            case Event.RunEnded ended -> new RunSummaryText(style).lines(ended, reported::withoutRepeats);
+            case Event.RunEnded ended -> new RunSummaryText(style, isUndo).lines(ended, reported::withoutRepeats);
             case Event.TaskStarted started -> remember(started);
             case Event.Progress _,
                     Event.ChangeStarted _,
@@ -351,7 +357,7 @@ public final class EventText implements RunText {
             boolean earlier = changed.getOrDefault(ended.host(), play) < play;
             return List.of(mark(TextStyle.ADDED, "✓")
                     + host(ended.host())
-                    + "  rolled back"
+                    + "  " + RunSummaryText.reverted(isUndo)
                     + (ended.partly() || !ended.kept().isEmpty()
                             ? " in part"
                             : earlier ? " to its state before this play" : "")
@@ -363,7 +369,8 @@ public final class EventText implements RunText {
                     + took);
         }
         List<String> lines = new ArrayList<>();
-        lines.add(mark(TextStyle.ERROR, "✗") + host(ended.host()) + "  could not be rolled back" + took);
+        lines.add(mark(TextStyle.ERROR, "✗") + host(ended.host()) + "  could not be " + RunSummaryText.reverted(isUndo)
+                + took);
         failures.lines("", ended.stuck().get()).forEach(l -> lines.add("     " + l));
         return lines;
     }

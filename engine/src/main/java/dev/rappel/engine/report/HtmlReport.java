@@ -139,11 +139,11 @@ public final class HtmlReport {
         return Optional.of(list).filter(l -> !l.isEmpty());
     }
 
-    private static HostRow host(HostSummary host, Map<String, TimeAxis.Row> rows) {
+    private HostRow host(HostSummary host, Map<String, TimeAxis.Row> rows) {
         boolean ok = host.standing() == HostStatus.DONE || host.standing() == HostStatus.UNTOUCHED;
         return new HostRow(
                 host.host(),
-                RunSummaryText.statusLabel(host.standing()),
+                RunSummaryText.statusLabel(host.standing(), run.isUndo()),
                 ok ? "" : "bad",
                 RunSummaryText.counts(host.changed(), host.same(), host.skipped()),
                 Optional.ofNullable(rows.get(host.host())).stream().toList());

@@ -152,7 +152,10 @@ public final class PlanText {
     public String end(Plan plan, Optional<String> saved) {
         long blocked =
                 plan.outcomes().filter(PlannedOutcome.Blocked.class::isInstance).count();
-        if (blocked == 0 && !plan.hasPendingWork()) {
+        if (blocked == 0 && !plan.hasPendingWork() && plan.resumed().isUndo()) {
+            return style.paint(TextStyle.BOLD, "Nothing to revert")
+                    + style.text(" on " + QuantityText.count(hosts(plan), "host") + ".");
+        } else if (blocked == 0 && !plan.hasPendingWork()) {
             String hosts = QuantityText.count(hosts(plan), "host");
             // If every task was skipped, nothing was checked, so do not claim "up to date".
             return plan.outcomes().anyMatch(o -> !(o instanceof PlannedOutcome.Skipped))

@@ -10,8 +10,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.UnaryOperator;
 
-/** Renders the summary of a run: each host's status in plan order, then the overall result. */
-public record RunSummaryText(OutputSanitizer style) {
+/**
+ * Renders the summary of a run: each host's status in plan order, then the overall result.
+ *
+ * @param isUndo whether the run is an {@code undo}, whose hosts are "undone" instead of "rolled back"
+ */
+public record RunSummaryText(OutputSanitizer style, boolean isUndo) {
     private static final int MAX_HOSTS_WIDTH = 40;
     private static final int MAX_UNGROUPED_HOSTS = 12;
 
@@ -82,7 +86,7 @@ public record RunSummaryText(OutputSanitizer style) {
     private String what(HostResult alike) {
         String counts =
                 alike.standing() == HostStatus.PUT_BACK ? "" : counts(alike.changed(), alike.same(), alike.skipped());
-        return style.text(statusLabel(alike.standing()) + (counts.isEmpty() ? "" : "   " + counts));
+        return style.text(statusLabel(alike.standing(), isUndo) + (counts.isEmpty() ? "" : "   " + counts));
     }
 
     /** Formats task counts like {@code 3 changed, 4 unchanged}; empty if no task ran. */
@@ -100,13 +104,17 @@ public record RunSummaryText(OutputSanitizer style) {
         }
     }
 
-    static String statusLabel(HostStatus standing) {
+    static String reverted(boolean isUndo) {
+        return isUndo ? "undone" : "rolled back";
+    }
+
+    static String statusLabel(HostStatus standing, boolean isUndo) {
         return switch (standing) {
             case DONE -> "done";
             case UNTOUCHED -> "untouched";
             case PARTLY -> "started, not finished";
-            case PUT_BACK -> "rolled back";
-            case PARTLY_PUT_BACK -> "rolled back in part";
+            case PUT_BACK -> reverted(isUndo);
+            case PARTLY_PUT_BACK -> reverted(isUndo) + " in part";
             case STUCK -> "NEEDS ATTENTION";
             case UNREACHABLE -> "unreachable";
             case LEFT_OUT -> "left out";
@@ -139,7 +147,7 @@ public record RunSummaryText(OutputSanitizer style) {
         String numbers = QuantityText.count(ended.hosts().size() - leftOut.size(), "host")
                 + ", "
                 + changed
-                + " changed, " + (rolledBack == 0 ? "" : rolledBack + " rolled back, ")
+                + " changed, " + (rolledBack == 0 ? "" : rolledBack + " " + reverted(isUndo) + ", ")
                 + OutputSanitizer.time(ended.took())
                 + (leftOut.isEmpty() ? "" : ". Left out: " + style.line(HostNameRanges.brief(leftOut)));
         if (ended.failure().isEmpty()) {

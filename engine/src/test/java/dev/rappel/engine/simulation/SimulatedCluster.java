@@ -13,8 +13,9 @@ import dev.rappel.engine.module.ShellResource;
 import dev.rappel.engine.module.Step;
 import dev.rappel.engine.module.UndoInspection;
 import dev.rappel.engine.module.Upload;
-import dev.rappel.engine.plan.undo.SubjectQuery;
 import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.undo.States;
+import dev.rappel.engine.undo.SubjectQuery;
 import dev.rappel.engine.value.Value;
 import java.nio.channels.ByteChannel;
 import java.time.Duration;
@@ -177,7 +178,7 @@ final class SimulatedCluster implements Hosts {
         String active = now.isRunning() ? "active" : "failed";
         StringBuilder states = new StringBuilder(words.isEmpty() ? "1000\n" : "");
         for (int i = 0; i < words.size(); i++) {
-            if (words.get(i).equals(SubjectQuery.UNITS)) {
+            if (words.get(i).equals(States.Aspect.UNITS.key())) {
                 states.append("%d db.service %s\n".formatted(i, active));
             } else if (words.get(i).startsWith("unit db")) {
                 states.append("%1$d Id db.service\n%1$d ActiveState %2$s\n%1$d InvocationID %3$d\n"

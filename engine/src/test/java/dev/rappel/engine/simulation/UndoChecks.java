@@ -38,13 +38,6 @@ record UndoChecks(Scenario scenario, Trace trace, Invariant.Reporter reporter) {
                 .anyMatch(write -> write.before().file(restore.subject()).equals(content));
     }
 
-    /** An undo restarts a member only to revert a restart, and one that a rollback has reverted no longer counts. */
-    private boolean wasRestartedByRollback(String host) {
-        return trace.prefix(undoStart())
-                .operations(host)
-                .anyMatch(operation -> operation.kind() == Operation.Kind.RESTORE_SERVICE);
-    }
-
     private int undoStart() {
         return trace.indexesOf(Event.RunStarted.class, EngineAdapter::isUndo)
                 .min()
@@ -66,9 +59,7 @@ record UndoChecks(Scenario scenario, Trace trace, Invariant.Reporter reporter) {
         // What a command has done to the member cannot be undone.
         boolean isBeyondUndo = trace.operations(host)
                 .anyMatch(operation -> operation.kind() == Operation.Kind.CRASH || operation.isSecretControl());
-        boolean runsUndoneFiles = now.isRunning()
-                && !wasRestartedByRollback(host)
-                && undoneFiles(host).anyMatch(now::isUnloaded);
+        boolean runsUndoneFiles = now.isRunning() && undoneFiles(host).anyMatch(now::isUnloaded);
         if (!isRestored || (!isBeyondUndo && (!now.isServing() || runsUndoneFiles))) {
             reporter.report(Invariant.UNDO_IS_VERIFIED, host + " is " + now.summary());
         }

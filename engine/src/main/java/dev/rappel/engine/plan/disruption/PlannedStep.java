@@ -13,6 +13,7 @@ import dev.rappel.engine.module.ServiceStart;
 import dev.rappel.engine.module.Step;
 import dev.rappel.engine.plan.resolve.CallResolution;
 import dev.rappel.engine.plan.resolve.CallResolver;
+import dev.rappel.engine.plan.resolve.ResultJudge;
 import dev.rappel.engine.plan.resolve.TaskEvaluation;
 import dev.rappel.engine.playbook.model.ResultRules;
 import dev.rappel.engine.playbook.model.Task;
@@ -81,10 +82,7 @@ public record PlannedStep(
 
     /** Whether the task has {@code changed_when: false}. */
     public boolean neverReportsChange() {
-        return task().results().changedWhen().stream()
-                .anyMatch(condition -> condition.evaluate(_ -> new NameBindings.Unknown())
-                                instanceof EvaluationResult.Known(Value.Bool truth)
-                        && !truth.truth());
+        return new ResultJudge(evaluation).neverReportsChange();
     }
 
     /** The host that the task changes. */

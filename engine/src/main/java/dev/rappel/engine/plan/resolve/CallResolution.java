@@ -88,13 +88,17 @@ public sealed interface CallResolution {
         }
 
         /** Describes this call of a task for the ledger. */
-        public Invocation invocation(Task task, String machine) {
+        public Invocation invocation(TaskEvaluation evaluation, String machine) {
+            Task task = evaluation.task();
             Set<Invocation.Trait> traits = EnumSet.noneOf(Invocation.Trait.class);
             if (!mayChangeHost()) {
                 traits.add(Invocation.Trait.READ_ONLY);
             }
             if (isProbe(task)) {
                 traits.add(Invocation.Trait.PROBE);
+            }
+            if (mayChangeHost() && new ResultJudge(evaluation).neverReportsChange()) {
+                traits.add(Invocation.Trait.NEVER_REPORTS_CHANGE);
             }
             if (task.register().isPresent()) {
                 traits.add(Invocation.Trait.REGISTERS);

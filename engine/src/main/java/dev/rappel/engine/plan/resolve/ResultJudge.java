@@ -111,6 +111,11 @@ public record ResultJudge(TaskEvaluation iteration) {
         };
     }
 
+    /** Whether the task has {@code changed_when: false}, or a condition that is known to be false. */
+    public boolean neverReportsChange() {
+        return changedWithoutResult(Optional.empty()).equals(Optional.of(false));
+    }
+
     /** Returns the first {@code until} condition that is not true. */
     public Optional<UnmetCondition> unmetUntil(Value.MapValue result, Map<String, Value> facts) {
         return iteration.task().retry().flatMap(retry -> {

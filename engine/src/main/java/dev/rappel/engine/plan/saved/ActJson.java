@@ -3,6 +3,7 @@ package dev.rappel.engine.plan.saved;
 import static dev.rappel.engine.plan.saved.StoredField.derived;
 import static dev.rappel.engine.plan.saved.StoredField.field;
 import static dev.rappel.engine.plan.saved.StoredField.inline;
+import static dev.rappel.engine.plan.saved.StoredField.omitEmpty;
 import static dev.rappel.engine.plan.saved.StoredField.unmasked;
 import static dev.rappel.engine.plan.saved.StoredField.unstored;
 
@@ -12,6 +13,7 @@ import dev.rappel.engine.command.InferredEffects;
 import dev.rappel.engine.command.InferredReload;
 import dev.rappel.engine.ledger.HadProcesses;
 import dev.rappel.engine.ledger.HiddenContent;
+import dev.rappel.engine.ledger.PackageChange;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.ActDetails;
 import dev.rappel.engine.module.Approval;
@@ -99,6 +101,7 @@ public final class ActJson {
         SCHEMA.record(ServiceStart.class, inline("target"));
         SCHEMA.record(InferredReload.class, inline("unit"));
         SCHEMA.record(HadProcesses.class, inline("unit"), unmasked("invocation"));
+        SCHEMA.record(PackageChange.class, "name", "before", "after", omitEmpty("units"));
         SCHEMA.record(ResumePoint.class, field("state").using(Codec.UNMASKED.byName()), "timeout");
 
         SCHEMA.record(
@@ -180,6 +183,7 @@ public final class ActJson {
             node.put("replaces_service", true);
         }
         act.effects(HadProcesses.class).forEach(running -> append(node, "had_processes", running, to));
+        act.effects(PackageChange.class).forEach(change -> append(node, "packages", change, to));
         act.effects(ResumePoint.class).forEach(point -> append(node, "resume_points", point, to));
         act.effects(InferredReload.class).forEach(reload -> append(node, "inferred_reloads", reload, to));
         act.effects(InferredEffects.class)
@@ -230,6 +234,12 @@ public final class ActJson {
             effects.add(new ServiceReplacement());
         }
         effects.addAll(SCHEMA.codec(HadProcesses.class).list().read(act.path("had_processes")));
+        effects.addAll(SCHEMA.codec(PackageChange.class).list().read(act.path("packages")));
+        if (!act.has("packages")
+                && act.path("subject").asText().equals(PackageChange.ACT_SUBJECT)
+                && act.has("details")) {
+            effects.addAll(PackageChange.fromDetails(Codec.TEXT.byName().read(act.get("details"))));
+        }
         effects.addAll(SCHEMA.codec(ResumePoint.class).list().read(act.path("resume_points")));
         effects.addAll(SCHEMA.codec(InferredReload.class).list().read(act.path("inferred_reloads")));
         if (act.has("inferred")) {

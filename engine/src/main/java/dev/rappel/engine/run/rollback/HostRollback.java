@@ -7,12 +7,11 @@ import dev.rappel.engine.ledger.HostRecord;
 import dev.rappel.engine.ledger.Place;
 import dev.rappel.engine.ledger.RollbackScope;
 import dev.rappel.engine.ledger.SharedPaths;
+import dev.rappel.engine.ledger.Subject;
 import dev.rappel.engine.ledger.UndoOptions;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.plan.PlannedOutcome;
-import dev.rappel.engine.plan.undo.Reversal;
-import dev.rappel.engine.plan.undo.ReversalPlanner;
 import dev.rappel.engine.run.access.RunHosts;
 import dev.rappel.engine.run.control.RunControl;
 import dev.rappel.engine.run.control.TimeSource;
@@ -20,13 +19,14 @@ import dev.rappel.engine.run.guard.Gate;
 import dev.rappel.engine.run.guard.Guards;
 import dev.rappel.engine.run.state.RunLog;
 import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.undo.Reversal;
+import dev.rappel.engine.undo.ReversalPlanner;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -181,22 +181,14 @@ public final class HostRollback {
         // The host may have changed while it waited for the others.
         Reversal reversal =
                 planner(host).undo(entries, SharedPaths.records(host, entries, log.ledger()::records), options);
-        Set<String> subjects = approved.stream().map(Act::subject).collect(Collectors.toSet());
         Optional<PlannedOutcome.Blocked> blocker = reversal.blocker()
-                .or(() -> reversal.lines().stream()
-                        .flatMap(line -> line.outcome().changingActs().stream())
-                        .filter(act -> !subjects.contains(act.subject()))
-                        .findFirst()
+                .or(() -> reversal.findUnapproved(approved)
                         .map(act -> new PlannedOutcome.Blocked(
                                 "", "it now needs a step that is not in the plan: " + act.line(), "")));
         if (blocker.isPresent()) {
             throw Failure.of(Failure.Kind.FAILED, host + " cannot be undone")
                     .why(blocker.get().why())
-                    .help(
-                            blocker.get().help().isEmpty()
-                                    ? ""
-                                    : "run `rappel undo` again, and "
-                                            + blocker.get().help());
+                    .help(blocker.get().help());
         }
         if (entries.stream().noneMatch(Entry::isReverting)) {
             reversal.expected()
@@ -250,7 +242,10 @@ public final class HostRollback {
     }
 
     private void reportIrreversible(RollbackScope scope) {
-        scope.irreversible().forEach(entry -> log.reportKept(entry, "cannot be rolled back"));
+        scope.irreversible().stream()
+                .filter(entry -> !entry.isFailedCheck())
+                .forEach(entry ->
+                        log.reportKept(entry, log.ledger().isUndo() ? "cannot be undone" : "cannot be rolled back"));
     }
 
     private Optional<Failure> rollBack(
@@ -326,7 +321,7 @@ public final class HostRollback {
                 host,
                 stuck,
                 scope.irreversible().stream()
-                        .filter(entry -> !entry.hasSucceeded())
+                        .filter(entry -> !entry.hasSucceeded() && !entry.isFailedCheck())
                         .map(entry -> entry.place().title())
                         .distinct()
                         .toList(),
@@ -357,13 +352,20 @@ public final class HostRollback {
                 .map(Entry::place)
                 .findFirst()
                 .orElse(new Place(0, 0, 0, host, ""));
+        // Reverted changes leave the ledger, but a later undo must know that their units have loaded the older ones.
+        reversal.expected().stream()
+                .filter(machine -> !machine.loaded().isEmpty())
+                .map(machine -> new HostRecord(host, machine.change().on(), HostRecord.Moment.LOADED, machine.loaded()))
+                .forEach(loaded -> log.tryEmitDurably(new Event.StatesRecorded(log.now(), loaded)));
         Rollback rollback = new Rollback(log, hosts, guards, gate.open(place), reversal, stuckHosts);
         Rollback.Result result = rollback.run(new RestoredHostCheck(log, control, hosts, reversal));
         SequencedMap<String, String> kept = new LinkedHashMap<>(reversal.kept());
         rollback.kept()
                 .forEach(subject -> kept.putIfAbsent(
-                        subject,
-                        subject.startsWith("/") ? "may hold data that exists nowhere else" : "is still in use"));
+                        subject.text(),
+                        subject instanceof Subject.FilePath
+                                ? "may hold data that exists nowhere else"
+                                : "is still in use"));
         kept.forEach((subject, why) -> log.report(place, "stays: " + subject + " " + why));
         return new Outcome(result, List.copyOf(kept.keySet()));
     }

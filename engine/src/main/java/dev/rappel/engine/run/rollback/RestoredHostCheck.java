@@ -6,24 +6,25 @@ import dev.rappel.engine.host.ProbeResult;
 import dev.rappel.engine.host.UnitStatus;
 import dev.rappel.engine.ledger.Entry;
 import dev.rappel.engine.ledger.HostRecord;
+import dev.rappel.engine.ledger.PackageChange;
 import dev.rappel.engine.ledger.Place;
 import dev.rappel.engine.ledger.ServiceWatch;
-import dev.rappel.engine.ledger.Subjects;
+import dev.rappel.engine.ledger.Subject;
 import dev.rappel.engine.module.ServiceInstance;
 import dev.rappel.engine.module.WaitCondition;
-import dev.rappel.engine.plan.undo.Reversal;
-import dev.rappel.engine.plan.undo.SubjectQuery;
 import dev.rappel.engine.run.access.RunHosts;
 import dev.rappel.engine.run.control.RunControl;
 import dev.rappel.engine.run.control.TimeSource;
 import dev.rappel.engine.run.state.RunLog;
 import dev.rappel.engine.run.state.SoakTimer;
 import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.text.syntax.ShellWords;
+import dev.rappel.engine.undo.Reversal;
+import dev.rappel.engine.undo.States;
+import dev.rappel.engine.undo.SubjectQuery;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -88,7 +89,8 @@ final class RestoredHostCheck {
                 throw Failure.of(
                                 Failure.Kind.STUCK,
                                 "the check of " + condition.subject() + " held before the run, and fails now")
-                        .why(probe.seen() + " after " + waited + "s");
+                        .why(probe.seen() + " after " + waited + "s")
+                        .help(skipAdvice(condition.subject()).strip());
             }
             log.progress(
                     place,
@@ -99,6 +101,12 @@ final class RestoredHostCheck {
                 return true;
             });
         }
+    }
+
+    private String skipAdvice(String subject) {
+        return log.ledger().isUndo()
+                ? "\nto go on without it, resume with --skip " + ShellWords.join(List.of(subject))
+                : "";
     }
 
     private static boolean unlessStopped(RunControl.Wait<Boolean, Failure> wait) throws Failure {
@@ -112,24 +120,21 @@ final class RestoredHostCheck {
     /** Also notices a service that has crashed since the first call, even if systemd has started it again. */
     void requireStates() throws Failure, InterruptedException {
         for (Reversal.Expected machine : expected) {
-            List<String> subjects = Stream.concat(
-                            machine.packages().stream().map(Subjects.PackageChange::subject),
-                            machine.ranBefore().stream().limit(1).map(_ -> SubjectQuery.UNITS))
-                    .toList();
-            Map<String, HostRecord.State> now = subjects.isEmpty()
-                    ? Map.of()
+            List<Subject.OsPackage> packages =
+                    machine.packages().stream().map(PackageChange::subject).toList();
+            List<States.Aspect> units = machine.ranBefore().isEmpty() ? List.of() : List.of(States.Aspect.UNITS);
+            States now = packages.isEmpty() && units.isEmpty()
+                    ? new States()
                     : RunHosts.retryOnce(
-                            () -> SubjectQuery.observe(hosts.open(machine.change()), subjects, log.secrets()));
-            Optional<Subjects.PackageChange> unrestored = machine.findUnrestored(now);
+                            () -> SubjectQuery.observe(hosts.open(machine.change()), packages, units, log.secrets()));
+            Optional<PackageChange> unrestored = machine.findUnrestored(now);
             if (unrestored.isPresent()) {
-                throw Failure.of(Failure.Kind.STUCK, unrestored.get().subject() + " is not as before the run")
+                throw Failure.of(Failure.Kind.STUCK, unrestored.get().subject().text() + " is not as before the run")
                         .why("all rollback steps completed");
             }
             // A unit that the run has not touched may have been stopped since, and matters only if it has failed.
             Stream<String> failed = machine.ranBefore().stream()
-                    .filter(unit -> Objects.requireNonNull(now.get(SubjectQuery.UNITS))
-                            .get(unit)
-                            .equals("failed"));
+                    .filter(unit -> now.of(States.Aspect.UNITS).get(unit).equals("failed"));
             requireUp(
                     machine.change(),
                     Stream.concat(machine.running().stream(), failed).distinct().toList());
@@ -158,7 +163,8 @@ final class RestoredHostCheck {
                 Failure down = status.failure(status.unit() + " ran before the run, and is not up now", liveness);
                 throw Failure.of(Failure.Kind.STUCK, down.what())
                         .why(down.why())
-                        .help("see its log on %s: journalctl -u %s".formatted(change.on(), status.unit()))
+                        .help("see its log on %s: journalctl -u %s".formatted(change.on(), status.unit())
+                                + skipAdvice(status.unit()))
                         .evidence(down.evidence());
             } else if (before.isEmpty()) {
                 all.add(status.instance());

@@ -1,17 +1,19 @@
 package dev.rappel.engine.run.rollback;
 
 import dev.rappel.engine.event.Event;
+import dev.rappel.engine.host.UnitStatus;
 import dev.rappel.engine.ledger.Entry;
 import dev.rappel.engine.ledger.Entry.State;
 import dev.rappel.engine.ledger.Interruption;
 import dev.rappel.engine.ledger.RollbackScope;
+import dev.rappel.engine.ledger.Subject;
+import dev.rappel.engine.ledger.Subjects;
 import dev.rappel.engine.module.GuardVerdict;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.Step;
 import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.plan.observe.AffectedMember;
 import dev.rappel.engine.plan.observe.DisruptedMembers;
-import dev.rappel.engine.plan.undo.Reversal;
 import dev.rappel.engine.run.access.RunHosts;
 import dev.rappel.engine.run.access.TaskHostAccess;
 import dev.rappel.engine.run.guard.Gate;
@@ -20,6 +22,7 @@ import dev.rappel.engine.run.guard.Request;
 import dev.rappel.engine.run.state.HostAliases;
 import dev.rappel.engine.run.state.RunLog;
 import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.undo.Reversal;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -112,7 +115,7 @@ final class Rollback {
     }
 
     /** Returns the subjects that the undo steps have left in place. */
-    List<String> kept() {
+    List<Subject> kept() {
         return verification.kept();
     }
 
@@ -268,10 +271,27 @@ final class Rollback {
                 if (failure.kind() == Failure.Kind.UNREACHABLE) {
                     throw failure;
                 }
-                failures.add(failure);
+                failures.add(withUnitState(failure, change));
             }
         }
         return failures;
+    }
+
+    /** systemctl says only that a job has failed. The unit's log has the reason. */
+    private Failure withUnitState(Failure failure, Entry change) throws InterruptedException {
+        try {
+            return UnitStatus.query(hosts.open(change), Subjects.units(change)).values().stream()
+                    .filter(status -> !status.isActive())
+                    .findFirst()
+                    .map(status -> failure.why(
+                                    "the files are restored, but " + status.unit() + " is down: " + failure.why())
+                            .help("see its log on %s: journalctl -u %s".formatted(change.on(), status.unit()))
+                            .evidence(Stream.concat(failure.evidence().stream(), status.failure("").evidence().stream())
+                                    .toList()))
+                    .orElse(failure);
+        } catch (Failure unknown) {
+            return failure;
+        }
     }
 
     private void restart(Entry change, List<Step> steps) throws Failure, InterruptedException {

@@ -2,6 +2,7 @@ package dev.rappel.engine.run.rollback;
 
 import dev.rappel.engine.ledger.Entry;
 import dev.rappel.engine.ledger.StoredValues;
+import dev.rappel.engine.ledger.Subject;
 import dev.rappel.engine.ledger.Subjects;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Change;
@@ -50,7 +51,7 @@ final class RollbackVerification {
     private final Map<Entry, Set<String>> kept = new HashMap<>();
 
     /** The subjects that were kept, and that the undo of an older change has not reverted after all. */
-    private final Set<String> staying = new LinkedHashSet<>();
+    private final Set<Subject> staying = new LinkedHashSet<>();
 
     /** @param changes the changes that are being reverted, oldest first */
     RollbackVerification(RunLog log, RunHosts hosts, Guards guards, List<Entry> changes) {
@@ -80,14 +81,14 @@ final class RollbackVerification {
         for (Finding finding : findings) {
             if (finding.status() == Status.KEPT) {
                 kept.computeIfAbsent(change, _ -> new LinkedHashSet<>()).add(finding.subject());
-                staying.add(Subjects.withoutSlash(finding.subject()));
+                staying.add(Subject.parse(finding.subject()).withoutContents());
             } else if (finding.status() == Status.SAVED) {
-                log.report(change.place(), "saved the modified version as " + finding.subject());
+                log.report(change.place(), "saved the present version as " + finding.subject());
             }
         }
     }
 
-    List<String> kept() {
+    List<Subject> kept() {
         return List.copyOf(staying);
     }
 

@@ -15,7 +15,6 @@ import dev.rappel.engine.playbook.model.Task;
 import dev.rappel.engine.text.SecretNames;
 import dev.rappel.engine.value.Value;
 import java.util.LinkedHashMap;
-import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.stream.Stream;
 
@@ -93,9 +92,7 @@ public final class Attempt<A extends Record, S> {
 
     /** Whether the task has {@code changed_when: false}, or a condition that is known to be false. */
     public boolean neverReportsChange() {
-        return new ResultJudge(evaluation)
-                .changedWithoutResult(Optional.empty())
-                .equals(Optional.of(false));
+        return new ResultJudge(evaluation).neverReportsChange();
     }
 
     /**

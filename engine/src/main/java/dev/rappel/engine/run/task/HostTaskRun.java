@@ -160,7 +160,8 @@ public final class HostTaskRun {
         }
         CallResolution resolution = iteration.prepare(seenByIteration());
         if (resolution instanceof CallResolution.Ready<?, ?> ready) {
-            begin(ready.title(), Optional.of(ready.invocation(task, log.machineOf(ready.on()))));
+            TaskEvaluation evaluation = evaluation(iteration.bind(seenByIteration()));
+            begin(ready.title(), Optional.of(ready.invocation(evaluation, log.machineOf(ready.on()))));
         } else {
             begin(title(), Optional.empty());
         }

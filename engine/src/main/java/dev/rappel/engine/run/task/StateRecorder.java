@@ -7,12 +7,12 @@ import dev.rappel.engine.ledger.HostRecord;
 import dev.rappel.engine.ledger.Place;
 import dev.rappel.engine.module.Probe;
 import dev.rappel.engine.plan.resolve.WriteScope;
-import dev.rappel.engine.plan.undo.SubjectQuery;
 import dev.rappel.engine.run.access.RunHosts;
 import dev.rappel.engine.run.state.Attempt;
 import dev.rappel.engine.run.state.RunLog;
 import dev.rappel.engine.run.state.RunPlaybook;
 import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.undo.SubjectQuery;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -55,12 +55,7 @@ public final class StateRecorder {
             return;
         }
         try {
-            List<HostRecord.State> states = SubjectQuery.observe(
-                            hosts.open(attempt), List.of(SubjectQuery.MACHINE, SubjectQuery.UNITS), log.secrets())
-                    .values()
-                    .stream()
-                    .filter(HostRecord.State::isKnown)
-                    .toList();
+            List<HostRecord.State> states = SubjectQuery.before(hosts.open(attempt), log.secrets());
             List<HostRecord.Check> checks = new ArrayList<>();
             for (HostRecord.Check check :
                     attempt.on().equals(place.host()) ? checks(place) : List.<HostRecord.Check>of()) {

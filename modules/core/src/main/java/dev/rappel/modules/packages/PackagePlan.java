@@ -1,5 +1,6 @@
 package dev.rappel.modules.packages;
 
+import dev.rappel.engine.ledger.PackageChange;
 import dev.rappel.engine.module.ScriptResult;
 import dev.rappel.engine.text.Failure;
 import java.util.ArrayList;
@@ -24,6 +25,7 @@ import java.util.stream.Collectors;
  * @param stale whether the package lists need a refresh, for a task that names no package
  * @param units the services of the changed packages
  * @param automatic the changed packages that apt has installed only for others
+ * @param settings what the changes may lose besides versions
  */
 public record PackagePlan(
         boolean root,
@@ -31,18 +33,19 @@ public record PackagePlan(
         Set<String> available,
         boolean stale,
         PackageUnits units,
-        Set<String> automatic) {
+        Set<String> automatic,
+        PackageSettings settings) {
 
     PackagePlan(boolean root, List<Changed> changes, Set<String> available) {
-        this(root, changes, available, false, PackageUnits.NONE, Set.of());
+        this(root, changes, available, false, PackageUnits.NONE, Set.of(), PackageSettings.NONE);
     }
 
     PackagePlan with(List<Changed> remaining) {
-        return new PackagePlan(root, remaining, available, stale, units, automatic);
+        return new PackagePlan(root, remaining, available, stale, units, automatic, settings);
     }
 
     PackagePlan with(PackageUnits predicted) {
-        return new PackagePlan(root, changes, available, stale, predicted, automatic);
+        return new PackagePlan(root, changes, available, stale, predicted, automatic, settings);
     }
 
     /**
@@ -52,6 +55,15 @@ public record PackagePlan(
      * @param after the resulting version; empty if removed
      */
     public record Changed(String name, Optional<String> before, Optional<String> after) {
+        /** Returns the form that the engine's undo reads. */
+        PackageChange toEffect(PackageUnits units) {
+            return new PackageChange(
+                    name,
+                    before.orElse(""),
+                    after.orElse(""),
+                    units.owned().getOrDefault(name, Set.of()).stream().sorted().toList());
+        }
+
         /** Formats the change for a list that mixes installs, upgrades and removals. */
         String text() {
             if (before.isEmpty()) {
@@ -91,7 +103,13 @@ public record PackagePlan(
         Set<String> sources = new HashSet<>(available);
         earlier.forEach(one -> one.after().ifPresent(version -> sources.add(one.name() + "=" + version)));
         return new PackagePlan(
-                root, left.values().stream().flatMap(List::stream).toList(), sources, stale, units, automatic);
+                root,
+                left.values().stream().flatMap(List::stream).toList(),
+                sources,
+                stale,
+                units,
+                automatic,
+                settings);
     }
 
     /**
@@ -128,7 +146,13 @@ public record PackagePlan(
         }
         List<String> lines = reply.lines();
         return new PackagePlan(
-                lines.contains("me=0"), List.of(), Set.of(), lines.contains("stale"), PackageUnits.NONE, Set.of());
+                lines.contains("me=0"),
+                List.of(),
+                Set.of(),
+                lines.contains("stale"),
+                PackageUnits.NONE,
+                Set.of(),
+                PackageSettings.NONE);
     }
 
     static PackagePlan read(ScriptResult reply) throws Failure {
@@ -168,7 +192,14 @@ public record PackagePlan(
                 available.add(found.get("name") + "=" + found.get("edition"));
             }
         }
-        return new PackagePlan(lines.contains("me=0"), changes, available, false, PackageUnits.parse(rest), automatic);
+        return new PackagePlan(
+                lines.contains("me=0"),
+                changes,
+                available,
+                false,
+                PackageUnits.parse(rest),
+                automatic,
+                PackageSettings.parse(rest));
     }
 
     /**

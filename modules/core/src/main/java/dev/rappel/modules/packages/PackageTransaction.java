@@ -1,6 +1,6 @@
 package dev.rappel.modules.packages;
 
-import dev.rappel.engine.ledger.Subjects;
+import dev.rappel.engine.ledger.PackageChange;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Disruption;
 import dev.rappel.engine.module.Effect;
@@ -25,6 +25,7 @@ import java.util.stream.Stream;
 final class PackageTransaction {
     /** The shell functions that simulations share. */
     static final String FUNCTIONS = ScriptFactory.text(PackageTransaction.class, "package-units.sh")
+            + PackageSettings.FUNCTIONS
             + ScriptFactory.text(PackageTransaction.class, "apt-simulation.sh");
 
     private static final String SCRIPT = FUNCTIONS + ScriptFactory.text(PackageTransaction.class, "packages.sh");
@@ -43,6 +44,7 @@ final class PackageTransaction {
         PlannedPackageChanges changed = new PlannedPackageChanges(state.changes());
         List<String> lines = new ArrayList<>(changed.lines());
         List<Effect> effects = new ArrayList<>(List.of(changed));
+        state.changes().forEach(change -> effects.add(change.toEffect(state.units())));
         state.units().interruptedBy(state.changes()).forEach((unit, extent) -> {
             effects.add(new Disruption(new Disruption.Unit(unit), extent));
             if (extent == Disruption.Extent.LASTING) {
@@ -52,7 +54,7 @@ final class PackageTransaction {
                 lines.add("may restart " + unit);
             }
         });
-        return Act.quiet(changed.kind(), Subjects.PACKAGES, String.join("\n", lines), step)
+        return Act.quiet(changed.kind(), PackageChange.ACT_SUBJECT, String.join("\n", lines), step)
                 .withAddedEffects(effects);
     }
 
@@ -77,7 +79,8 @@ final class PackageTransaction {
             }
         }
         Stream<String> parameters = Stream.concat(Stream.of("back", "present", ""), back.stream());
-        return new Undo.Steps(List.of(new Step.Run(script(parameters, environment, deadline))));
+        Step revert = new Step.Run(script(parameters, environment, deadline));
+        return new Undo.Steps(before.settings().around(revert, before.changes()));
     }
 
     /** Waits for the package lock, which automatic updates often hold. */

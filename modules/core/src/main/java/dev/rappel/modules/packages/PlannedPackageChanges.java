@@ -35,7 +35,7 @@ public record PlannedPackageChanges(List<PackagePlan.Changed> changes) implement
         return changes.stream()
                 .collect(Collectors.toMap(
                         PackagePlan.Changed::name,
-                        change -> change.before() + " " + change.after(),
+                        change -> change.toEffect(PackageUnits.NONE).detail(),
                         (one, other) -> one + ", " + other));
     }
 }

@@ -26,4 +26,5 @@ apt_report() {
   new=$(printf '%s\n' "$simulation" | sed -n 's/^Inst \([^ ]*\) (.*/\1/p')
   [ -z "$new" ] || dpkg-query -W -f 'state ${Package} ${db:Status-Status}\n' $new 2>/dev/null
   package_units apt $old
+  print_settings apt $old
 }

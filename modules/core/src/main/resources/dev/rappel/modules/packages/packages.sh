@@ -215,6 +215,23 @@ look_zypper() {
   [ -z "$all" ] || [ "$there" = ' *' ] || run_zypper --xmlout search --details --match-exact $all
 }
 
+# Prints NAME or NAME=VERSION with its architecture: to dpkg-query, a bare name also matches the foreign ones.
+qualified() {
+  name=${1%%=*}
+  case $tool/$name in apt/*:*) ;; apt/*)
+    name=$name:$(dpkg --print-architecture)
+    dpkg-query -W "$name" > /dev/null 2>&1 || name=${name%:*}:all
+    ;;
+  esac
+  echo "$name${1#"${1%%=*}"}"
+}
+# Fails if dnf would remove a package besides those in $gone; it removes dependants without asking. $@ its arguments.
+removes_no_others() {
+  others=$(run_dnf --assumeno "$@" 2>/dev/null | sed -n '/^Removing.*:$/,/^[^ R]/s/^ \([A-Za-z0-9][^ ]*\).*/\1/p')
+  for other in $others; do
+    case $gone in *" $other="*) ;; *) echo "restoring the packages would remove $other" >&2; return 1 ;; esac
+  done
+}
 # Rolls packages back: name=version returns to that version, +name=version is installed again, and -name=version is
 # removed; ~name was installed only for others. Nothing is purged: that would delete configuration and data that were there before.
 # rpm keeps several versions of a kernel, so the version matters.
@@ -226,8 +243,8 @@ back() {
     ! printf '%s\n' "${rappel_skip-}" | grep -qxF "package ${p%%=*}" || continue
     case $tool/$n in apt/-*) n=${n%%=*} ;; */+*) n=${n#+} removed="$removed $n" ;; esac
     case $n in
-    -*) ! begun "${n#-}" || gone="$gone ${n#-}" ;;
-    *) has "$n" || { old="$old $n" names="$names ${n%%=*}"; } ;;
+    -*) ! begun "$(qualified "${n#-}")" || gone="$gone ${n#-}" ;;
+    *) has "$(qualified "$n")" || { old="$old $n" names="$names ${n%%=*}"; } ;;
     esac
   done
   # Nothing was changed, as while another program was at work.
@@ -241,7 +258,11 @@ back() {
     # Those that were installed for others count as such again.
     auto=$([ -z "$names" ] || apt-mark showauto $names)
     # All at once: what goes may be needed by what is there now.
-    apt-get $apt_change --no-install-recommends install $old $(for n in $gone; do echo "$n-"; done) || return
+    set -- $apt_change --no-install-recommends install $old $(for n in $gone; do echo "$n-"; done)
+    for other in $(apt-get -s "$@" | sed -n 's/^Remv \([^ ]*\).*/\1/p'); do
+      case "$gone " in *" $other "*) ;; *) echo "restoring the packages would remove $other" >&2; return 1 ;; esac
+    done
+    apt-get "$@" || return
     [ -z "$auto$marks" ] || apt-mark auto $auto $marks
     ;;
   zypper)
@@ -250,20 +271,22 @@ back() {
       gone=
     fi
     [ -z "$old" ] || run_zypper install --oldpackage -- $old || return
-    [ -z "$gone" ] || run_zypper remove $gone
+    [ -z "$gone" ] || { rpm -e --test $(echo "$gone" | tr = -) && run_zypper remove $gone; }
     ;;
   *)
-    swap=
-    [ -z "$removed" ] || [ -z "$gone" ] || swap=--setopt=obsoletes=0
-    [ -z "$swap" ] || [ "$tool" = yum ] || swap="$swap --allowerasing"
-    for n in $old; do
-      verb=install
-      case "$removed " in *" $n "*) ;; *) ! has "${n%%=*}" || verb=downgrade ;; esac
-      # With a limit, restoring one kernel would remove another.
-      # shellcheck disable=SC2086 # options
-      "$tool" -y --setopt=installonly_limit=0 ${DNF_OPTIONS-} $swap "$verb" "${n%%=*}-${n#*=}" || return
-    done
-    [ -z "$gone" ] || $tool -y --setopt=clean_requirements_on_remove=0 remove $(echo "$gone" | tr = -)
+    # With a limit, restoring one kernel would remove another.
+    set -- --setopt=installonly_limit=0 --setopt=clean_requirements_on_remove=0
+    [ -z "$removed" ] || [ -z "$gone" ] || set -- "$@" --setopt=obsoletes=0
+    # A new package may need the new version of another.
+    [ -z "$gone" ] || [ "$tool" = yum ] || set -- "$@" --allowerasing
+    if [ -n "$old" ]; then
+      [ -z "$gone" ] || removes_no_others "$@" install $(echo "$old" | tr = -) || return
+      run_dnf -y "$@" install $(echo "$old" | tr = -) || return
+    fi
+    # dnf installs a lower version like any other; yum 3 only says that a newer one is there.
+    for n in $old; do has "$n" || run_dnf -y "$@" downgrade "${n%%=*}-${n#*=}" || return; done
+    gone=$(for n in $gone; do ! begun "$n" || echo "$n"; done | sed 's/=[0-9]*:/=/' | tr = -)
+    [ -z "$gone" ] || { rpm -e --test $gone && run_dnf -y "$@" remove $gone; }
     ;;
   esac
 }
@@ -286,7 +309,7 @@ look/*)
   compare "$@"
   printf 'tool=%s\nme=%s\n' "$tool" "$(id -u)"
   case $tool in apt) look_apt ;; zypper) look_zypper ;; *) look_dnf ;; esac
-  [ $tool = apt ] || package_units $tool $all
+  [ $tool = apt ] || { package_units $tool $all; print_settings $tool $all; }
   exit 0
   ;;
 change/apt)

@@ -1,8 +1,11 @@
-package dev.rappel.engine.plan.undo;
+package dev.rappel.engine.undo;
 
+import dev.rappel.engine.host.RunAs;
 import dev.rappel.engine.ledger.Entry;
 import dev.rappel.engine.ledger.HostRecord;
+import dev.rappel.engine.ledger.HostRecord.Moment;
 import dev.rappel.engine.module.ScriptResult;
+import dev.rappel.engine.module.UndoForecast;
 import dev.rappel.engine.module.UndoInspection;
 import java.util.EnumMap;
 import java.util.HashMap;
@@ -16,35 +19,37 @@ import java.util.Optional;
  */
 final class MachineStates {
     private final List<Entry> changes;
+    private final List<HostRecord> records;
     private final Optional<HostRecord> initial;
-    private final Map<HostRecord.Moment, Map<String, HostRecord.State>> recorded =
-            new EnumMap<>(HostRecord.Moment.class);
-    private final Map<String, HostRecord.State> now = new HashMap<>();
+    private final Map<Moment, States> recorded = new EnumMap<>(Moment.class);
+    private final States now = new States();
     private final Map<Long, List<ScriptResult>> inspections = new HashMap<>();
 
     /**
      * @param changes those on this machine, reversible or not, oldest first
      * @param staying the host's other changes, which rule out a record from before them
      */
-    MachineStates(List<Entry> changes, List<Entry> staying, List<HostRecord> records) {
+    MachineStates(List<Entry> changes, List<Entry> staying, List<HostRecord> all) {
         this.changes = changes;
-        List<HostRecord> own =
-                records.stream().filter(taken -> taken.on().equals(on())).toList();
-        this.initial = own.reversed().stream()
-                .filter(taken -> taken.moment() == HostRecord.Moment.BEFORE
+        this.records = all.stream().filter(taken -> taken.on().equals(on())).toList();
+        this.initial = records.reversed().stream()
+                .filter(taken -> taken.moment() == Moment.BEFORE
                         && taken.nextEntry() <= changes.getFirst().id())
                 .findFirst()
                 .filter(taken -> staying.stream()
                         .noneMatch(entry -> entry.on().equals(on()) && entry.id() >= taken.nextEntry()));
         Map<String, Long> lastChange = new HashMap<>();
-        changes.forEach(
-                change -> SubjectQuery.subjects(change).forEach(subject -> lastChange.put(subject, change.id())));
-        for (HostRecord taken : own) {
-            if (taken.moment() != HostRecord.Moment.BEFORE || initial.equals(Optional.of(taken))) {
+        for (Entry change : changes) {
+            SubjectQuery.subjects(change).forEach(subject -> lastChange.put(States.key(subject), change.id()));
+            lastChange.put(States.Aspect.FAILED_UNITS.key(), change.id());
+        }
+        for (HostRecord taken : records) {
+            if (taken.moment() != Moment.BEFORE || initial.equals(Optional.of(taken))) {
+                // What a play has left says nothing about a subject that a later, killed play has changed again.
                 taken.states().stream()
-                        .filter(state -> taken.moment() != HostRecord.Moment.AFTER
+                        .filter(state -> taken.moment() != Moment.AFTER
                                 || lastChange.getOrDefault(state.subject(), -1L) < taken.nextEntry())
-                        .forEach(state -> at(taken.moment()).put(state.subject(), state));
+                        .forEach(at(taken.moment())::put);
             }
         }
     }
@@ -57,8 +62,20 @@ final class MachineStates {
         return changes;
     }
 
+    /** Returns a change whose user is the most likely to be allowed to manage units and to see all processes. */
+    Entry privilegedChange() {
+        return changes.stream()
+                .filter(change -> change.invocation().user().equals(RunAs.of("root")))
+                .findFirst()
+                .orElse(changes.getFirst());
+    }
+
     Optional<HostRecord> initial() {
         return initial;
+    }
+
+    List<HostRecord> records(Moment moment) {
+        return records.stream().filter(taken -> taken.moment() == moment).toList();
     }
 
     /** Whether an earlier attempt has begun to revert the changes, which explains a difference from their result. */
@@ -66,16 +83,12 @@ final class MachineStates {
         return changes.stream().anyMatch(Entry::isReverting);
     }
 
-    Map<String, HostRecord.State> at(HostRecord.Moment moment) {
-        return recorded.computeIfAbsent(moment, _ -> new HashMap<>());
+    States at(Moment moment) {
+        return recorded.computeIfAbsent(moment, _ -> new States());
     }
 
-    HostRecord.State at(HostRecord.Moment moment, String subject) {
-        return at(moment).getOrDefault(subject, new HostRecord.State(subject, Map.of()));
-    }
-
-    HostRecord.State now(String subject) {
-        return now.getOrDefault(subject, new HostRecord.State(subject, Map.of()));
+    States now() {
+        return now;
     }
 
     List<ScriptResult> inspections(Entry change) {
@@ -88,8 +101,10 @@ final class MachineStates {
                 .toList();
     }
 
-    void observed(Map<String, HostRecord.State> states) {
-        now.putAll(states);
+    List<UndoForecast> forecasts(Entry change) {
+        return inspections(change).stream()
+                .flatMap(reply -> UndoForecast.parse(reply).stream())
+                .toList();
     }
 
     void inspected(Entry change, List<ScriptResult> replies) {

@@ -1,23 +1,27 @@
-package dev.rappel.engine.plan.undo;
+package dev.rappel.engine.undo;
 
 import dev.rappel.engine.ledger.Entry;
 import dev.rappel.engine.ledger.HostRecord;
+import dev.rappel.engine.ledger.PackageChange;
 import dev.rappel.engine.ledger.Place;
 import dev.rappel.engine.ledger.RollbackScope;
-import dev.rappel.engine.ledger.Subjects;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.plan.PlannedOutcome;
+import dev.rappel.engine.plan.allowance.Allowance;
+import dev.rappel.engine.plan.allowance.Cause;
+import dev.rappel.engine.plan.allowance.Evidence;
+import dev.rappel.engine.plan.allowance.Permit;
+import dev.rappel.engine.plan.allowance.PermitScope;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * What a rollback or an {@code undo} does on one host.
@@ -54,6 +58,7 @@ public record Reversal(
     /**
      * @param change any change to the machine
      * @param found the states of its units before the reversal
+     * @param loaded the units that the reversal starts, restarts or reloads, as a {@link HostRecord.Moment#LOADED} record
      * @param running the units that must run
      * @param ranBefore the services that must not have failed
      * @param packages those that must be as before these changes
@@ -61,15 +66,16 @@ public record Reversal(
     public record Expected(
             Entry change,
             List<HostRecord.State> found,
+            List<HostRecord.State> loaded,
             List<String> running,
             Set<String> ranBefore,
-            List<Subjects.PackageChange> packages,
+            List<PackageChange> packages,
             List<HostRecord.Check> checks,
             Duration soak) {
         /** Returns a package that is not as before, given the present states. */
-        public Optional<Subjects.PackageChange> findUnrestored(Map<String, HostRecord.State> now) {
+        public Optional<PackageChange> findUnrestored(States now) {
             return packages.stream()
-                    .filter(change -> !SubjectRules.isAt(Objects.requireNonNull(now.get(change.subject())), change))
+                    .filter(change -> !Drift.isAsBefore(now.of(change.subject()), change))
                     .findFirst();
         }
     }
@@ -80,6 +86,21 @@ public record Reversal(
                 .filter(PlannedOutcome.Blocked.class::isInstance)
                 .map(PlannedOutcome.Blocked.class::cast)
                 .findFirst();
+    }
+
+    /** Returns the first act that a plan with these acts does not approve. */
+    public Optional<Act> findUnapproved(List<Act> approved) {
+        // A unit that has gone down since the plan is only started, which interrupts less than was approved.
+        Stream<Act> starts = approved.stream()
+                .filter(act -> UnitVerb.RESTART.isIn(act) || UnitVerb.RELOAD.isIn(act))
+                .map(act -> UnitVerb.START.shown(act.subject(), ""));
+        PermitScope acts =
+                new PermitScope.Acts(Stream.concat(approved.stream(), starts).toList());
+        List<Act> needed = lines.stream()
+                .flatMap(line -> line.outcome().changingActs().stream())
+                .toList();
+        return new Allowance(List.of(new Permit(acts, Cause.NONE)))
+                .unapproved(needed, Evidence.UNCHANGED).stream().findFirst();
     }
 
     /** Returns the reversal without the steps of some changes, which a second one will revert. */

@@ -1,4 +1,4 @@
-package dev.rappel.engine.plan.undo;
+package dev.rappel.engine.undo;
 
 import dev.rappel.engine.host.Hosts;
 import dev.rappel.engine.inventory.Inventory;

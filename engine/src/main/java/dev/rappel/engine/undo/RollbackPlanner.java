@@ -1,4 +1,4 @@
-package dev.rappel.engine.plan.undo;
+package dev.rappel.engine.undo;
 
 import dev.rappel.engine.host.Hosts;
 import dev.rappel.engine.inventory.Inventory;
@@ -120,7 +120,7 @@ public final class RollbackPlanner {
                             .forEach(change -> lines.add(Reversal.Line.acts(
                                     change,
                                     change.acts().stream()
-                                            .flatMap(act -> ReversedActs.of(act, _ -> true, _ -> false).stream())
+                                            .flatMap(act -> ReversedActs.of(act, _ -> true, _ -> false, false).stream())
                                             .toList())));
                 }
                 addAlways(failure.play(), host.host(), host.blocks());

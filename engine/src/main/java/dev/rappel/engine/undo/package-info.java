@@ -1,0 +1,12 @@
+/**
+ * Plans a rollback or an {@code undo} from the ledger and the present state of the hosts. It changes no host.
+ *
+ * <p>{@link dev.rappel.engine.undo.ReversalPlanner} lists the steps. The decisions are pure functions in
+ * {@code SubjectRules} and {@code UnitRules}; the classes around them gather their facts and carry out their results.
+ *
+ * <p>Must not depend on events or on a run.
+ */
+@NullMarked
+package dev.rappel.engine.undo;
+
+import org.jspecify.annotations.NullMarked;
