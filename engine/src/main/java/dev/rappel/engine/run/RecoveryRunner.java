@@ -23,8 +23,6 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -132,18 +130,12 @@ record RecoveryRunner(
 
     /** Selects the paths whose file names occur in the arguments of the {@code always} tasks of some blocks. */
     private Predicate<String> namedBy(int play, String host, List<BatchFailure.OpenBlock> blocks) {
-        String arguments = blocks.stream()
-                .flatMap(block -> playbook.play(play).tasks().subList(block.always(), block.end()).stream())
-                .flatMap(task -> Stream.concat(
-                        task.argumentSources().values().stream(),
-                        playbook.ignoringConditions(play, task, host)
-                                .map(call -> call.call().args().toString())))
-                .collect(Collectors.joining("\n"));
-        return path -> !arguments.isEmpty()
-                && Pattern.compile("(?<![\\w.-])" + Pattern.quote(path.substring(path.lastIndexOf('/') + 1))
-                                + "(?![\\w.=-])")
-                        .matcher(arguments)
-                        .find();
+        return MentionedPaths.of(
+                playbook,
+                play,
+                host,
+                blocks.stream()
+                        .flatMap(block -> playbook.play(play).tasks().subList(block.always(), block.end()).stream()));
     }
 
     /** Runs a host's remaining {@code always} tasks, innermost block first. Returns the first failure. */
