@@ -109,7 +109,9 @@ public record History(StateDirectory state) {
 
     /** Returns the run that a bare {@code undo} means. One that was refused would hide the run that it has met. */
     public Optional<Run> latestWithChanges() throws Failure {
-        return latest(run -> run.hasChanges() && !run.wasRefused());
+        Predicate<RecordedRun> hasActed = run -> run.hasChanges() && !run.wasRefused();
+        Optional<Run> changing = latest(hasActed.and(run -> !run.hasOnlyProbed()));
+        return changing.isPresent() ? changing : latest(hasActed);
     }
 
     private Optional<Run> latest(Predicate<RecordedRun> condition) throws Failure {
