@@ -94,7 +94,7 @@ final class UndoCommandTest {
         assertThat(read("one.conf") + read("two.conf")).isEqualTo("old\nold\n");
         assertThat(rappel("undo", "-y").expect(0).out()).contains("Nothing to undo", "Migrate");
         rappel("report", "--out", directory + "/report.html").expect(0);
-        assertThat(read("report.html")).contains("rolled back");
+        assertThat(read("report.html")).contains("undone");
     }
 
     @Test
@@ -136,7 +136,7 @@ final class UndoCommandTest {
         run(List.of(EDIT)).expect(0);
         write("one.conf", "by hand\n");
 
-        assertThat(rappel("undo", "-y").expect(4).text()).contains("one.conf has changed since the run");
+        assertThat(rappel("undo", "-y").expect(4).text()).contains("one.conf has changed since the run", "+by hand");
         assertThat(read("one.conf") + read("two.conf")).isEqualTo("by hand\nnew\n");
     }
 
@@ -321,7 +321,7 @@ final class UndoCommandTest {
     }
 
     private static String saved(Outcome undone) throws IOException {
-        Matcher path = Pattern.compile("saved the modified version as (\\S+)").matcher(undone.text());
+        Matcher path = Pattern.compile("saved the present version as (\\S+)").matcher(undone.text());
         assertThat(path.find()).as(undone.text()).isTrue();
         return path.group(1);
     }
@@ -337,7 +337,7 @@ final class UndoCommandTest {
 
         assertThat(resolve(rappel("undo", "-y"), "--skip").expect(0).text()).contains("Done in part");
         assertThat(read("one.conf") + read("two.conf")).isEqualTo("by hand\nold\n");
-        assertThat(rappel("status").text()).contains("rolled back in part");
+        assertThat(rappel("status").text()).contains("undone in part");
 
         assertThat(Path.of(saved(resolve(rappel("undo", "-y"), "--overwrite").expect(0))))
                 .hasContent("by hand");
@@ -402,6 +402,142 @@ final class UndoCommandTest {
         assertThat(directory.resolve("current")).isDirectory();
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void a_link_is_not_pointed_at_a_release_that_is_gone(boolean fails) throws Exception {
+        Files.createDirectories(directory.resolve("releases/1"));
+        Files.createSymbolicLink(directory.resolve("current"), Path.of("releases/1"));
+        List<String> tasks = new ArrayList<>(List.of(
+                "file: {path: '@/releases/2', state: directory}",
+                "copy: {dest: '@/releases/2/app', content: two}",
+                "file: {path: '@/current', src: releases/2, state: link}",
+                "command: {cmd: 'rmdir @/releases/1'}"));
+        if (fails) {
+            tasks.add(FAIL);
+        }
+        Outcome last = run(tasks, "-l", "one").expect(fails ? 9 : 0);
+        if (!fails) {
+            assertThat(rappel("undo", "-y").expect(4).text()).contains("would point to a path that no longer exists");
+            // Once the link stays, it needs its release.
+            String link = directory + "/current";
+            rappel("undo", "-y", "--skip", link).expect(4);
+            last = rappel("undo", "-y", "--skip", link, "--skip", directory + "/releases/2")
+                    .expect(0);
+        }
+        assertThat(last.text()).contains("stays: " + directory + "/current", "stays: " + directory + "/releases/2");
+        assertThat(read("current/app")).isEqualTo("two");
+    }
+
+    @Test
+    void a_link_blocks_the_removal_of_an_unpacked_file_but_not_of_its_neighbours() throws Exception {
+        Files.createDirectories(directory.resolve("opt/old"));
+        Files.createSymbolicLink(directory.resolve("old"), Path.of("opt/old"));
+        write("tool", "1");
+        run(
+                        List.of(
+                                "command: {cmd: 'tar -C @ -cf @/a.tar tool'}",
+                                "unarchive: {src: '@/a.tar', dest: '@/opt', remote_src: true}"),
+                        "-l",
+                        "one")
+                .expect(0);
+        Files.createSymbolicLink(directory.resolve("new"), Path.of("old/../tool"));
+        assertThat(rappel("undo", "-y").expect(4).text()).contains("needed by the link " + directory + "/new");
+        Files.delete(directory.resolve("new"));
+        write("opt/tool", "edited");
+        assertThat(rappel("undo", "-y").expect(4).text()).contains("since the run: " + directory + "/opt/tool");
+        write("opt/tool", "1");
+        rappel("undo", "-y").expect(0);
+        assertThat(directory.resolve("opt/tool")).doesNotExist();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void a_copy_whose_source_is_gone_is_removed_only_if_the_run_made_that_source(boolean made) throws Exception {
+        write("older", "data");
+        run(
+                        List.of(
+                                "command: {cmd: '" + (made ? "cp" : "mv") + " @/older @/source'}",
+                                "copy: {src: '@/source', dest: '@/copy', remote_src: true}",
+                                "command: {cmd: 'rm @/source'}"),
+                        "-l",
+                        "one")
+                .expect(0);
+        Outcome undone = rappel("undo", "-y").expect(0);
+        assertThat(Files.exists(directory.resolve("copy"))).as(undone.text()).isEqualTo(!made);
+        assertThat(made ? Path.of(saved(undone)) : directory.resolve("copy")).hasContent("data");
+    }
+
+    @Test
+    void a_later_play_may_edit_an_unpacked_file_but_a_person_may_not() throws Exception {
+        write("p.yml", """
+            - hosts: one
+              tasks:
+                - command: {cmd: 'tar -C @ -cf @/a.tar one.conf two.conf'}
+                - unarchive: {src: '@/a.tar', dest: '@/app', remote_src: true}
+                - copy: {dest: '@/one.conf', content: new}
+            - hosts: one
+              tasks:
+                - lineinfile: {path: '@/app/one.conf', line: more}
+            """);
+        Files.createDirectory(directory.resolve("app"));
+        rappel("run", "-y", directory + "/p.yml", "-i", directory + "/hosts.ini")
+                .expect(0);
+        write("app/two.conf", "by hand\n");
+        Outcome blocked = rappel("undo", "-y").expect(4);
+        write("app/two.conf", "old\n");
+        rappel("undo", "-y").expect(0);
+        assertThat(directory.resolve("app")).isEmptyDirectory();
+        assertThat(blocked.text()).contains("since the run: " + directory + "/app/two.conf\n");
+    }
+
+    @Test
+    void a_moved_file_leaves_its_new_place_only_once_it_is_back_in_the_old_one() throws Exception {
+        run(
+                        List.of(
+                                "copy: {src: '@/one.conf', dest: '@/moved', remote_src: true}",
+                                "file: {path: '@/one.conf', state: absent}"),
+                        "-l",
+                        "one")
+                .expect(0);
+        rappel("undo", "-y", "--skip", directory + "/one.conf").expect(0);
+        assertThat(read("moved")).isEqualTo("old\n");
+        assertThat(rappel("status").text()).containsPattern("stays on one: .*/moved");
+
+        assertThat(rappel("undo", "-y").expect(0).text()).doesNotContain("stays");
+        assertThat(read("one.conf")).isEqualTo("old\n");
+        assertThat(directory.resolve("moved")).doesNotExist();
+    }
+
+    @Test
+    void the_hosts_of_a_limit_file_are_those_that_it_had_for_the_run() throws Exception {
+        write("limit", "one\n");
+        run(List.of(EDIT, FAIL), "-l", "@" + directory + "/limit").expect(8);
+        write("limit", "two\n");
+        write("healthy", "");
+        rappel("resume", "-y").expect(0);
+        assertThat(read("one.conf") + read("two.conf")).isEqualTo("new\nold\n");
+        Files.delete(directory.resolve("limit"));
+        rappel("undo", "-y").expect(0);
+        assertThat(read("one.conf")).isEqualTo("old\n");
+    }
+
+    @Test
+    void a_bare_undo_passes_over_a_run_that_only_probed_but_not_over_one_that_was_rolled_back() throws Exception {
+        String probe = "command: test -e @/one.conf, changed_when: false";
+        String[] options = {"--ansible", "-l", "one"};
+        run(List.of(EDIT, probe), options).expect(0);
+        run(List.of(EDIT, probe), options).expect(0);
+        run(List.of(probe.replace("one.conf", "none")), options).expect(3);
+        rappel("undo", "-y").expect(0);
+        assertThat(read("one.conf")).isEqualTo("old\n");
+        assertThat(rappel("status").text()).contains(": undone by " + latestRun());
+
+        run(List.of(EDIT), options).expect(0);
+        run(List.of(probe, EDIT.replace("new", "newer"), FAIL), options).expect(8);
+        assertThat(rappel("undo", "-y").expect(0).text()).contains("Nothing to undo");
+        assertThat(read("one.conf")).isEqualTo("new\n");
+    }
+
     @Test
     void only_the_key_in_a_removed_directory_is_lost_unless_secrets_are_kept() throws Exception {
         Files.createDirectory(directory.resolve("tls"));
@@ -432,8 +568,8 @@ final class UndoCommandTest {
         Outcome stopped = rappel("undo", "-y").expect(9);
         assertThat(read("one.conf") + read("two.conf")).isEqualTo("new\nold\n");
 
-        write("healthy", "");
-        follow(stopped, "resume").expect(0);
+        assertThat(stopped.text()).contains("resume with --skip " + directory + "/healthy");
+        rappel("resume", "-y", "--skip", directory + "/healthy").expect(0);
         assertThat(read("one.conf")).isEqualTo("old\n");
     }
 
