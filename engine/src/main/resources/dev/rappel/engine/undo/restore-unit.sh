@@ -11,7 +11,7 @@ if [ -n "$3" ] && systemctl is-active -q -- "$1"; then
   [ "$(systemctl show -p InvocationID -- "$1")" = "InvocationID=$3" ] || exit 0
 fi
 systemctl reset-failed -- "$1" 2>/dev/null
-# systemd does not start a socket whose service is running, but orders the two if they are restarted together.
+# systemd does not start a socket whose service is running.
 services=
 case $1 in *.socket)
   for service in $(systemctl show -p Triggers -- "$1" | cut -d = -f 2); do
@@ -19,5 +19,6 @@ case $1 in *.socket)
   done
   ;;
 esac
+[ -n "$services" ] || exec systemctl "$2" -- "$1"
 # shellcheck disable=SC2086 # names of units
-systemctl "$2" -- "$1" $services
+systemctl stop -- "$1" $services && systemctl start -- "$1" && systemctl start -- $services
