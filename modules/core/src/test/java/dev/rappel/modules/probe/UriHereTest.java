@@ -243,15 +243,15 @@ class UriHereTest {
         String[] both = words.split("\\|", 2);
         try (ServerSocket odd = new ServerSocket(0, 5, InetAddress.getLoopbackAddress())) {
             Thread.ofVirtual().start(() -> {
-                try {
-                    var socket = odd.accept();
+                try (var socket = odd.accept()) {
                     // What is left unread would end the connection before its answer.
                     var request = new BufferedReader(
                             new InputStreamReader(socket.getInputStream(), StandardCharsets.US_ASCII));
                     while (!request.readLine().isEmpty()) {}
                     socket.getOutputStream().write(both[0].replace("#", "").getBytes(StandardCharsets.UTF_8));
-                    if (both[0].endsWith("#")) {
-                        socket.close();
+                    // Waits for the client to close, because the garbage collector closes a socket that is dropped.
+                    if (!both[0].endsWith("#")) {
+                        var _ = request.read();
                     }
                 } catch (IOException gone) {
                     // The client has seen enough.
