@@ -59,7 +59,7 @@ record CopySource(FilePath path, Entry copy, Optional<BigDecimal> created) {
         // The ledger does not know what a command has created, or moved into a new directory. The file system does.
         Optional<BigDecimal> began = seconds(
                 states.at(HostRecord.Moment.BEFORE).of(States.Aspect.MACHINE).get("time"));
-        return created.isPresent() && began.isPresent()
+        return (created.isPresent() && began.isPresent())
                 ? created.get().compareTo(began.get()) >= 0
                 : withAncestors().anyMatch(unpacked::contains);
     }
