@@ -181,6 +181,11 @@ final class UnitScripts {
         journalctl -q --no-pager -o cat --since "-$2s" _SYSTEMD_UNIT="$1" + UNIT="$1" | tail -n 20
         """;
 
+    /** Prints what systemd itself has logged about the unit $1 in the last $2 seconds. */
+    static final String MANAGER_JOURNAL = """
+        journalctl -q --no-pager -o cat --since "-$2s" UNIT="$1" | tail -n 20
+        """;
+
     /**
      * Restores a unit's run state. $1 unit, $2 the previous InvocationID (empty if the unit was not running), $3
      * whether the process matched the files on disk, $4 the previous ActiveState. If this run installed the unit,

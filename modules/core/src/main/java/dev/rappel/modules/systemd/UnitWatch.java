@@ -11,6 +11,7 @@ import dev.rappel.modules.NameValueParser;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Pattern;
 
 /** Polls a unit until it has started and stays up, or has stopped. */
@@ -158,8 +159,11 @@ final class UnitWatch {
                     .evidence(journal);
         }
         // If systemd has already restarted it, only the journal records the exit.
-        UnitProcessExit exit = UnitProcessExit.last(journal)
-                .or(() -> UnitProcessExit.of(properties))
+        Optional<UnitProcessExit> known = UnitProcessExit.last(journal).or(() -> UnitProcessExit.of(properties));
+        // The output of the restarted process may have pushed that record out of the last lines.
+        UnitProcessExit exit = (known.isPresent()
+                        ? known
+                        : UnitProcessExit.last(lastLines(host, UnitScripts.MANAGER_JOURNAL, unit, elapsed)))
                 .orElse(new UnitProcessExit(UnitProcessExit.Part.MAIN, false, "0"));
         boolean unrunnable = !exit.killed() && exit.status().equals("203");
         String how = exit + (unrunnable ? ": " + unrunnable(journal) : "");
@@ -179,11 +183,12 @@ final class UnitWatch {
     }
 
     static List<String> journal(HostAccess host, String unit, Duration elapsed) throws Failure, InterruptedException {
-        return host.run(Script.of(
-                        UnitScripts.JOURNAL,
-                        POLL_TIMEOUT,
-                        new Value.Text(unit),
-                        new Value.Int(elapsed.toSeconds() + 2)))
+        return lastLines(host, UnitScripts.JOURNAL, unit, elapsed);
+    }
+
+    private static List<String> lastLines(HostAccess host, String script, String unit, Duration elapsed)
+            throws Failure, InterruptedException {
+        return host.run(Script.of(script, POLL_TIMEOUT, new Value.Text(unit), new Value.Int(elapsed.toSeconds() + 2)))
                 .lastLines();
     }
 }
