@@ -8,12 +8,11 @@ import dev.rappel.modules.etcd.cluster.ClusterState;
 import dev.rappel.modules.etcd.cluster.MemberAccessByHost;
 import dev.rappel.modules.etcd.cluster.MemberReason;
 import dev.rappel.modules.etcd.cluster.MemberReport;
-import dev.rappel.modules.etcd.cluster.PeerListener;
 import dev.rappel.modules.etcd.host.restart.PeerMemberList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -28,7 +27,7 @@ record LeaderlessMembers(Set<String> waiting, List<ClusterProblem> causes) {
             "members connect to the URLs in the member list, whatever their options say: make them reachable there."
                     + " If the addresses have changed for good, restore the cluster with etcd-restore.yml";
 
-    private record Finding(String host, PeerListener listener, SortedMap<String, String> unreachable) {}
+    private record Finding(String host, PeerMemberList.View view, Map<Long, String> unreachable) {}
 
     /** Queries nothing if a voter serves. */
     static LeaderlessMembers find(HostAccess host, MemberAccessByHost connections, ClusterState cluster)
@@ -52,12 +51,17 @@ record LeaderlessMembers(Set<String> waiting, List<ClusterProblem> causes) {
         // A peer that is down is reported as such.
         List<ClusterProblem> causes = findings.stream()
                 .flatMap(peer -> findings.stream()
-                        .flatMap(caller -> Stream.ofNullable(caller.unreachable.get(peer.listener.name())))
+                        .flatMap(caller -> Stream.ofNullable(
+                                caller.unreachable.get(peer.view.self().id())))
                         .distinct()
                         .map(why -> new ClusterProblem(
                                 peer.host,
                                 "it runs, but its peers cannot connect to its URL in the member list, %s (it listens at %s)"
-                                        .formatted(why, addresses(peer.listener)),
+                                        .formatted(
+                                                why,
+                                                String.join(
+                                                        ", ",
+                                                        peer.view.listener().listenUrls())),
                                 HELP)))
                 .toList();
         return new LeaderlessMembers(
@@ -66,16 +70,16 @@ record LeaderlessMembers(Set<String> waiting, List<ClusterProblem> causes) {
 
     private static Optional<Finding> probe(HostAccess host, String unit) throws InterruptedException {
         try {
-            PeerListener listener = PeerListener.of(host, unit);
-            return PeerMemberList.unreachablePeers(host, unit).map(peers -> new Finding(host.name(), listener, peers));
+            Optional<PeerMemberList.View> view = PeerMemberList.read(host, unit);
+            return view.isEmpty()
+                    ? Optional.empty()
+                    : Optional.of(new Finding(
+                            host.name(),
+                            view.get(),
+                            PeerMemberList.unreachablePeers(
+                                    host, unit, view.get().peers())));
         } catch (Failure unknown) {
             return Optional.empty();
         }
-    }
-
-    private static String addresses(PeerListener listener) {
-        return listener.urls().stream()
-                .map(url -> url.host() + ":" + url.port())
-                .collect(Collectors.joining(", "));
     }
 }

@@ -13,9 +13,9 @@ import dev.rappel.modules.etcd.rpc.ListedMember;
 import dev.rappel.modules.tls.TlsSettings;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.SortedMap;
-import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
 /**
@@ -27,9 +27,29 @@ public final class PeerMemberList {
 
     private PeerMemberList() {}
 
+    /**
+     * The member list as one member knows it.
+     *
+     * @param self that member's own entry
+     */
+    public record View(PeerListener listener, ListedMember self, List<ListedMember> members) {
+        public View {
+            members = List.copyOf(members);
+        }
+
+        public List<ListedMember> peers() {
+            return members.stream().filter(member -> !member.equals(self)).toList();
+        }
+    }
+
     /** Returns the other members of the cluster; empty if the list cannot be read. */
     public static Optional<List<ListedMember>> peersOf(HostAccess host, String unit)
             throws Failure, InterruptedException {
+        return read(host, unit).map(View::peers);
+    }
+
+    /** Returns the list; empty if it cannot be read, or the member is not found in it. */
+    public static Optional<View> read(HostAccess host, String unit) throws Failure, InterruptedException {
         try {
             PeerListener listener = PeerListener.of(host, unit);
             TlsSettings tls = PeerConnections.tlsSettings(
@@ -40,11 +60,9 @@ public final class PeerMemberList {
                 List<ListedMember> members = PeerProbe.get(host, url, tls, "/members")
                         .map(PeerMemberList::parse)
                         .orElse(List.of());
-                List<ListedMember> peers = members.stream()
-                        .filter(member -> !member.name().equals(listener.name()))
-                        .toList();
-                if (peers.size() == members.size() - 1) {
-                    return Optional.of(peers);
+                Optional<ListedMember> self = listener.entryIn(members);
+                if (self.isPresent()) {
+                    return Optional.of(new View(listener, self.get(), members));
                 }
             }
         } catch (Failure failure) {
@@ -54,50 +72,48 @@ public final class PeerMemberList {
     }
 
     /**
-     * Tries the peer URLs of the member list from the host of a member that has no leader.
+     * Tries the URLs of these peers from the host of a member that has no leader.
      *
-     * @return why each peer that cannot be reached is not, by name; empty if the member's own peer port does not answer
+     * @return why each peer that cannot be reached is not, by member ID
      */
-    public static Optional<SortedMap<String, String>> unreachablePeers(HostAccess host, String unit)
+    public static Map<Long, String> unreachablePeers(HostAccess host, String unit, List<ListedMember> peers)
             throws Failure, InterruptedException {
-        Optional<List<ListedMember>> peers = peersOf(host, unit);
-        if (peers.isEmpty()) {
-            return Optional.empty();
-        }
-        SortedMap<String, String> unreachable = new ConcurrentSkipListMap<>();
+        Map<Long, String> unreachable = new ConcurrentHashMap<>();
         var _ = Parallel.all(
-                peers.get().stream().filter(peer -> !peer.peerUrls().isEmpty()).toList(), peer -> {
+                peers.stream().filter(peer -> !peer.peerUrls().isEmpty()).toList(), peer -> {
                     String written = peer.peerUrls().getFirst();
                     Endpoint.Url url = Endpoint.Url.parse(written);
                     PeerProbe.Result result =
                             PeerProbe.run(host, url, () -> PeerConnections.tlsSettings(host, unit, url.tls()));
                     switch (result) {
-                        case PeerProbe.NoAnswer(String why) -> unreachable.put(peer.name(), written + ": " + why);
+                        case PeerProbe.NoAnswer(String why) -> unreachable.put(peer.id(), written + ": " + why);
                         case PeerProbe.Refused(PeerHandshake.Refusal refusal) ->
-                            unreachable.put(peer.name(), written + ": " + refusal.why());
+                            unreachable.put(peer.id(), written + ": " + refusal.why());
                         case PeerProbe.Accepted _, PeerProbe.Forbidden _ -> {}
                     }
                     return result;
                 });
-        return Optional.of(unreachable);
+        return unreachable;
     }
 
     private static List<ListedMember> parse(String body) {
         List<ListedMember> members = new ArrayList<>();
         try {
             for (JsonNode member : JSON.readTree(body)) {
-                List<String> urls = new ArrayList<>();
-                member.path("peerURLs").forEach(url -> urls.add(url.asText()));
                 members.add(new ListedMember(
                         member.path("id").bigIntegerValue().longValue(),
                         member.path("name").asText(),
-                        urls,
-                        List.of(),
+                        texts(member.path("peerURLs")),
+                        texts(member.path("clientURLs")),
                         member.path("isLearner").asBoolean()));
             }
         } catch (JsonProcessingException e) {
             return List.of();
         }
         return members;
+    }
+
+    private static List<String> texts(JsonNode array) {
+        return array.valueStream().map(JsonNode::asText).toList();
     }
 }
