@@ -41,14 +41,17 @@ public final class ClusterHealthCheck {
      * healthy.
      */
     public static Optional<ClusterProblem> serving(ClusterState state) {
+        return serving(state, state.voters().size());
+    }
+
+    /** @param voters how many the cluster has; 0 if that is unknown, as it may be without a quorum */
+    public static Optional<ClusterProblem> serving(ClusterState state, int voters) {
         long healthy = state.answered().stream()
                 .filter(a -> a.isHealthy() && !a.status().learner())
                 .count();
-        // Without a quorum the list of voters is unknown.
-        int all = state.voters().isEmpty()
-                ? state.reports().size()
-                : state.voters().size();
-        if (healthy == all || !state.isOneCluster() || requiresLogin(state)) {
+        if (healthy == (voters == 0 ? state.reports().size() : voters)
+                || !state.isOneCluster()
+                || requiresLogin(state)) {
             return Optional.empty();
         } else if (state.answered().isEmpty()) {
             return Optional.of(new ClusterProblem(CLUSTER, "state unknown: no member could be queried", ""));
@@ -69,8 +72,8 @@ public final class ClusterHealthCheck {
         } else {
             summary = state.alarms().isEmpty() ? "still serving" : "serving reads only";
         }
-        return Optional.of(
-                new ClusterProblem(CLUSTER, summary + ", " + healthy + " of " + all + " voters are healthy", help));
+        String count = voters == 0 ? "" : ", " + healthy + " of " + voters + " voters are healthy";
+        return Optional.of(new ClusterProblem(CLUSTER, summary + count, help));
     }
 
     /**
@@ -186,7 +189,7 @@ public final class ClusterHealthCheck {
                         "member " + describe(listed),
                         "not on any host of this play",
                         "add its host to the inventory group, and to -l if used; if the member is permanently lost, run etcd-replace-member.yml -e etcd_remove="
-                                + (listed.name().isEmpty() ? MemberStatus.hex(listed.id()) : listed.name())));
+                                + state.uniqueName(listed)));
             }
         } else if (missing.size() > state.unresponsive().size()) {
             found.add(new ClusterProblem(

@@ -32,10 +32,12 @@ public final class ClusterQuery {
     /**
      * Queries the cluster formed by the hosts in this host's partition, which is the group of hosts that the play
      * treats as one cluster.
+     *
+     * @throws Failure of kind REFUSED if the members that answer show a {@link ClusterSplit}
      */
     public static ClusterState at(HostAccess host, MemberAccessByHost connections)
             throws Failure, InterruptedException {
-        return StrayMembers.ignoring(DefaultMembers.ignoringEmpty(includingDefaultMembers(host, connections)));
+        return StrayMembers.ignoring(unsplit(host, connections));
     }
 
     /**
@@ -44,7 +46,24 @@ public final class ClusterQuery {
      */
     public static Map<String, ListedMember> strayMembers(HostAccess host, MemberAccessByHost connections)
             throws Failure, InterruptedException {
-        return StrayMembers.in(DefaultMembers.ignoringEmpty(includingDefaultMembers(host, connections)));
+        return StrayMembers.in(unsplit(host, connections));
+    }
+
+    /** A cluster that was restored on a single host would otherwise be taken for a stray member, and be replaced. */
+    private static ClusterState unsplit(HostAccess host, MemberAccessByHost connections)
+            throws Failure, InterruptedException {
+        ClusterState state = DefaultMembers.ignoringEmpty(includingDefaultMembers(host, connections));
+        if (state.isOneCluster()) {
+            return state;
+        }
+        List<HostAccess> running = host.partitionHosts().stream()
+                .filter(each -> state.on(each.name()).isPresent())
+                .toList();
+        Optional<ClusterSplit> split = ClusterSplit.in(state, RestoreHistory.ofRunning(running, connections));
+        if (split.isPresent()) {
+            throw split.get().failure();
+        }
+        return state;
     }
 
     /**

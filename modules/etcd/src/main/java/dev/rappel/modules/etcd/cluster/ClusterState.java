@@ -148,6 +148,13 @@ public record ClusterState(List<MemberReport> reports, Map<String, String> units
                 .orElseGet(() -> "member " + MemberStatus.hex(id));
     }
 
+    /** Returns what selects only this member in a command: its name, or its ID if it has no name of its own. */
+    String uniqueName(ListedMember member) {
+        boolean shared = listed().stream()
+                .anyMatch(other -> other.id() != member.id() && other.name().equals(member.name()));
+        return shared || member.name().isEmpty() ? MemberStatus.hex(member.id()) : member.name();
+    }
+
     /** Like {@link #name}, but also names an unresponsive voter by its host if that is unambiguous. */
     public String voterName(ListedMember voter) {
         boolean onlyOne = unresponsive().size() == 1

@@ -6,9 +6,11 @@ import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.etcd.rpc.Endpoint;
 import dev.rappel.modules.etcd.rpc.EtcdClient;
 import dev.rappel.modules.etcd.rpc.ListedMember;
+import dev.rappel.modules.etcd.rpc.MemberStatus;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * Queries every member of one host's cluster, regardless of which hosts are in the play. Members on hosts of the play
@@ -20,7 +22,7 @@ public final class ClusterSurvey {
      * The largest number of hosts that are all queried at once. Each host runs its own survey, so the cost grows
      * quadratically.
      */
-    private static final int MAX_HOSTS_AT_ONCE = 9;
+    public static final int MAX_HOSTS_AT_ONCE = 9;
 
     private ClusterSurvey() {}
 
@@ -74,6 +76,22 @@ public final class ClusterSurvey {
                         .noneMatch(report -> report.host().equals(member.name())))
                 .toList();
         return withRemoteMembers(state.voterHost(host), connections, state, outsidePlay);
+    }
+
+    /** Adds the members of other clusters that answer at the client URLs of this cluster's missing members. */
+    public static ClusterState withForeignMembers(HostAccess host, MemberAccessByHost connections, ClusterState state)
+            throws Failure, InterruptedException {
+        if (!state.isOneCluster() || state.listed().isEmpty()) {
+            return state;
+        }
+        HostAccess via = state.voterHost(host);
+        MemberReport.Answered own = state.answered().getFirst();
+        Predicate<MemberStatus> foreign =
+                status -> status.cluster() != own.status().cluster();
+        List<MemberReport> reports = new ArrayList<>(state.reports());
+        Parallel.all(missing(state), member -> remote(via, connections.of(via), member, own.clusterVersion(), foreign))
+                .forEach(report -> report.ifPresent(reports::add));
+        return new ClusterState(reports, state.units());
     }
 
     /** Connects to a member that has answered {@link #ofAllMembers}, by the same route. */
@@ -140,20 +158,31 @@ public final class ClusterSurvey {
         }
         String clusterVersion = state.answered().getFirst().clusterVersion();
         List<MemberReport> reports = new ArrayList<>(state.reports());
-        Parallel.all(missing, member -> remote(host, connections.of(host), member, clusterVersion))
+        // An advertised URL may lead to a load balancer, and so to any member.
+        Parallel.all(
+                        missing,
+                        member -> remote(
+                                host,
+                                connections.of(host),
+                                member,
+                                clusterVersion,
+                                status -> status.id() == member.id()))
                 .forEach(report -> report.ifPresent(reports::add));
         return new ClusterState(reports, state.units());
     }
 
     private static Optional<MemberReport> remote(
-            HostAccess via, MemberAccess access, ListedMember member, String clusterVersion)
+            HostAccess via,
+            MemberAccess access,
+            ListedMember member,
+            String clusterVersion,
+            Predicate<MemberStatus> wanted)
             throws Failure, InterruptedException {
         for (String url : member.clientUrls()) {
-            // An advertised URL may lead to a load balancer, and so to any member.
             if (!Endpoint.isLocalUrl(url)
                     && ClusterQuery.remote(via, access, member, url, clusterVersion)
                             instanceof MemberReport.Answered answered
-                    && answered.status().id() == member.id()) {
+                    && wanted.test(answered.status())) {
                 return Optional.of(answered);
             }
         }

@@ -236,7 +236,11 @@ record RunningMemberOptions(
     }
 
     private String throughProcess(String path) {
-        return container.isEmpty() ? path : "/proc/" + process.substring(0, process.indexOf(' ')) + "/root" + path;
+        return container.isEmpty() ? path : processRoot() + path;
+    }
+
+    private String processRoot() {
+        return "/proc/" + process.substring(0, process.indexOf(' ')) + "/root";
     }
 
     /** Returns the address at which the host reaches one of the member's listeners. */
@@ -275,7 +279,16 @@ record RunningMemberOptions(
 
     /** Returns the data directory's path on the host. It defaults to {@code NAME.etcd}. */
     String dataDir() {
-        String path = absolute(option("data-dir").orElseGet(() -> option("name").orElse("default") + ".etcd"));
+        String path = configuredDataDir();
         return container.flatMap(own -> own.hostPath(path)).orElseGet(() -> throughProcess(path));
+    }
+
+    /** Returns the data directory's path through the process's own mounts, which differ from the host's in a pod. */
+    String dataDirInProcess() {
+        return processRoot() + configuredDataDir();
+    }
+
+    private String configuredDataDir() {
+        return absolute(option("data-dir").orElseGet(() -> option("name").orElse("default") + ".etcd"));
     }
 }

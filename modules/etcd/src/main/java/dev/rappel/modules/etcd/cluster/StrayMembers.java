@@ -51,13 +51,17 @@ final class StrayMembers {
         return new ClusterState(
                 state.reports().stream()
                         .map(report -> Optional.ofNullable(strays.get(report.host()))
-                                .map(entry -> unresponsive(report.host(), entry, isAhead(report.host(), state)))
+                                .map(entry -> unresponsive(
+                                        report.host(), state.uniqueName(entry), isAhead(report.host(), state)))
                                 .orElse(report))
                         .toList(),
                 state.units());
     }
 
-    /** A member that has lost its data starts at revision 1, whereas a restore bumps the revision. */
+    /**
+     * A member that has lost its data starts at revision 1. One that is ahead may have been restored by hand and without
+     * a revision bump, which leaves no evidence for a {@link ClusterSplit}.
+     */
     private static boolean isAhead(String host, ClusterState state) {
         return newestRevision(state, host::equals) > newestRevision(state, other -> !other.equals(host));
     }
@@ -70,8 +74,8 @@ final class StrayMembers {
                 .orElse(0);
     }
 
-    private static MemberReport unresponsive(String host, ListedMember entry, boolean isAhead) {
-        String replace = "replace it: etcd-replace-member.yml -e etcd_remove=" + entry.name();
+    private static MemberReport unresponsive(String host, String member, boolean isAhead) {
+        String replace = "replace it: etcd-replace-member.yml -e etcd_remove=" + member;
         return new MemberReport.Unresponsive(
                 host,
                 MemberReason.UNKNOWN,

@@ -16,6 +16,7 @@ import dev.rappel.modules.Failures;
 import dev.rappel.modules.ResultBuilder;
 import dev.rappel.modules.etcd.cluster.ClusterProblem;
 import dev.rappel.modules.etcd.cluster.ClusterQuery;
+import dev.rappel.modules.etcd.cluster.ClusterSplit;
 import dev.rappel.modules.etcd.cluster.ClusterState;
 import dev.rappel.modules.etcd.cluster.ClusterSurvey;
 import dev.rappel.modules.etcd.cluster.MemberAccessByHost;
@@ -23,6 +24,7 @@ import dev.rappel.modules.etcd.cluster.MemberConnector;
 import dev.rappel.modules.etcd.cluster.MemberReason;
 import dev.rappel.modules.etcd.cluster.MemberReport;
 import dev.rappel.modules.etcd.cluster.QuorumRules;
+import dev.rappel.modules.etcd.health.SplitCheck;
 import dev.rappel.modules.etcd.host.restart.CrashLoopWatch;
 import dev.rappel.modules.etcd.host.restart.PeerConnections;
 import dev.rappel.modules.etcd.leadership.LeadershipTransfer;
@@ -70,6 +72,7 @@ record GuardedMember(
     private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
     private static final Duration RETRY_INTERVAL = Duration.ofSeconds(1);
     private static final Duration READ_TIMEOUT = Duration.ofSeconds(5);
+    private static final Duration SPLIT_CHECK_LIFETIME = Duration.ofMinutes(1);
     private static final Duration MAX_STATE_AGE = Duration.ofMillis(500);
 
     /** The errors that prove a member is not serving, as opposed to rejecting this client. */
@@ -247,6 +250,11 @@ record GuardedMember(
 
     @Override
     public GuardVerdict canSpare(HostAccess host, Situation situation) throws Failure, InterruptedException {
+        Optional<ClusterProblem> split = split(host, situation.purpose());
+        if (split.isPresent()) {
+            return new GuardVerdict.Denied(
+                    ClusterProblem.seen(List.of(split.get())), split.get().help(), ModuleCall.nothing());
+        }
         Countdown time = new Countdown(host, settings.quorumTimeout());
         while (true) {
             GuardVerdict verdict = evaluateNow(host, situation);
@@ -259,6 +267,35 @@ record GuardedMember(
             host.reportProgress("waiting for the other members " + time + ": " + denied.why());
             host.pause(RETRY_INTERVAL);
         }
+    }
+
+    /** A rollback only takes one member back, whichever cluster it belongs to, so a split does not stop it. */
+    private Optional<ClusterProblem> split(HostAccess host, Purpose purpose) throws Failure, InterruptedException {
+        if (purpose == Purpose.ROLLBACK) {
+            return Optional.empty();
+        }
+        List<HostAccess> hosts = host.partitionHosts();
+        Parallel.Piece<Optional<ClusterProblem>> check =
+                () -> SplitCheck.of(host, connections, () -> ClusterQuery.of(hosts, connections))
+                        .split()
+                        .map(ClusterSplit::problem);
+        if (hosts.size() <= ClusterSurvey.MAX_HOSTS_AT_ONCE) {
+            return check.run();
+        }
+        // Querying a large play for each of its members would cost quadratic time. Its plan checks all hosts once, and
+        // its run only while this cluster misses a member, whose host may have been restored.
+        if (!host.isPlanning()
+                && cluster.isPresent()
+                && ClusterSurvey.of(host, connections).hasAllMembersOf(cluster.get())) {
+            return Optional.empty();
+        }
+        return host.share(
+                List.of(
+                        SplitCheck.class,
+                        unit,
+                        hosts.stream().map(HostAccess::name).toList()),
+                SPLIT_CHECK_LIFETIME,
+                check);
     }
 
     /**

@@ -61,10 +61,16 @@ public final class HealthModule implements ReadOnlyModule<HealthArguments, Healt
     public ObservationMethod<State> observe(ModuleCall<HealthArguments> call) {
         return new ObservationMethod.Direct<>(host -> {
             ClusterQuery.anew(host);
-            ClusterState cluster = call.args().timeout().isZero()
-                    ? ElectionWait.settled(host, () -> query(host, call))
-                    : query(host, call);
-            List<ClusterProblem> problems = problems(host, call, cluster);
+            // A split is a problem and no failure, because earlier tasks may end it, as those of a resumed restore do.
+            SplitCheck check = SplitCheck.of(
+                    host,
+                    connections(call),
+                    () -> call.args().timeout().isZero()
+                            ? ElectionWait.settled(host, () -> query(host, call))
+                            : query(host, call));
+            ClusterState cluster = check.cluster();
+            List<ClusterProblem> problems =
+                    check.split().isPresent() ? List.of(check.split().get().problem()) : problems(host, call, cluster);
             if (!problems.isEmpty()) {
                 return new State(cluster, problems, -1, false);
             }

@@ -1,6 +1,8 @@
 package dev.rappel.modules.etcd.restore;
 
 import dev.rappel.modules.etcd.cluster.ClusterProblem;
+import dev.rappel.modules.etcd.cluster.ClusterSplit;
+import dev.rappel.modules.etcd.cluster.RestoreHistory;
 import dev.rappel.modules.etcd.rpc.ListedMember;
 import dev.rappel.modules.etcd.snapshot.SnapshotSummary;
 import java.util.ArrayList;
@@ -80,6 +82,43 @@ record ClusterLineage(List<MemberToRestore> members) {
                         .anyMatch(member -> listed.contains(member.id()))
                 ? Origin.OWN
                 : Origin.UNKNOWN;
+    }
+
+    /** Returns the split that an earlier restore has left among the hosts. A half-finished one is no split. */
+    Optional<ClusterProblem> split(List<QuorumProbe> probes) {
+        return clusters().size() <= 1
+                ? Optional.empty()
+                : ClusterSplit.among(members.stream()
+                                .map(member -> new ClusterSplit.Member(
+                                        member.host(),
+                                        member.data().cluster(),
+                                        activity(member, probes),
+                                        history(member),
+                                        Optional.empty()))
+                                .toList())
+                        .map(ClusterSplit::problem);
+    }
+
+    private static RestoreHistory history(MemberToRestore member) {
+        Optional<String> token = member.token().map(RestoreToken::text);
+        return new RestoreHistory(
+                token.filter(member::isRestored),
+                token.filter(member::isPrepared),
+                member.data().origins(),
+                member.data().replaced());
+    }
+
+    private static ClusterSplit.Activity activity(MemberToRestore member, List<QuorumProbe> probes) {
+        QuorumProbe.Finding finding = probes.stream()
+                .filter(probe -> probe.host().equals(member.host()))
+                .map(QuorumProbe::finding)
+                .findFirst()
+                .orElse(QuorumProbe.Finding.UNKNOWN);
+        return switch (finding) {
+            case SERVES -> ClusterSplit.Activity.TAKES_WRITES;
+            case LOST -> member.isRunning() ? ClusterSplit.Activity.TAKES_NO_WRITES : ClusterSplit.Activity.STOPPED;
+            case LEARNER, UNKNOWN -> ClusterSplit.Activity.UNKNOWN;
+        };
     }
 
     /**

@@ -4,6 +4,7 @@ import dev.rappel.modules.etcd.cluster.ClusterProblem;
 import dev.rappel.modules.etcd.cluster.ClusterState;
 import dev.rappel.modules.etcd.cluster.MemberReason;
 import dev.rappel.modules.etcd.cluster.MemberReport;
+import dev.rappel.modules.etcd.rpc.ListedMember;
 import dev.rappel.modules.etcd.rpc.MemberAlarm;
 import java.util.Comparator;
 import java.util.List;
@@ -22,17 +23,20 @@ enum ClusterCondition {
     UNKNOWN;
 
     /**
+     * @param listed see {@link KnownMembers#find}
      * @param unqueriedHosts how many hosts of the play are unreachable or excluded
      * @param waiting see {@link LeaderlessMembers#waiting}
      */
     static ClusterCondition of(
-            ClusterState cluster, List<ClusterProblem> problems, int unqueriedHosts, Set<String> waiting) {
+            ClusterState cluster,
+            List<ListedMember> listed,
+            List<ClusterProblem> problems,
+            int unqueriedHosts,
+            Set<String> waiting) {
         if (problems.isEmpty()) {
             return HEALTHY;
         }
-        int members = cluster.isOneCluster() && !cluster.voters().isEmpty()
-                ? cluster.voters().size()
-                : cluster.reports().size() + unqueriedHosts;
+        int members = listed.isEmpty() ? cluster.reports().size() + unqueriedHosts : KnownMembers.countVoters(listed);
         List<MemberReport.Answered> voters = largestCluster(cluster);
         // A host that runs a cluster of its own proves nothing about the others.
         boolean representative = cluster.isOneCluster() || voters.size() > members / 2;
@@ -44,6 +48,14 @@ enum ClusterCondition {
                 .count();
         boolean leaderless = !voters.isEmpty() && voters.stream().allMatch(ClusterCondition::lacksLeader);
         return (representative && leaderless) || members - stopped <= members / 2 ? NO_QUORUM : UNKNOWN;
+    }
+
+    /** Returns the verdict on hosts that a restore has split: whether any of their clusters has a quorum. */
+    static ClusterCondition ofSplit(ClusterState cluster) {
+        if (cluster.answered().stream().anyMatch(ClusterCondition::provesQuorum)) {
+            return DEGRADED;
+        }
+        return cluster.answered().stream().allMatch(ClusterCondition::lacksLeader) ? NO_QUORUM : UNKNOWN;
     }
 
     private static List<MemberReport.Answered> largestCluster(ClusterState cluster) {

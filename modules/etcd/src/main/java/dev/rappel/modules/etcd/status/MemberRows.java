@@ -22,14 +22,17 @@ final class MemberRows {
     /**
      * Returns the rows, sorted by name.
      *
+     * @param listed see {@link KnownMembers#find}
      * @param live the figures of the members that answered, by name
      * @param files the findings on the hosts, by name
      */
     static List<MemberRow> of(
-            ClusterState cluster, Map<String, MemberRow.Live> live, Map<String, MemberRow.HostFiles> files) {
-        List<ListedMember> missing = cluster.listed().stream()
-                .filter(member ->
-                        cluster.isOneCluster() && cluster.byId(member.id()).isEmpty())
+            ClusterState cluster,
+            List<ListedMember> listed,
+            Map<String, MemberRow.Live> live,
+            Map<String, MemberRow.HostFiles> files) {
+        List<ListedMember> missing = listed.stream()
+                .filter(member -> cluster.byId(member.id()).isEmpty())
                 .collect(Collectors.toCollection(ArrayList::new));
         Map<String, ListedMember> memberByHost = new HashMap<>();
         List<String> unpaired = new ArrayList<>();

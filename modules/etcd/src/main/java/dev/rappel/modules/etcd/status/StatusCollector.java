@@ -16,9 +16,11 @@ import dev.rappel.modules.etcd.cluster.MemberDisk;
 import dev.rappel.modules.etcd.cluster.MemberReport;
 import dev.rappel.modules.etcd.cluster.PendingDowngradeProbe;
 import dev.rappel.modules.etcd.consistency.DataComparator;
+import dev.rappel.modules.etcd.health.SplitCheck;
 import dev.rappel.modules.etcd.host.restart.MemberRestartModule;
 import dev.rappel.modules.etcd.rpc.DowngradeStatus;
 import dev.rappel.modules.etcd.rpc.EtcdClient;
+import dev.rappel.modules.etcd.rpc.ListedMember;
 import dev.rappel.modules.etcd.rpc.MemberStatus;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -35,7 +37,11 @@ record StatusCollector(HostAccess host, MemberAccessByHost connections, MemberRe
     /** @param excludedHosts those that the play's pattern matches, but that the play leaves out */
     StatusReport collect(StatusArguments args, Set<String> excludedHosts) throws Failure, InterruptedException {
         ClusterQuery.anew(host);
-        ClusterState cluster = ElectionWait.settled(host, () -> ClusterSurvey.ofAllMembers(host, connections));
+        SplitCheck check = SplitCheck.of(
+                host,
+                connections,
+                () -> ElectionWait.settled(host, () -> ClusterSurvey.ofAllMembers(host, connections)));
+        ClusterState cluster = check.cluster();
         List<HostAccess> running = host.partitionHosts().stream()
                 .filter(each -> mayBeRunning(cluster, each))
                 .toList();
@@ -48,7 +54,20 @@ record StatusCollector(HostAccess host, MemberAccessByHost connections, MemberRe
             keys = keys(cluster);
             onHosts.get().forEach(entry -> files.put(entry.getKey(), entry.getValue()));
         }
-        List<ClusterProblem> problems = problems(cluster, host.unreachableHosts());
+        List<ListedMember> listed = KnownMembers.find(host, connections, cluster);
+        if (check.split().isPresent()) {
+            // Any other finding would take one of the clusters for the only one, and advise repairing it.
+            return new StatusReport(
+                    Instant.now(),
+                    cluster,
+                    listed,
+                    MemberRows.of(cluster, listed, live, files),
+                    List.of(check.split().get().problem()),
+                    ClusterCondition.ofSplit(cluster),
+                    keys,
+                    false);
+        }
+        List<ClusterProblem> problems = problems(cluster, listed, host.unreachableHosts());
         LeaderlessMembers leaderless = LeaderlessMembers.find(host, connections, cluster);
         problems.addAll(0, leaderless.causes());
         DataComparator data = new DataComparator(host, connections);
@@ -61,15 +80,17 @@ record StatusCollector(HostAccess host, MemberAccessByHost connections, MemberRe
         return new StatusReport(
                 Instant.now(),
                 cluster,
-                MemberRows.of(cluster, live, files),
+                listed,
+                MemberRows.of(cluster, listed, live, files),
                 problems,
-                ClusterCondition.of(cluster, problems, unqueriedHosts, leaderless.waiting()),
+                ClusterCondition.of(cluster, listed, problems, unqueriedHosts, leaderless.waiting()),
                 keys,
                 PendingDowngradeProbe.pending(host, connections, cluster) == DowngradeStatus.ON);
     }
 
     /** Returns the problems that {@code etcd.health} reports, and the hosts that could not be checked at all. */
-    static List<ClusterProblem> problems(ClusterState cluster, List<String> unreachableHosts) {
+    static List<ClusterProblem> problems(
+            ClusterState cluster, List<ListedMember> listed, List<String> unreachableHosts) {
         List<ClusterProblem> problems = new ArrayList<>(ClusterHealthCheck.findings(cluster));
         for (String unreachable : unreachableHosts) {
             problems.add(new ClusterProblem(
@@ -78,7 +99,8 @@ record StatusCollector(HostAccess host, MemberAccessByHost connections, MemberRe
                     "restore SSH access, or exclude the host with -l 'all:!" + unreachable + "'"));
         }
         if (!problems.isEmpty() && !cluster.answered().isEmpty()) {
-            ClusterHealthCheck.serving(cluster).ifPresent(problems::addFirst);
+            ClusterHealthCheck.serving(cluster, KnownMembers.countVoters(listed))
+                    .ifPresent(problems::addFirst);
         }
         return problems;
     }

@@ -4,6 +4,7 @@ import dev.rappel.engine.value.VersionNumber;
 import dev.rappel.modules.etcd.cluster.ClusterProblem;
 import dev.rappel.modules.etcd.cluster.ClusterState;
 import dev.rappel.modules.etcd.cluster.MemberReport;
+import dev.rappel.modules.etcd.rpc.ListedMember;
 import dev.rappel.modules.etcd.rpc.MemberStatus;
 import dev.rappel.modules.etcd.space.DatabaseUsage;
 import java.time.Instant;
@@ -15,6 +16,7 @@ import java.util.stream.Stream;
 /**
  * The status of a cluster at one time.
  *
+ * @param listed the member list; empty if it is unknown
  * @param problems why it is unhealthy; empty if it is healthy
  * @param keys empty if they could not be counted
  * @param hiddenDowngrade whether a downgrade is enabled that no member reports, as with 3.5
@@ -22,6 +24,7 @@ import java.util.stream.Stream;
 record StatusReport(
         Instant observed,
         ClusterState cluster,
+        List<ListedMember> listed,
         List<MemberRow> members,
         List<ClusterProblem> problems,
         ClusterCondition condition,
@@ -29,6 +32,7 @@ record StatusReport(
         boolean hiddenDowngrade) {
 
     StatusReport {
+        listed = List.copyOf(listed);
         members = List.copyOf(members);
         problems = List.copyOf(problems);
     }

@@ -58,7 +58,7 @@ final class StatusResult {
             new DeclaredOutput(
                     "warnings",
                     RECORDS,
-                    "For each warning: `kind` (downgrade, mixed_versions, quota, disk_full, slow_disk, certificate, restart_pending,"
+                    "For each warning: `kind` (downgrade, mixed_versions, duplicate_name, quota, disk_full, slow_disk, certificate, restart_pending,"
                             + " restart_unsafe, unchecked or unsupported_version), `members`, `message` and `remedy`."),
             Outputs.text("error", "The problems as one message; empty if the cluster is healthy."),
             Outputs.text("help", "Their remedies as one message."),

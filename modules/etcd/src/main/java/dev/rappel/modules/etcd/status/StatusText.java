@@ -51,16 +51,18 @@ final class StatusText {
 
     static String summary(StatusReport status) {
         List<String> parts = new ArrayList<>();
-        parts.add(QuantityText.count(status.members().size(), "member"));
+        if (!status.listed().isEmpty()) {
+            parts.add(QuantityText.count(status.listed().size(), "member"));
+        }
         status.leader().ifPresent(leader -> parts.add("leader " + leader));
         status.keys().ifPresent(keys -> parts.add(QuantityText.count(keys, "key")));
         return status.id().map(id -> "cluster " + id).orElse("the cluster")
                 + switch (status.condition()) {
-                    case HEALTHY -> " is healthy: ";
-                    case DEGRADED, NO_QUORUM -> " is UNHEALTHY: ";
-                    case UNKNOWN -> " could not be checked: ";
+                    case HEALTHY -> " is healthy";
+                    case DEGRADED, NO_QUORUM -> " is UNHEALTHY";
+                    case UNKNOWN -> " could not be checked";
                 }
-                + String.join(", ", parts);
+                + (parts.isEmpty() ? "" : ": " + String.join(", ", parts));
     }
 
     /** Returns one row for the whole cluster, with the largest size and the nearest expiry among its members. */
@@ -75,7 +77,12 @@ final class StatusText {
                             case DEGRADED, NO_QUORUM -> "UNHEALTHY";
                             case UNKNOWN -> "UNKNOWN";
                         })
-                .put("members", status.healthyMembers() + "/" + status.members().size())
+                .put(
+                        "members",
+                        status.healthyMembers() + "/"
+                                + (status.listed().isEmpty()
+                                        ? "?"
+                                        : status.listed().size()))
                 .put(
                         "version",
                         status.versions().stream()

@@ -18,6 +18,7 @@ record StatusWarning(Kind kind, List<String> members, String message, String rem
     enum Kind {
         DOWNGRADE,
         MIXED_VERSIONS,
+        DUPLICATE_NAME,
         QUOTA,
         DISK_FULL,
         SLOW_DISK,

@@ -7,6 +7,7 @@ import dev.rappel.modules.etcd.host.member.ContainerDataCheck;
 import dev.rappel.modules.etcd.host.member.DiscoveredMember;
 import dev.rappel.modules.etcd.host.member.HostProblem;
 import dev.rappel.modules.etcd.host.restart.RestartNeed;
+import dev.rappel.modules.etcd.rpc.ListedMember;
 import dev.rappel.modules.etcd.rpc.MemberStatus;
 import dev.rappel.modules.etcd.space.DatabaseUsage;
 import dev.rappel.modules.etcd.status.StatusWarning.Kind;
@@ -16,6 +17,8 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Derives the warnings of a cluster from its status. Performs no I/O. */
@@ -32,6 +35,7 @@ final class StatusWarnings {
         UnsupportedVersion.among(status.versions().stream().map(MinorVersion::of))
                 .ifPresent(version -> warnings.add(
                         new StatusWarning(Kind.UNSUPPORTED_VERSION, List.of(), version.why(), version.help())));
+        duplicateNames(status).forEach(warnings::add);
         quota(status).forEach(warnings::add);
         for (MemberRow row : status.members()) {
             List<String> member = List.of(row.name());
@@ -99,6 +103,25 @@ final class StatusWarnings {
                         "run the playbook that started the change again, or etcd-change-version.yml -e etcd_target=%s -e etcd_archives=DIR"
                                 .formatted(versions.getLast().written())))
                 : Optional.empty();
+    }
+
+    /** A member that has not started yet has no name. */
+    private static Stream<StatusWarning> duplicateNames(StatusReport status) {
+        return status.listed().stream()
+                .filter(member -> !member.name().isEmpty())
+                .collect(Collectors.groupingBy(ListedMember::name, TreeMap::new, Collectors.toList()))
+                .values()
+                .stream()
+                .filter(members -> members.size() > 1)
+                .map(members -> new StatusWarning(
+                        Kind.DUPLICATE_NAME,
+                        members.stream()
+                                .map(member -> status.cluster().name(member.id()))
+                                .sorted()
+                                .toList(),
+                        "these members have the same name, "
+                                + members.getFirst().name() + ", so a join or a restore cannot tell them apart",
+                        "give each its own `name` option, keep its data-dir, and run etcd-rolling-restart.yml"));
     }
 
     /** Reports the fullest voter, whose remedy covers all voters, and every learner. */

@@ -89,8 +89,7 @@ final class LivingClusterTest {
                 two.units());
 
         assertThat(ClusterProblem.seen(HealthModule.findings(state, health(false))))
-                .startsWith("the cluster: the quorum is lost, and the cluster serves no requests, 0"
-                        + " of 3 voters are healthy; h1, h2: away");
+                .startsWith("the cluster: the quorum is lost, and the cluster serves no requests; h1, h2: away");
     }
 
     /** As with -l 'etcd:!dead': then a downgrade can be called off before it is replaced. */

@@ -39,6 +39,23 @@ final class ClusterLineageTest {
     }
 
     @Test
+    void a_finished_restore_beside_the_old_data_is_a_split_but_a_half_finished_one_is_not() {
+        MemberToRestore alone = host("a", data("c2", Set.of("c1"), 9, "a")).restored("t");
+        MemberToRestore waiting =
+                host("a", data("c2", Set.of("c1"), 9, "a", "b")).restored("t");
+        List<QuorumProbe> probes = List.of(
+                new QuorumProbe("a", QuorumProbe.Finding.SERVES, ""),
+                new QuorumProbe("b", QuorumProbe.Finding.LOST, ""));
+
+        assertThat(new ClusterLineage(List.of(b, alone))
+                        .split(probes)
+                        .orElseThrow()
+                        .seen())
+                .contains("c2 on a (takes writes) was restored from cluster c1 on b (stopped, takes no writes)");
+        assertThat(new ClusterLineage(List.of(b, waiting)).split(probes)).isEmpty();
+    }
+
+    @Test
     void a_snapshot_of_another_cluster_needs_its_id() {
         assertThat(problem("c9", Optional.empty(), a, b)).contains("from cluster c9");
         assertThat(problem("c9", Optional.of("c8"), a, b)).contains("from cluster c9");

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rappel.engine.module.DeclaredOutput;
 import dev.rappel.engine.module.ModuleCall;
+import dev.rappel.engine.value.Value;
 import dev.rappel.modules.etcd.cluster.CertificateExpiryCheck;
 import dev.rappel.modules.etcd.cluster.ClusterProblem;
 import dev.rappel.modules.etcd.cluster.ClusterState;
@@ -44,6 +45,7 @@ final class StatusReportTest {
     private long leader = 1;
     private long clusterId = 0xabc;
     private int unqueriedHosts;
+    private List<ListedMember> stored = List.of();
     private List<MemberAlarm> alarms = List.of();
     private Optional<MemberReport.ReadFailure> readFailure = Optional.empty();
 
@@ -110,13 +112,15 @@ final class StatusReportTest {
                                 member.status(),
                                 metrics(),
                                 cluster.leader().map(MemberReport.Answered::status))));
-        List<ClusterProblem> problems = StatusCollector.problems(cluster, List.of());
+        List<ListedMember> known = cluster.listed().isEmpty() || !cluster.isOneCluster() ? stored : cluster.listed();
+        List<ClusterProblem> problems = StatusCollector.problems(cluster, known, List.of());
         return new StatusReport(
                 NOW,
                 cluster,
-                MemberRows.of(cluster, live, files),
+                known,
+                MemberRows.of(cluster, known, live, files),
                 problems,
-                ClusterCondition.of(cluster, problems, unqueriedHosts, Set.of()),
+                ClusterCondition.of(cluster, known, problems, unqueriedHosts, Set.of()),
                 OptionalLong.of(12),
                 false);
     }
@@ -127,6 +131,41 @@ final class StatusReportTest {
 
     private String text() {
         return StatusText.of(status(), warnings());
+    }
+
+    @Test
+    void without_a_quorum_only_a_known_total_is_printed() {
+        List<ListedMember> three = List.copyOf(listed);
+        listed.clear();
+        leader = 0;
+        answer(1);
+
+        assertThat(StatusText.summary(status())).doesNotContain("member");
+        assertThat(status().problems().getFirst().seen()).endsWith("serves no requests");
+        assertThat(StatusText.overview(status(), warnings()).fields()).containsEntry("members", new Value.Text("0/?"));
+
+        stored = KnownMembers.agreed(List.of(three, List.of(), three.reversed()));
+        assertThat(StatusText.summary(status())).contains("3 members");
+        assertThat(status().problems().getFirst().seen()).endsWith("0 of 3 voters are healthy");
+        assertThat(status().members()).extracting(MemberRow::name).containsExactly("etcd1", "etcd2", "etcd3");
+
+        assertThat(KnownMembers.agreed(List.of(three, three.subList(0, 2)))).isEmpty();
+    }
+
+    @Test
+    void members_with_one_name_are_a_warning_and_are_removed_by_id() {
+        listed.set(2, new ListedMember(3, "etcd1", List.of(), List.of(), false));
+        listed.add(new ListedMember(5, "", List.of(), List.of(), true));
+        listed.add(new ListedMember(6, "", List.of(), List.of(), true));
+        answer(1, 2);
+
+        assertThat(warnings()).singleElement().satisfies(warning -> {
+            assertThat(warning.kind()).isEqualTo(StatusWarning.Kind.DUPLICATE_NAME);
+            assertThat(warning.members()).containsExactly("etcd1", "etcd1 (3)");
+        });
+        assertThat(ClusterProblem.help(status().problems()))
+                .contains("etcd_remove=3")
+                .doesNotContain("=etcd1");
     }
 
     @Test
@@ -198,7 +237,7 @@ final class StatusReportTest {
     void an_unreachable_host_is_a_problem_even_if_its_member_answers() {
         answer(1, 2, 3);
         assertThat(status().isHealthy()).isTrue();
-        assertThat(StatusCollector.problems(status().cluster(), List.of("etcd3")))
+        assertThat(StatusCollector.problems(status().cluster(), listed, List.of("etcd3")))
                 .extracting(ClusterProblem::who)
                 .containsExactly("etcd3");
     }
