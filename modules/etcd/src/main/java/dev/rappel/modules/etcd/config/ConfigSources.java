@@ -18,7 +18,8 @@ import java.util.stream.Stream;
  * @param process the running member; empty if it is stopped
  * @param specifiers the values of systemd specifiers such as {@code H} on this host
  * @param links resolved symbolic links, by the path used in the configuration
- * @param scripts the scripts that started the running member, and the files they source
+ * @param scripts the scripts that start the member and the files that they source, by path. Their content is empty
+ *     while a process of the host runs
  * @param manifest the static pod manifest; empty if a unit runs the member
  * @param container present if the member runs in a Docker or Podman container
  */
@@ -30,7 +31,7 @@ public record ConfigSources(
         Optional<Running> process,
         Map<String, String> specifiers,
         Map<String, String> links,
-        List<String> scripts,
+        Map<String, String> scripts,
         Optional<ParsedPodManifest> manifest,
         Optional<Container> container) {
     /**
@@ -38,8 +39,9 @@ public record ConfigSources(
      *
      * @param files the content of the unit's scripts and of the files that they or the engine read, by path
      * @param unchanged whether no file has changed since the process started
+     * @param entrypoint what starts etcd in a stopped container, and may change its options; empty if that is etcd itself
      */
-    public record Container(Map<String, String> files, boolean unchanged) {
+    public record Container(Map<String, String> files, boolean unchanged, String entrypoint) {
         public Container {
             files = Map.copyOf(files);
         }
@@ -73,13 +75,13 @@ public record ConfigSources(
         configFiles = Map.copyOf(configFiles);
         specifiers = Map.copyOf(specifiers);
         links = Map.copyOf(links);
-        scripts = List.copyOf(scripts);
+        scripts = Map.copyOf(scripts);
     }
 
-    /** Returns the content of every file that may define the member's container, by path. */
+    /** Returns the content of every file that may define the member's command or container, by path. */
     Map<String, String> containerFiles() {
         Map<String, String> files =
-                new HashMap<>(container.map(Container::files).orElse(Map.of()));
+                new HashMap<>(container.map(Container::files).orElse(scripts));
         Stream.concat(unitFiles.stream(), environmentFiles.stream())
                 .forEach(file -> files.put(file.path(), file.text()));
         return files;
@@ -105,11 +107,11 @@ public record ConfigSources(
                 links,
                 scripts,
                 manifest,
-                container.map(_ -> new Container(files, false)));
+                container.map(old -> new Container(files, false, old.entrypoint())));
     }
 
     /** Whether the executable is a wrapper script, which may itself be named {@code etcd}. */
     boolean isScript(String executable) {
-        return scripts.contains(links.getOrDefault(executable, executable));
+        return scripts.containsKey(links.getOrDefault(executable, executable));
     }
 }

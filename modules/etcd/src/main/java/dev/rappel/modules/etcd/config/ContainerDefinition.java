@@ -4,7 +4,6 @@ import dev.rappel.modules.etcd.config.UnitEnvironment.Assigned;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -17,8 +16,7 @@ import java.util.stream.Stream;
  * podman run} in {@code ExecStart} or in the script that it starts, or a Quadlet file.
  */
 public final class ContainerDefinition {
-    private static final Set<String> ENGINES = Set.of("docker", "podman");
-    private static final Set<String> SHELLS = Set.of("sh", "bash", "dash");
+    static final Set<String> ENGINES = Set.of("docker", "podman");
     private static final Set<String> KEEPING_VERBS = Set.of("start", "stop", "restart", "kill", "wait");
 
     /** The options of {@code run} that take no value. */
@@ -78,7 +76,8 @@ public final class ContainerDefinition {
                         .flatMap(key -> unit.lines("Service", key).stream())
                         .map(unit::words)
                         .allMatch(words -> words.size() > 1
-                                && ENGINES.contains(executable(words).baseName())
+                                && ENGINES.contains(
+                                        UnitCommands.executable(words).baseName())
                                 && KEEPING_VERBS.contains(words.get(1).value()));
     }
 
@@ -114,15 +113,8 @@ public final class ContainerDefinition {
         return addition.map(edit -> edit.apply(name + "=" + value));
     }
 
-    private static CommandWord executable(List<CommandWord> words) {
-        return CommandWord.of(words.getFirst().value().replaceFirst("^[-@:+!]+", ""));
-    }
-
     private void readExecStart(UnitCommands unit) {
-        List<WrapperScript.Command> runs = unit.lines("Service", "ExecStart").stream()
-                .map(unit::words)
-                .filter(words -> !words.isEmpty())
-                .flatMap(words -> commands(words).stream())
+        List<WrapperScript.Command> runs = unit.started()
                 .filter(command -> afterRun(command.words()).isPresent())
                 .toList();
         if (runs.size() == 1) {
@@ -142,31 +134,12 @@ public final class ContainerDefinition {
         }
     }
 
-    /** Returns the commands that an {@code ExecStart} runs, itself or through a shell. */
-    private List<WrapperScript.Command> commands(List<CommandWord> words) {
-        Map<String, String> files = source.containerFiles();
-        boolean shell = SHELLS.contains(executable(words).baseName()) && words.size() > 1;
-        if (shell && words.size() > 2 && words.get(1).value().matches("-[a-z]*c")) {
-            return WrapperScript.commands("", words.get(2).value(), List.of(), inherited, files);
-        }
-        String name = shell ? words.get(1).value() : executable(words).value();
-        String path = source.links().getOrDefault(name, name);
-        // On some hosts, docker is a script that runs Podman.
-        return source.isScript(name) && !ENGINES.contains(executable(words).baseName())
-                ? WrapperScript.commands(
-                        path,
-                        files.getOrDefault(path, ""),
-                        words.subList(shell ? 2 : 1, words.size()),
-                        inherited,
-                        files)
-                : List.of(new WrapperScript.Command(words, inherited));
-    }
-
     /** Returns the arguments of {@code docker run}, which another program such as sdnotify-proxy may start. */
     private static Optional<List<CommandWord>> afterRun(List<CommandWord> words) {
         for (int i = 0; i + 2 < words.size(); i++) {
             int verb = words.get(i + 1).value().equals("container") ? i + 2 : i + 1;
-            if (ENGINES.contains(executable(words.subList(i, i + 1)).baseName())
+            if (ENGINES.contains(
+                            UnitCommands.executable(words.subList(i, i + 1)).baseName())
                     && words.get(verb).value().equals("run")) {
                 return Optional.of(words.subList(verb + 1, words.size()));
             }

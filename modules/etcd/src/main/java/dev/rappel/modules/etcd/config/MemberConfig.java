@@ -127,6 +127,9 @@ public record MemberConfig(
                 flags.addAll(FlagParser.read(source.process().get().command(), path));
                 flags.addAll(exported(source.process().get(), flags, path));
             } else {
+                // What a script is written to do is enough to find a stopped member's data, but not to edit its
+                // options.
+                flags.addAll(ScriptedFlags.of(source));
                 problem = Optional.of("the unit starts "
                         + executable
                         + ", so the member's flags can only be read while it is running; start the member first");
@@ -160,7 +163,10 @@ public record MemberConfig(
             }
             Optional<String> problem = definition.isEmpty() && process.isEmpty()
                     ? Optional.of("the options of its container can only be read while it is running")
-                    : Optional.empty();
+                    : Optional.of(container.entrypoint())
+                            .filter(entrypoint -> !entrypoint.isEmpty())
+                            .map(entrypoint -> "its container starts " + entrypoint
+                                    + ", so the options can only be read while it is running");
             return withFile(new UnitEnvironment(variables), "", false, flags, problem);
         }
 

@@ -4,9 +4,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
 
 /** The commands of a systemd unit, with the specifiers and variables expanded as systemd does. */
 final class UnitCommands {
+    private static final Set<String> SHELLS = Set.of("sh", "bash", "dash");
+
     private final ConfigSources source;
     private final List<ParsedUnitFile> units;
     private final UnitEnvironment environment;
@@ -62,6 +66,40 @@ final class UnitCommands {
             }
         }
         return words;
+    }
+
+    /** Returns the commands that {@code ExecStart} runs, itself or through a shell. */
+    Stream<WrapperScript.Command> started() {
+        return lines("Service", "ExecStart").stream()
+                .map(this::words)
+                .filter(words -> !words.isEmpty())
+                .flatMap(words -> commands(words).stream());
+    }
+
+    private List<WrapperScript.Command> commands(List<CommandWord> words) {
+        Map<String, String> files = source.containerFiles();
+        boolean shell = SHELLS.contains(executable(words).baseName()) && words.size() > 1;
+        if (shell && words.size() > 2 && words.get(1).value().matches("-[a-z]*c")) {
+            return WrapperScript.commands("", words.get(2).value(), List.of(), environment, files);
+        }
+        String name = shell ? words.get(1).value() : executable(words).value();
+        String path = source.links().getOrDefault(name, name);
+        // On some hosts, docker is a script that runs Podman.
+        return source.isScript(name)
+                        && !ContainerDefinition.ENGINES.contains(
+                                executable(words).baseName())
+                ? WrapperScript.commands(
+                        path,
+                        files.getOrDefault(path, ""),
+                        words.subList(shell ? 2 : 1, words.size()),
+                        environment,
+                        files)
+                : List.of(new WrapperScript.Command(words, environment));
+    }
+
+    /** Returns the first argument without systemd's prefixes. */
+    static CommandWord executable(List<CommandWord> words) {
+        return CommandWord.of(words.getFirst().value().replaceFirst("^[-@:+!]+", ""));
     }
 
     /**

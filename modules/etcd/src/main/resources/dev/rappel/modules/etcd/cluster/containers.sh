@@ -34,6 +34,7 @@ describe_container() {
 name {{.Name}}
 image {{.Config.Image}}
 image_id {{.Image}}
+status {{.State.Status}}
 auto_remove {{.HostConfig.AutoRemove}}
 labels {{json .Config.Labels}}
 network {{json .NetworkSettings}}
@@ -170,6 +171,47 @@ find_unit_container() {
 
 is_loaded_unit() { [ "$(systemctl show -p LoadState -- "$1" 2>/dev/null)" = LoadState=loaded ]; }
 
+# Prints "ENGINE NAME" for each container that would run an etcd server, whatever its state. $1 its name, or empty for any
+# shellcheck disable=SC2016 # a Go template
+list_created_servers() {
+  for each_engine in docker podman; do
+    command -v "$each_engine" > /dev/null || continue
+    ids=${1:-$(timeout 8 "$each_engine" ps -aq)}
+    # shellcheck disable=SC2086 # several containers
+    [ -z "$ids" ] || timeout 8 "$each_engine" container inspect $ids \
+      --format '{{.Name}} {{json .Path}} {{json .Args}} {{range .Config.Env}}{{printf "%.5s " .}}{{end}}' |
+      grep -E '^[^ ]* (.*["/ ]etcd[" ]|.* ETCD_ )' | grep -vE '^/?k8s_|etcd[cu]tl|[" ](gateway|grpc-proxy|--?version)[" ]' |
+      sed "s,^/*\([^ ]*\) .*,$each_engine \1,"
+  done 2>/dev/null < /dev/null
+}
+
+# Sets container to the only etcd server that has been created with the name $1, or with any name if that is empty.
+find_created_container() {
+  # shellcheck disable=SC2046 # an engine and a name for each
+  set -- $(list_created_servers "$1")
+  # Where docker is a script that runs Podman, both list the container.
+  if [ $# = 4 ] && [ "$2" = "$4" ] && docker --version 2>/dev/null | grep -qi podman; then shift 2; fi
+  [ $# = 2 ] && container=$(describe_container "$1" "$2")
+}
+
+# Sets container_unit to the only enabled unit that starts a container, has "etcd" in its name, and $1 in its commands.
+only_container_unit() {
+  container_unit=
+  command -v docker > /dev/null || command -v podman > /dev/null || return 1
+  for candidate in $(systemctl list-unit-files --no-legend '*etcd*.service' 2>/dev/null | awk '$2 ~ /^(enabled|generated)/ { print $1 }'); do
+    starts_container "$candidate" || continue
+    case $unit_commands in *etcd[cu]tl*) ;; *"$1"*) container_unit="$container_unit $candidate" ;; esac
+  done
+  container_unit=${container_unit# }
+  [ "$(count "$container_unit")" = 1 ] || { container_unit= && return 1; }
+}
+
+# Like find_created_container, but also sets container_unit if a unit starts that container.
+adopt_stopped_container() {
+  find_created_container "$1" || { container= && return 1; }
+  only_container_unit " $(container_field name) " || :
+}
+
 # Finds the member of a host that has no unit $1: the container of that name or, for the default name, the host's only
 # etcd. Sets container_unit if a unit runs it. Otherwise sets container, and pid and exe unless it is stopped.
 adopt_container() {
@@ -188,11 +230,17 @@ adopt_container() {
     container=$(describe_container "$noted_engine" "$noted_name") && return
   done
   container=
-  [ "$1" = etcd.service ] || return 1
+  [ "$1" = etcd.service ] || { adopt_stopped_container "${1%.service}"; return; }
   # The units of Flatcar and kolla-ansible
   for container_unit in etcd-member.service kolla-etcd-container.service; do
     if [ "$(systemctl is-enabled "$container_unit" 2>/dev/null)" = enabled ] && starts_container "$container_unit"; then return; fi
   done
   container_unit=
-  [ -z "$native" ] && [ "$(count "$containers")" = 1 ] && select_container "$1" "${containers# }"
+  [ -z "$native" ] || return 1
+  adopt_stopped_container etcd && return
+  if [ -n "$containers" ]; then
+    [ "$(count "$containers")" = 1 ] && select_container "$1" "${containers# }"
+    return
+  fi
+  only_container_unit '' || adopt_stopped_container ''
 }

@@ -23,7 +23,7 @@ public final class TestSources {
                 process,
                 specifiers,
                 Map.of(),
-                List.of(),
+                Map.of(),
                 Optional.empty(),
                 Optional.empty());
     }

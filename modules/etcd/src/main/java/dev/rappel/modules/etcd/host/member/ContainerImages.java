@@ -20,6 +20,9 @@ public final class ContainerImages {
     /** Synthetic property: the lines that {@code container-record-image.sh} has written. */
     static final String RECORDED = "recorded_images";
 
+    /** Synthetic property: the version that the binary of a stopped container reports. */
+    static final String REPORTED_VERSION = "image_version";
+
     /** @param replaced whether a version change replaced it, as opposed to only staging it */
     private record Recorded(boolean replaced, String version, String id, String name) {}
 
@@ -95,6 +98,7 @@ public final class ContainerImages {
         Optional<VersionNumber> version = member.process()
                 .filter(_ -> running)
                 .flatMap(RunningMember::version)
+                .or(() -> VersionNumber.parse(member.property(REPORTED_VERSION)))
                 .or(() -> images.recorded.reversed().stream()
                         .filter(image -> image.name.equals(next))
                         .findFirst()

@@ -1,6 +1,7 @@
 package dev.rappel.modules.etcd.host.member;
 
 import dev.rappel.engine.value.VersionNumber;
+import dev.rappel.modules.NameValueParser;
 import dev.rappel.modules.etcd.cluster.EtcdContainer;
 import dev.rappel.modules.etcd.cluster.OtherEtcdInstances;
 import dev.rappel.modules.etcd.cluster.ProcessOptionsReader;
@@ -77,6 +78,15 @@ public record DiscoveredMember(
     /** Synthetic property: the description of its container, for {@link EtcdContainer#parse}. */
     static final String CONTAINER = "container";
 
+    /** Synthetic property: what starts etcd in a stopped container, unless etcd itself is the entrypoint. */
+    static final String ENTRYPOINT = "entrypoint";
+
+    /** Synthetic property: a line {@code NAME=DIRECTORY} for each volume of the container engine. */
+    static final String VOLUMES = "volumes";
+
+    /** Synthetic property: the directory for the manifest of a stopped static pod, on a node without a member. */
+    public static final String PARKING = "parking";
+
     static final String STOPPED_COMMAND = "stopped_command";
     static final String STOPPED_ENVIRONMENT = "stopped_environment";
 
@@ -94,7 +104,7 @@ public record DiscoveredMember(
         TRUSTED,
         /**
          * A wrapper script that starts the member, or a file that it reads. The content is
-         * fetched only if it starts a container.
+         * fetched only if it starts a container, or the member is stopped.
          */
         SCRIPT,
         /** A file that the container engine reads, such as an env file. */
@@ -269,6 +279,11 @@ public record DiscoveredMember(
         return supervisor() instanceof StandaloneContainer standalone ? "container " + standalone.container() : unit;
     }
 
+    /** Returns the unit whose {@code User=} etcd runs as; empty for a static pod or a container. */
+    public String accountUnit() {
+        return isPod() || !property(CONTAINER).isEmpty() ? "" : unit;
+    }
+
     /** Whether the member is a static pod. */
     public boolean isPod() {
         return texts.stream().anyMatch(text -> text.role() == Role.MANIFEST);
@@ -353,16 +368,21 @@ public record DiscoveredMember(
                         .or(this::stoppedContainer),
                 specifiers(),
                 byPath(Role.LINK),
-                scripts(),
+                byPath(Role.SCRIPT),
                 manifest(),
-                contained ? Optional.of(new ConfigSources.Container(inputs, !isOlderThanFiles())) : Optional.empty());
+                contained
+                        ? Optional.of(new ConfigSources.Container(inputs, !isOlderThanFiles(), property(ENTRYPOINT)))
+                        : Optional.empty());
     }
 
     /** Returns the member's Docker or Podman container; empty for a static pod, and for a process of the host. */
     public Optional<MemberContainer> container() {
         return EtcdContainer.parse(property(CONTAINER))
-                .map(current ->
-                        MemberContainer.of(current, !property("Standalone").isEmpty(), sources()));
+                .map(current -> MemberContainer.of(
+                        current,
+                        !property("Standalone").isEmpty(),
+                        sources(),
+                        NameValueParser.pairs(property(VOLUMES).lines().toList())));
     }
 
     /**
@@ -602,7 +622,7 @@ public record DiscoveredMember(
         return with(properties, texts, process, now, newStaged);
     }
 
-    /** Returns how the engine will start a stopped container that no unit runs. */
+    /** Returns how the engine will start a container that exists, but is stopped. */
     private Optional<ConfigSources.Running> stoppedContainer() {
         return Optional.of(property(STOPPED_COMMAND))
                 .filter(command -> !command.isEmpty())

@@ -6,6 +6,7 @@ import dev.rappel.modules.etcd.cluster.EtcdContainer;
 import dev.rappel.modules.etcd.config.ConfigSources;
 import dev.rappel.modules.etcd.config.ContainerDefinition;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -13,8 +14,10 @@ import java.util.Optional;
  *
  * @param current the container; of a member that is down, only the engine and the last known mounts may be known
  * @param next the container that the unit's files define; empty if they define none or cannot be followed
+ * @param volumes the directory of each volume of the engine, by name; known only if the container does not exist
  */
-public record MemberContainer(EtcdContainer current, Lifecycle lifecycle, Optional<ContainerDefinition> next) {
+public record MemberContainer(
+        EtcdContainer current, Lifecycle lifecycle, Optional<ContainerDefinition> next, Map<String, String> volumes) {
     /** What a restart does with the container. */
     public enum Lifecycle {
         /** A unit creates it at each start, or may do so. */
@@ -25,11 +28,13 @@ public record MemberContainer(EtcdContainer current, Lifecycle lifecycle, Option
         STANDALONE
     }
 
-    static MemberContainer of(EtcdContainer current, boolean standalone, ConfigSources files) {
+    static MemberContainer of(
+            EtcdContainer current, boolean standalone, ConfigSources files, Map<String, String> volumes) {
         if (standalone || ContainerDefinition.keepsContainer(files)) {
-            return new MemberContainer(current, standalone ? Lifecycle.STANDALONE : Lifecycle.KEPT, Optional.empty());
+            return new MemberContainer(
+                    current, standalone ? Lifecycle.STANDALONE : Lifecycle.KEPT, Optional.empty(), volumes);
         }
-        return new MemberContainer(current, Lifecycle.RECREATED, ContainerDefinition.of(files));
+        return new MemberContainer(current, Lifecycle.RECREATED, ContainerDefinition.of(files), volumes);
     }
 
     /** Whether a restart may discard the container's own files. Compose may be attached to it, and then removes it. */
@@ -58,7 +63,7 @@ public record MemberContainer(EtcdContainer current, Lifecycle lifecycle, Option
                 .filter(mount -> mount.volume().equals(source))
                 .map(ContainerMount::source)
                 .findFirst()
-                .orElse("");
+                .orElse(volumes.getOrDefault(source, ""));
         return new ContainerMount(ContainerMount.Kind.VOLUME, volume.destination(), directory, source);
     }
 

@@ -36,6 +36,7 @@ public final class MemberDiscovery {
     /** How long a result is shared, unless the host may have changed. */
     public static final Duration LIFETIME = Duration.ofSeconds(5);
 
+    private static final int MAX_ATTEMPTS = 4;
     private static final long KIB = 1024;
     private static final double TICKS_PER_SECOND = 100;
     private static final Map<String, String> SCRIPTS = new ConcurrentHashMap<>();
@@ -90,7 +91,12 @@ public final class MemberDiscovery {
 
     /** Runs discovery on a host. */
     public DiscoveredMember on(HostAccess host, String unit) throws Failure, InterruptedException {
-        return answer(unit, host.run(query(unit)));
+        ScriptResult reply = host.run(query(unit));
+        // A member in a crash loop can exit while its process is read, which leaves its options incomplete.
+        for (int attempt = 1; attempt < MAX_ATTEMPTS && reply.lines().contains("exited yes"); attempt++) {
+            reply = host.run(askNow(unit));
+        }
+        return answer(unit, reply);
     }
 
     /** Parses the result of {@link #query}. */
@@ -130,7 +136,7 @@ public final class MemberDiscovery {
      * common+ NAME=VALUE        such variables in systemctl show-environment
      * text+ ROLE MODE,USER:GROUP,MTIME,CTIME BASE64 PATH
      *                           ROLE is unit, env, config or manifest; or trusted or
-     *                           script, for which BASE64 is empty except for a container;
+     *                           script, for which BASE64 is empty while a process of the host runs;
      *                           or input, a file that the container engine reads
      * link+ CTIME TARGET NAME   a symlink or relative name for one of these files
      * program+ NAME SHA256 VERSION KEPT_VERSION,... PATH
@@ -154,6 +160,11 @@ public final class MemberDiscovery {
      * free+ KIB DIR             free space in a data directory
      * room+ KIB DIR             free space in the install or staging directory
      * container+ LINE           its Docker or Podman container; see EtcdContainer
+     * entrypoint PATH           what starts etcd in a stopped container, unless that is etcd
+     * image_version VERSION     of a stopped container whose tag names no version
+     * volume+ NAME=DIR          the engine's volumes, if the member's container does not exist
+     * parking DIR               where a stopped static pod's manifest would be, if no member is found
+     * exited yes                the process has exited meanwhile
      * open_data DIR, open_wal DIR
      *                           the directories that are open in that container
      * image+ LINE, recorded+ LINE
@@ -232,6 +243,7 @@ public final class MemberDiscovery {
                         "elsewhere",
                         "container",
                         "image",
+                        "volume",
                         "recorded" -> values.merge(keyword, rest, (x, y) -> x + "\n" + y);
                 default -> values.put(keyword, rest);
             }
@@ -302,6 +314,10 @@ public final class MemberDiscovery {
                 properties.put(DiscoveredMember.STOPPED_COMMAND, value("cmdline"));
                 properties.put(DiscoveredMember.STOPPED_ENVIRONMENT, value("environ"));
             }
+            properties.put(DiscoveredMember.ENTRYPOINT, value("entrypoint"));
+            properties.put(DiscoveredMember.PARKING, value("parking"));
+            properties.put(DiscoveredMember.VOLUMES, value("volume"));
+            properties.put(ContainerImages.REPORTED_VERSION, value("image_version"));
             properties.put(DiscoveredMember.DEPENDENTS, value("down"));
             properties.put(DiscoveredMember.ELSEWHERE, value("elsewhere"));
             properties.put(DiscoveredMember.MISSING_ETCDUTL, value("missing_etcdutl"));

@@ -25,6 +25,9 @@ public final class MemberScripts {
     public static final String POD_FUNCTIONS =
             EtcdProcessScript.SCRIPT + MemberDiscovery.text("pod.sh") + MemberDiscovery.text("pod-images.sh");
 
+    /** The shell functions that create and check a member's directories. */
+    public static final String DIRECTORY_FUNCTIONS = MemberDiscovery.text("directories.sh");
+
     private MemberScripts() {}
 
     /** Returns a step that runs a script resource of this package. */

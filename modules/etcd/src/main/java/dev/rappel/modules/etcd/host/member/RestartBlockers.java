@@ -44,11 +44,19 @@ public final class RestartBlockers {
      */
     static Stream<HostProblem> blockers(DiscoveredMember member, MemberConfig config) {
         return Stream.concat(
-                Stream.of(
-                                newCluster(config),
-                                changedDataDirectory(member, config),
-                                emptyMapping(member, config),
-                                wrongValue(member, config))
+                Stream.of(newCluster(config), changedDataDirectory(member, config))
+                        .flatMap(Optional::stream),
+                rejectedOptions(member, config));
+    }
+
+    /** Returns the options that etcd rejects at startup, whatever its data. Performs no I/O. */
+    public static Stream<HostProblem> rejectedOptions(DiscoveredMember member) {
+        return minor(member).map(member::config).stream().flatMap(config -> rejectedOptions(member, config));
+    }
+
+    private static Stream<HostProblem> rejectedOptions(DiscoveredMember member, MemberConfig config) {
+        return Stream.concat(
+                Stream.of(emptyMapping(member, config), wrongValue(member, config))
                         .flatMap(Optional::stream),
                 OptionConflicts.of(config));
     }

@@ -16,6 +16,7 @@ import dev.rappel.modules.etcd.config.MemberConfig;
 import dev.rappel.modules.etcd.host.member.DiscoveredMember;
 import dev.rappel.modules.etcd.host.member.HostProblem;
 import dev.rappel.modules.etcd.host.member.MemberDiscovery;
+import dev.rappel.modules.etcd.host.member.MemberScripts;
 import dev.rappel.modules.etcd.host.member.RestartBlockers;
 import dev.rappel.modules.etcd.rpc.EtcdClient;
 import dev.rappel.modules.etcd.rpc.ListedMember;
@@ -51,15 +52,12 @@ public final class StartupFilesCheck {
     private final HostAccess host;
     private final DiscoveredMember member;
     private final MemberConfig config;
-    private final DiscoveredMember.RunningMember process;
     private final List<HostProblem> found = new ArrayList<>();
 
-    private StartupFilesCheck(
-            HostAccess host, DiscoveredMember member, MemberConfig config, DiscoveredMember.RunningMember process) {
+    private StartupFilesCheck(HostAccess host, DiscoveredMember member, MemberConfig config) {
         this.host = host;
         this.member = member;
         this.config = config;
-        this.process = process;
     }
 
     /**
@@ -97,19 +95,57 @@ public final class StartupFilesCheck {
     }
 
     private static Optional<StartupFilesCheck> of(HostAccess host, DiscoveredMember member) {
-        return member.process()
-                .flatMap(process -> RestartBlockers.minor(member)
-                        .map(minor -> new StartupFilesCheck(host, member, member.config(minor), process)));
+        return member.process().flatMap(_ -> ofNextStart(host, member));
+    }
+
+    private static Optional<StartupFilesCheck> ofNextStart(HostAccess host, DiscoveredMember member) {
+        return RestartBlockers.minor(member).map(minor -> new StartupFilesCheck(host, member, member.config(minor)));
+    }
+
+    /**
+     * The TLS files of a member's next start.
+     *
+     * @param peer the certificate that it serves to its peers, and the CAs with which it verifies them
+     */
+    public record Loaded(List<HostProblem> problems, Optional<PeerHandshake> peer) {}
+
+    /**
+     * Checks the files of a member that need not be running, without connecting to its peers.
+     *
+     * @param hasPeers false for a single member, which starts with expired peer certificates
+     */
+    public static Loaded load(HostAccess host, DiscoveredMember member, boolean hasPeers)
+            throws Failure, InterruptedException {
+        Optional<StartupFilesCheck> check = ofNextStart(host, member);
+        return check.isEmpty()
+                ? new Loaded(List.of(), Optional.empty())
+                : check.get().load(hasPeers);
+    }
+
+    private Loaded load(boolean hasPeers) throws Failure, InterruptedException {
+        checkReadable();
+        var _ = pair("", isHttps("listen-client-urls"));
+        var _ = certificates(read("trusted-ca-file"));
+        boolean peersVerify = hasPeers && isHttps("listen-peer-urls");
+        Optional<PeerHandshake> peer = pair(PEER, peersVerify);
+        if (peer.isPresent() && peersVerify) {
+            peer = Optional.of(peer.get().withTrustedCas(validCas()));
+        }
+        return new Loaded(List.copyOf(found), peer);
+    }
+
+    private boolean isHttps(String option) {
+        return config.value(option).filter(urls -> urls.contains("https://")).isPresent();
     }
 
     private List<HostProblem> findings(MemberAccessByHost connections) throws Failure, InterruptedException {
         checkReadable();
-        var _ = pair("");
-        var _ = pair(AS_CLIENT);
+        var _ = pair("", false);
+        var _ = pair(AS_CLIENT, false);
         var _ = certificates(read("trusted-ca-file"));
-        Optional<PeerHandshake> own = pair(PEER);
+        Optional<PeerHandshake> own = pair(PEER, true);
         if (path(PEER + AS_CLIENT + "cert-file").isPresent()) {
-            own = pair(PEER + AS_CLIENT);
+            own = pair(PEER + AS_CLIENT, true);
         }
         List<X509Certificate> trusted = validCas();
         if (own.isPresent() && found.isEmpty()) {
@@ -127,11 +163,21 @@ public final class StartupFilesCheck {
 
     /** The directories above a mount's source do not restrict a container. */
     private Optional<Script> unreadableQuery() {
-        String[] arguments = Stream.concat(Stream.of(String.valueOf(process.pid())), paths().stream())
+        Optional<Long> pid = member.process().map(DiscoveredMember.RunningMember::pid);
+        String[] arguments = Stream.concat(
+                        Stream.of(pid.map(String::valueOf).orElse(member.accountUnit())), paths().stream())
                 .toArray(String[]::new);
-        return arguments.length == 1 || member.container().isPresent()
-                ? Optional.empty()
-                : Optional.of(ScriptFactory.reading(MemberDiscovery.text("closed.sh"), TIMEOUT, arguments));
+        // A wrapper script or an entrypoint may create the files of a stopped member.
+        if (arguments.length == 1
+                || (pid.isPresent()
+                        ? member.container().isPresent()
+                        : config.parseError().isPresent())) {
+            return Optional.empty();
+        }
+        String script = pid.isPresent()
+                ? MemberDiscovery.text("closed.sh")
+                : MemberScripts.DIRECTORY_FUNCTIONS + MemberDiscovery.text("unreadable.sh");
+        return Optional.of(ScriptFactory.reading(script, TIMEOUT, arguments));
     }
 
     /** Finds the files that the member's user cannot open. */
@@ -144,8 +190,8 @@ public final class StartupFilesCheck {
                 .out()
                 .lines()
                 .map(path -> new HostProblem(
-                        path + " cannot be read by the member's user, so etcd would fail to restart",
-                        "check its owner and mode, and those of its parent directories"))
+                        path + " cannot be read by the member's user, so etcd would fail to start",
+                        "check that it exists, its owner and mode, and those of its parent directories"))
                 .forEach(found::add);
     }
 
@@ -153,12 +199,16 @@ public final class StartupFilesCheck {
      * Loads and validates a certificate and its key; empty if they are not configured or unusable.
      *
      * @param prefix the prefix of the two options
+     * @param mustBeCurrent whether an expired certificate is a problem
      */
-    private Optional<PeerHandshake> pair(String prefix) throws Failure, InterruptedException {
+    private Optional<PeerHandshake> pair(String prefix, boolean mustBeCurrent) throws Failure, InterruptedException {
         Optional<PemReader> cert = read(prefix + "cert-file");
         List<X509Certificate> chain = certificates(cert);
-        if (prefix.startsWith(PEER) && !chain.isEmpty()) {
-            checkExpiry(cert.orElseThrow().name(), chain.getFirst());
+        if (mustBeCurrent && !chain.isEmpty()) {
+            checkExpiry(
+                    cert.orElseThrow().name(),
+                    chain.getFirst(),
+                    prefix.startsWith(PEER) ? "the other members" : "clients");
         }
         Optional<PemReader> key = read(prefix + "key-file");
         if (chain.isEmpty() || key.isEmpty()) {
@@ -181,11 +231,11 @@ public final class StartupFilesCheck {
         return Optional.empty();
     }
 
-    private void checkExpiry(String path, X509Certificate certificate) {
+    private void checkExpiry(String path, X509Certificate certificate, String verifiers) {
         Instant end = certificate.getNotAfter().toInstant();
         if (end.isBefore(Instant.now())) {
             found.add(new HostProblem(
-                    path + " expired on " + end + ": the other members would reject it after a restart",
+                    path + " expired on " + end + ": " + verifiers + " would reject it after a restart",
                     "renew it; the member reloads it without a restart"));
         }
     }
@@ -297,8 +347,11 @@ public final class StartupFilesCheck {
     }
 
     private Optional<String> path(String name) {
-        return config.value(name)
-                .filter(path -> !path.isEmpty() && RestartBlockers.isLiteral(path))
-                .map(member::locate);
+        Optional<String> written =
+                config.value(name).filter(path -> !path.isEmpty() && RestartBlockers.isLiteral(path));
+        // Without a process, neither its working directory nor the files inside its image can be seen.
+        return member.process().isPresent()
+                ? written.map(member::locate)
+                : written.flatMap(_ -> member.hostPath(name)).filter(path -> path.startsWith("/"));
     }
 }

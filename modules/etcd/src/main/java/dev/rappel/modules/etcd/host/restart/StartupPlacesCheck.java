@@ -42,13 +42,30 @@ public final class StartupPlacesCheck {
         Optional<StartupPlacesCheck> check = of(member);
         return check.isEmpty()
                 ? List.of()
-                : host.run(check.get().script())
-                        .out()
-                        .lines()
-                        .distinct()
-                        .map(line -> problem(
-                                line.split(" ", 2), check.get().walDirectory().orElse("")))
-                        .toList();
+                : problems(
+                        host, check.get().script(), check.get().walDirectory().orElse(""));
+    }
+
+    /** Returns the reasons why a member, whether it is running or not, could not listen at its next start. */
+    public static List<HostProblem> listeners(HostAccess host, DiscoveredMember member)
+            throws Failure, InterruptedException {
+        Optional<MemberConfig> config = RestartBlockers.minor(member).map(member::config);
+        // The network of a stopped container is unknown.
+        String owner =
+                member.process().map(process -> Long.toString(process.pid())).orElse(member.accountUnit());
+        return config.isEmpty() || owner.isEmpty()
+                ? List.of()
+                : problems(host, script(new Value.Text(owner), "", config.get()), "");
+    }
+
+    private static List<HostProblem> problems(HostAccess host, Script script, String walDirectory)
+            throws Failure, InterruptedException {
+        return host.run(script)
+                .out()
+                .lines()
+                .distinct()
+                .map(line -> problem(line.split(" ", 2), walDirectory))
+                .toList();
     }
 
     static Optional<Script> query(DiscoveredMember member) {
@@ -64,9 +81,12 @@ public final class StartupPlacesCheck {
     }
 
     private Script script() {
-        List<Value> arguments = new ArrayList<>();
-        arguments.add(new Value.Int(process.pid()));
-        arguments.add(new Value.Text(walDirectory().orElse("")));
+        return script(new Value.Int(process.pid()), walDirectory().orElse(""), config);
+    }
+
+    /** @param owner the member's process, or its unit if it is stopped */
+    private static Script script(Value owner, String walDirectory, MemberConfig config) {
+        List<Value> arguments = new ArrayList<>(List.of(owner, new Value.Text(walDirectory)));
         Stream.of("client", "peer", "client-http", "metrics")
                 .flatMap(listener -> config.value("listen-" + listener + "-urls").stream())
                 .flatMap(urls -> ADDRESS.matcher(urls).results())
@@ -107,7 +127,7 @@ public final class StartupPlacesCheck {
 
     private static HostProblem unbindable(String where) {
         return new HostProblem(
-                "the member is configured to listen on " + where + ", so it would fail to restart",
+                "the member is configured to listen on " + where + ", so it would fail to start",
                 "correct the member's listen-*-urls options");
     }
 }

@@ -9,8 +9,12 @@ adopt() {
     u=$container_unit
     show_unit
   else
-    standalone=yes runs=inactive/dead
-    [ -z "$pid" ] || runs=active/running
+    standalone=yes kept_container=yes runs=active/running
+    # Between two crashes there is no process, but the engine is about to start the next one.
+    [ -n "$pid" ] || case $(container_field status) in
+    running | restarting | paused) runs=activating/auto-restart ;;
+    *) runs=inactive/dead ;;
+    esac
     show="Id=$u
 LoadState=loaded
 ActiveState=${runs%/*}
@@ -21,13 +25,23 @@ Standalone=yes"
   fi
 }
 
-# Sets container if unit $id runs its member in one. Of a member that is down, only the mounts matter.
+# Sets container if unit $id runs its member in one. Sets kept_container if that container exists although the member is down.
 unit_container() {
   find_unit_container "$id"
   [ -z "$pid" ] && starts_container "$id" || return 0
+  case $unit_commands in
+  *' run '*) ;;
+  *compose\ *) find_created_container '' && kept_container=yes && return ;;
+  *)
+    name=$(printf '%s\n' "$unit_commands" | sed -n 's/.* start \(-[^ ]* \)*\([^ ;-][^ ;]*\).*/\2/p')
+    [ -n "$name" ] && find_created_container "$name" && kept_container=yes && return
+    ;;
+  esac
+  # The next start creates the container, so only its mounts matter.
   container="engine $unit_engine
 $(grep -s '^mount ' "$container_note$id")
 $(printf '%s\n' "$unit_commands" | grep -oE -- ' (-v|--volume) /[^ :$]+:/[^ :$]+' | sed 's/^ [^ ]* \(.*\):\(.*\)/mount bind||\2|\1/')"
+  timeout 8 "$unit_engine" volume ls --format 'volume {{.Name}}={{.Mountpoint}}' 2>/dev/null < /dev/null
 }
 
 # Replaces the unit that Quadlet has generated, and rewrites at each daemon-reload, with the files that it is made from.
@@ -83,27 +97,61 @@ member_text() {
   [ "$path" = "$2" ] || say link "0 $path $2"
 }
 
-# Reports the options of a stopped container that no unit runs. An entrypoint other than etcd could override them.
-stopped_options() {
+# Prints the arguments and variables with which the container was created, as discover.sh does for a process.
+created_command() {
   # shellcheck disable=SC2016 # a Go template
   created=$(timeout 8 "$(container_field engine)" container inspect --format '{{.Path}}
-{{range .Args}}cmdline {{.}}
+{{range .Args}}{{.}}
 {{end}}{{range .Config.Env}}environ {{.}}
 {{end}}' "$(container_field name)" 2>/dev/null < /dev/null)
-  case /${created%%"$nl"*} in */etcd) say cmdline etcd ;; *) return ;; esac
+  entrypoint=${created%%"$nl"*}
+  printf '%s\n' "$created" | awk '
+    function argument(word) {
+      if (found) print "cmdline " word
+      else if (word ~ /(^|\/)etcd$/) found = 1
+    }
+    BEGIN { print "cmdline etcd" }
+    /^environ / { variables = 1; if ($2 ~ /^ETCD_/) print; next }
+    variables || /^$/ { next }
+    # The script of `sh -c`
+    script || (!found && / /) { script = 1; for (i = 1; i <= NF; i++) if ($i != "\\") argument($i); next }
+    { argument($0) }'
+  case /$entrypoint in */etcd) ;; *) say entrypoint "$entrypoint" ;; esac
+}
+
+# Prints the only directory on the container's mounts that holds etcd's data, as the container sees it.
+mounted_data() {
+  printf '%s\n' "$container" | while IFS='|' read -r kind _ destination origin; do
+    case $kind:$origin in "mount "*:/?*) ;; *) continue ;; esac
+    timeout 5 find "$origin/" -xdev -maxdepth 5 -path '*/member/snap/db' ! -path '*/restoring/*' -printf '/%P\n' 2>/dev/null |
+      while IFS= read -r f; do printf '%s\n' "${destination%/}${f%/member/snap/db}"; done
+  done | awk '{ directory = $0 } END { if (NR == 1) print directory }'
+}
+
+# Reports the options and the version of a container that exists, but has no process.
+stopped_options() {
   next=
   while read -r k a; do
     case $k:$a in
     cmdline:-*=*) l=${a#-} l=${l#-} next= && given "${l%%=*}" "${l#*=}" ;;
     cmdline:-*) next=${a#-} next=${next#-} ;;
     cmdline:*) given "$next" "$a" && next= ;;
-    environ:ETCD_*) given "${a%%=*}" "${a#*=}" ;;
-    *) continue ;;
+    environ:*) given "${a%%=*}" "${a#*=}" ;;
     esac
     say "$k" "$a"
   done <<X
-$created
+$(created_command)
 X
+  # The entrypoint, or etcd's default, has chosen the data directory.
+  if [ -z "$datas$configs" ] && a=$(mounted_data) && [ -n "$a" ]; then
+    given ETCD_DATA_DIR "$a"
+    say environ "ETCD_DATA_DIR=$a"
+  fi
+  # A tag such as latest names no version.
+  container_field image | grep -qE ':v?[0-9]+\.[0-9]+\.[0-9]+[^:/]*(@.*)?$' ||
+    say image_version "$(timeout 20 "$(container_field engine)" run --rm --network none --read-only --user 65534:65534 \
+      -e ETCD_UNSUPPORTED_ARCH="$go" --entrypoint etcd "$(container_field image_id)" --version 2>/dev/null < /dev/null |
+      sed -n 's/^etcd Version: *//p')"
 }
 
 # Reports the container, its WAL, and the images that its engine has.
@@ -115,10 +163,8 @@ report_container() {
     began "$(cat "/proc/$pid/stat")"
     relabelled=$((${clock%.*} - (now - ticks) / 100))
   fi
-  if [ -n "$standalone" ]; then
-    [ -n "$pid" ] || stopped_options
-    return
-  fi
+  if [ -z "$pid" ] && [ -n "$kept_container" ]; then stopped_options; fi
+  [ -z "$standalone" ] || return 0
   timeout 20 "$(container_field engine)" images --digests --no-trunc \
     --format 'image {{.ID}} {{.Repository}}:{{.Tag}} {{.Repository}}@{{.Digest}}' 2>/dev/null < /dev/null
   sed 's/^/recorded /' /var/lib/rappel/etcd/images 2>/dev/null

@@ -88,8 +88,9 @@ show_unit() {
   }
 }
 show_unit
-manifest= container= standalone= clients= source= relabelled=0
+manifest= container= standalone= kept_container= clients= source= relabelled=0
 case $show in *LoadState=not-found*) find_manifest; [ -n "$manifest" ] || adopt ;; esac
+case $show in *LoadState=not-found*) [ ! -d "$folder" ] || say parking "$parking" ;; esac
 fragment= dropins= envs= main=0 group= starts= id=$u
 while IFS= read -r l; do
   say show "$l"
@@ -169,8 +170,8 @@ text() {
     seen="$seen$file "
   fi
   when "$file"
-  case $1${container:+ of a container} in
-  trusted* | script) say text "$1 $t  $file" ;;
+  case $1${container:+ of a container}${pid:+ that runs} in
+  trusted* | 'script that runs') say text "$1 $t  $file" ;;
   *)
     texts="$texts $file"
     say text "$1 $t $(base64 -w0 < "$file") $file"
@@ -477,4 +478,5 @@ for f in /var/lib/rappel/etcd/*/etcd /var/lib/rappel/etcd/*/etcdctl /var/lib/rap
     say staged "${version%%/*} $n $s"
   fi
 done
+[ -z "$pid" ] || [ -n "$(head -c 1 "/proc/$pid/cmdline" 2>/dev/null)" ] || say exited yes
 exit 0

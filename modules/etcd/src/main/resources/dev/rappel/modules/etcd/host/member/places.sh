@@ -1,8 +1,9 @@
 # Tells what would stand in a process's way if it was started again now: "log FOLDER" where it has its log and would not
 # look for it, "absent ADDRESS" where it would listen and the host has no such address, "taken PORT PROGRAM" where
-# another process listens there. $1 the process, $2 the folder in which it would look for its log, as it sees it, or
+# another process listens there. $1 the process or, if it is stopped, its unit; $2 the folder in which it would look for its log, as it sees it, or
 # nothing; then each address with its port
-pid=$1
+pid=$1 unit=
+case $pid in *[!0-9]*) pid=self unit=$1 ;; esac
 if [ -n "$2" ]; then
   open=$(ls -l "/proc/$pid/fd" 2>/dev/null | sed -n 's,.* -> \(/.*\)/[^/]*\.wal$,\1,p' | head -n 1)
   [ -z "$open" ] || [ "/proc/$pid/root$open" -ef "/proc/$pid/root$2" ] || printf 'log %s\n' "$open"
@@ -28,6 +29,12 @@ while [ $# -gt 1 ]; do
   esac
   while read -r _ _ _ other _ who; do
     case $who in '' | *"pid=$pid,"*) continue ;; esac
+    if [ -n "$unit" ]; then
+      # A member in a crash loop holds its ports for a moment at each start. grep exits with 2 once it is gone.
+      owner=${who#*pid=}
+      grep -qsF "/$unit" "/proc/${owner%%,*}/cgroup"
+      [ $? = 1 ] || continue
+    fi
     # ss has * for both protocols, and [::] for IPv6 alone.
     case $at/$other in all/*:"$2" | */\*:"$2" | *.*/0.0.0.0:"$2" | *:*/\[::\]:"$2" | "$at/$at:$2" | "$at/[$at]:$2")
       who=${who#*'"'}

@@ -1,0 +1,44 @@
+package dev.rappel.modules.etcd.config;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/** Reads the options that a wrapper script is written to pass to etcd, for a member that has no process to show them. */
+final class ScriptedFlags {
+    private ScriptedFlags() {}
+
+    /** Returns none unless exactly one command starts etcd. What only a run could tell is left as {@code ${…}}. */
+    static List<ConfigSetting> of(ConfigSources source) {
+        UnitCommands unit = new UnitCommands(source);
+        List<WrapperScript.Command> starts = unit.started()
+                .filter(command -> command.words().stream().anyMatch(ScriptedFlags::isEtcd))
+                .filter(command -> arguments(command).stream().limit(1).allMatch(word -> word.startsWith("-")))
+                .filter(command -> isEtcd(command.words().getFirst())
+                        || !arguments(command).isEmpty())
+                .toList();
+        if (starts.size() != 1) {
+            return List.of();
+        }
+        WrapperScript.Command start = starts.getFirst();
+        // A variable that the script exports replaces the unit's, as a flag does.
+        List<String> command = new ArrayList<>(List.of("etcd"));
+        start.environment().options().stream()
+                .filter(option -> !unit.environment().options().contains(option))
+                .forEach(option -> command.add("--" + option.name() + "=" + option.value()));
+        command.addAll(arguments(start));
+        return FlagParser.read(command, source.unit());
+    }
+
+    private static boolean isEtcd(CommandWord word) {
+        return word.baseName().matches("etcd(-?v?[0-9.]+)?") && !word.value().contains("=");
+    }
+
+    /** Returns what follows etcd, which a program such as {@code nice} may start. */
+    private static List<String> arguments(WrapperScript.Command command) {
+        return command.words().stream()
+                .dropWhile(word -> !isEtcd(word))
+                .skip(1)
+                .map(CommandWord::value)
+                .toList();
+    }
+}
