@@ -5,27 +5,33 @@ import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.text.QuantityText;
 import dev.rappel.modules.ScriptFactory;
 import dev.rappel.modules.etcd.cluster.ClusterProblem;
+import dev.rappel.modules.etcd.cluster.InitialCluster;
 import dev.rappel.modules.etcd.host.member.DiscoveredMember;
 import dev.rappel.modules.etcd.host.member.HostProblem;
 import dev.rappel.modules.etcd.host.member.MemberDiscovery;
+import dev.rappel.modules.etcd.host.member.RestartBlockers;
 import dev.rappel.modules.etcd.rpc.Endpoint;
+import dev.rappel.modules.etcd.rpc.ListedMember;
 import dev.rappel.modules.etcd.snapshot.SnapshotSummary;
 import dev.rappel.modules.etcd.version.MinorVersion;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
  * A host of the new cluster and its etcd configuration, whether or not etcd is running.
  *
  * @param state the progress of its restore, as reported by {@code look.sh}
+ * @param peer its peer URLs in the restored cluster; empty until they have been chosen
  */
-record MemberToRestore(String host, DiscoveredMember member, Map<String, String> state, StoredData data) {
+record MemberToRestore(
+        String host,
+        DiscoveredMember member,
+        Map<String, String> state,
+        StoredData data,
+        Optional<PeerUrlChoice.Result> peer) {
     private static final long KIB = 1024;
     private static final MinorVersion FIRST_WITH_STORAGE_VERSION = new MinorVersion(3, 6);
 
@@ -35,8 +41,17 @@ record MemberToRestore(String host, DiscoveredMember member, Map<String, String>
      */
     private static final int COPIES = 2;
 
+    /** The size of a WAL segment, which the restore tool preallocates. */
+    private static final long WAL_BYTES = 64_000_000;
+
+    private static final String DEFAULT_PEER_URL = "http://localhost:2380";
+
     MemberToRestore {
         state = Map.copyOf(state);
+    }
+
+    MemberToRestore(String host, DiscoveredMember member, Map<String, String> state, StoredData data) {
+        this(host, member, state, data, Optional.empty());
     }
 
     /** @param minor the snapshot's version. If the host has only kept that, the member is described as it will be with it */
@@ -112,23 +127,52 @@ record MemberToRestore(String host, DiscoveredMember member, Map<String, String>
     }
 
     String name() {
-        return member.option("name").orElse("default");
+        // An entrypoint may pass a name that the container's definition does not show.
+        return member.option("name")
+                .or(() -> listed().map(ListedMember::name)
+                        .filter(_ -> parseError().isPresent()))
+                .orElse("default");
     }
 
+    /** Its entry in the member list of its own data. */
+    Optional<ListedMember> listed() {
+        return data.members().stream()
+                .filter(listed -> data.member().equals(Optional.of(listed.id())))
+                .findFirst();
+    }
+
+    /** Its peer URLs in the restored cluster, separated by commas. */
     String peerUrls() {
-        return member.option("initial-advertise-peer-urls").orElse("");
+        return peer.map(PeerUrlChoice.Result::urls).orElseGet(() -> String.join(",", configuredPeerUrls()));
     }
 
-    /** Whether it listens on none of the peer ports that it advertises, which works only if something forwards them. */
-    boolean listensElsewhere() {
-        Set<String> listening = ports(member.option("listen-peer-urls").orElse("http://localhost:2380"));
-        return member.container().isEmpty() && Collections.disjoint(listening, ports(peerUrls()));
+    List<String> configuredPeerUrls() {
+        return urls(member.option("initial-advertise-peer-urls").orElse(DEFAULT_PEER_URL));
     }
 
-    private static Set<String> ports(String urls) {
-        return Stream.of(urls.split(",", -1))
-                .map(url -> url.substring(url.lastIndexOf(':') + 1).strip())
-                .collect(Collectors.toSet());
+    List<String> listenPeerUrls() {
+        // The images whose entrypoint sets the listeners use all addresses.
+        return urls(member.option("listen-peer-urls")
+                .orElse(parseError().isPresent() ? "http://0.0.0.0:2380,https://0.0.0.0:2380" : DEFAULT_PEER_URL));
+    }
+
+    private static List<String> urls(String option) {
+        return Stream.of(option.split(",", -1)).map(String::strip).toList();
+    }
+
+    MemberToRestore with(PeerUrlChoice.Result chosen) {
+        return new MemberToRestore(host, member, state, data, Optional.of(chosen));
+    }
+
+    /** Returns this member with the peer URLs that its name has in an {@code --initial-cluster}; empty if it has none. */
+    Optional<MemberToRestore> in(String initialCluster) {
+        return Optional.ofNullable(InitialCluster.peerUrls(initialCluster).get(name()))
+                .map(urls -> with(new PeerUrlChoice.Result(String.join(",", urls), true, Optional.empty())));
+    }
+
+    /** Why its options may be incomplete. */
+    private Optional<String> parseError() {
+        return minor().flatMap(minor -> member.config(minor).parseError());
     }
 
     /** Whether all its advertised peer URLs are local, and so unreachable from other hosts. */
@@ -150,7 +194,7 @@ record MemberToRestore(String host, DiscoveredMember member, Map<String, String>
         return name() + "=" + peerUrls().replace(",", "," + name() + "=");
     }
 
-    /** The owner to use if the data directory must be created. */
+    /** The owner in the unit. It identifies the staging act in saved plans; the scripts ask systemd. */
     String owner() {
         String user = member.property("User");
         return user.isEmpty() ? "root" : user + ":" + member.property("Group");
@@ -181,14 +225,14 @@ record MemberToRestore(String host, DiscoveredMember member, Map<String, String>
     MemberToRestore prepared(String token) {
         Map<String, String> updated = new HashMap<>(state);
         updated.put("ready", token);
-        return new MemberToRestore(host, member, updated, data);
+        return new MemberToRestore(host, member, updated, data, peer);
     }
 
     /** Returns this member with the restored data in use. */
     MemberToRestore restored(String token) {
         Map<String, String> updated = new HashMap<>(state);
         updated.put("live", token);
-        return new MemberToRestore(host, member, updated, data);
+        return new MemberToRestore(host, member, updated, data, peer);
     }
 
     /** Returns the revision bump that was applied to the member's live or staged data with this restore token. */
@@ -217,7 +261,8 @@ record MemberToRestore(String host, DiscoveredMember member, Map<String, String>
     }
 
     boolean hasPeerUrl(String url) {
-        return List.of(peerUrls().split(",", -1)).contains(url);
+        return urls(peerUrls()).contains(url)
+                || listed().filter(listed -> listed.peerUrls().contains(url)).isPresent();
     }
 
     boolean hasData() {
@@ -261,10 +306,19 @@ record MemberToRestore(String host, DiscoveredMember member, Map<String, String>
             return ofImage;
         }
         if (!member.isUnit() || member.installed().isEmpty()) {
+            String parking = member.property(DiscoveredMember.PARKING);
+            String find = parking.isEmpty()
+                    ? "if its unit or container has another name, set etcd_unit"
+                    : "if you have moved its static pod's manifest away, put it where the kubelet ignores it and Rappel finds it: mkdir -p %1$s && mv etcd.yaml %1$s/"
+                            .formatted(parking);
             return problem(
                     "etcd is not installed",
-                    "exclude such hosts, for example with -l 'etcd,!%s', and add them afterwards: etcd-replace-member.yml"
-                            .formatted(host));
+                    "%s. Otherwise exclude such hosts, for example with -l 'etcd,!%s', and add them afterwards: etcd-replace-member.yml"
+                            .formatted(find, host));
+        }
+        Optional<HostProblem> refusal = member.supervisor().refusal(member);
+        if (refusal.isPresent()) {
+            return problem(refusal.get().what(), refusal.get().help());
         }
         if (!hasImage && RestoreTool.find(member).isEmpty()) {
             return problem(
@@ -272,16 +326,25 @@ record MemberToRestore(String host, DiscoveredMember member, Map<String, String>
                             .formatted(minor().orElseThrow()),
                     "copy etcdutl (etcdctl before 3.5) from the matching release archive into the directory of the etcd binary");
         }
-        if (member.option("data-dir").filter(path -> path.startsWith("/")).isEmpty()) {
-            return member.config(minor().orElseThrow())
-                    .parseError()
+        boolean known =
+                member.option("data-dir").filter(path -> path.startsWith("/")).isPresent()
+                        && Stream.of("data-dir", "wal-dir", "name")
+                                .flatMap(option -> member.option(option).stream())
+                                .allMatch(RestartBlockers::isLiteral)
+                        // An entrypoint may ignore the data directory that it is given, so etcd must have used this
+                        // one.
+                        && (member.container().isEmpty() || parseError().isEmpty() || hasData() || token().isPresent());
+        if (!known) {
+            return parseError()
                     .flatMap(why -> problem(why, "make its configuration readable, or start the member"))
                     .or(() -> problem(
                             "its configuration has no absolute data directory", "set data-dir to an absolute path"));
         }
-        return peerUrls().isEmpty()
-                ? problem("its configuration has no advertised peer URL", "set initial-advertise-peer-urls")
-                : Optional.empty();
+        return member.hostPath("wal-dir")
+                .filter(wal -> walDir().isEmpty() && !wal.matches(".*/member/wal/?"))
+                .flatMap(wal -> problem(
+                        "its wal-dir " + wal + " is in the directory that the restore replaces",
+                        "remove wal-dir, or set it to a directory outside of " + dataDir() + "/member"));
     }
 
     private Optional<ClusterProblem> imageBlocker() {
@@ -337,13 +400,20 @@ record MemberToRestore(String host, DiscoveredMember member, Map<String, String>
                     "etcd %s is installed, but the snapshot is from %s".formatted(here, other.get()),
                     "install etcd %s on the host, and change the version after the restore".formatted(other.get()));
         }
-        long free = Long.parseLong(state.getOrDefault("free", "0")) * KIB;
-        return !hasDataOf(token) && free < bytes * COPIES
-                ? problem(
-                        "%s free for its data, but %s needed in addition to the current data"
-                                .formatted(QuantityText.size(free), QuantityText.size(bytes * COPIES)),
-                        "free up disk space on that host")
-                : Optional.empty();
+        return hasDataOf(token)
+                ? Optional.empty()
+                : lacksSpace("free", "data", bytes * COPIES + WAL_BYTES)
+                        .or(() -> lacksSpace("wal_free", "WAL", WAL_BYTES));
+    }
+
+    private Optional<ClusterProblem> lacksSpace(String key, String purpose, long needed) {
+        return Optional.ofNullable(state.get(key))
+                .map(kib -> Long.parseLong(kib) * KIB)
+                .filter(free -> free < needed)
+                .flatMap(free -> problem(
+                        "%s free for its %s, but %s needed in addition to the current data"
+                                .formatted(QuantityText.size(free), purpose, QuantityText.size(needed)),
+                        "free up disk space on that host"));
     }
 
     /**

@@ -10,6 +10,7 @@ import dev.rappel.engine.text.QuantityText;
 import dev.rappel.engine.value.Value;
 import dev.rappel.modules.ScriptFactory;
 import dev.rappel.modules.etcd.host.member.DiscoveredMember;
+import dev.rappel.modules.etcd.host.member.MemberScripts;
 import dev.rappel.modules.etcd.host.member.MemberTimeouts;
 import dev.rappel.modules.etcd.host.member.Supervisor;
 import dev.rappel.modules.etcd.snapshot.SnapshotSummary;
@@ -41,12 +42,18 @@ record RestoreActs(MemberToRestore member, RestoreArguments args, SnapshotSummar
         return Act.quiet(
                 Act.Kind.CREATE,
                 directory,
-                "the data of the snapshot, %s, staged next to the current data, with the owner and group of %s"
-                        .formatted(QuantityText.size(snapshot.content().size()), member.dataDir()),
-                step(text("folder.sh"), DIRECTORY_TIMEOUT, member.dataDir(), member.owner()),
+                "the data of the snapshot, %s, staged next to the current data"
+                        .formatted(QuantityText.size(snapshot.content().size())),
+                step(
+                        MemberScripts.DIRECTORY_FUNCTIONS + text("folder.sh"),
+                        DIRECTORY_TIMEOUT,
+                        member.dataDir(),
+                        member.owner()),
                 new Step.Put(new Upload(snapshot.content(), file, "600", Optional.empty())),
                 step(
-                        imageTool.map(ImageRestoreTool::functions).orElse("") + text("unpack.sh"),
+                        imageTool.map(ImageRestoreTool::functions).orElse("")
+                                + MemberScripts.DIRECTORY_FUNCTIONS
+                                + text("unpack.sh"),
                         args.deadline(),
                         arguments.toArray(String[]::new)));
     }

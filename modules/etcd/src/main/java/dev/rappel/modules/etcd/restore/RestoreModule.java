@@ -21,7 +21,9 @@ import dev.rappel.modules.etcd.cluster.ClusterProblem;
 import dev.rappel.modules.etcd.cluster.InitialCluster;
 import dev.rappel.modules.etcd.cluster.JournalExplainer;
 import dev.rappel.modules.etcd.cluster.MemberAccessByHost;
+import dev.rappel.modules.etcd.host.member.MemberContainer;
 import dev.rappel.modules.etcd.host.member.MemberDiscovery;
+import dev.rappel.modules.etcd.rpc.Endpoint;
 import dev.rappel.modules.etcd.rpc.ListedMember;
 import dev.rappel.modules.etcd.snapshot.SnapshotReader;
 import dev.rappel.modules.etcd.snapshot.SnapshotSummary;
@@ -32,6 +34,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import net.schmizz.sshj.common.Message;
 
 /** Restores a member of a new cluster from a snapshot. */
@@ -85,8 +88,9 @@ public record RestoreModule(MemberDiscovery discovery, SnapshotReader snapshots)
     public ObservationMethod<State> observe(ModuleCall<RestoreArguments> call) {
         return new ObservationMethod.Direct<>(host -> {
             SnapshotSummary snapshot = snapshot(call);
-            MemberToRestore member =
+            MemberToRestore found =
                     MemberToRestore.on(host, discovery, call.args().access().unit(), snapshot.minor());
+            MemberToRestore member = found.in(call.args().members()).orElse(found);
             return new State(member, snapshot, splits(host, member, call));
         });
     }
@@ -204,12 +208,13 @@ public record RestoreModule(MemberDiscovery discovery, SnapshotReader snapshots)
                 .orElse(failure);
     }
 
-    /** The values that the scripts record with the restored data. */
+    /** The values that the scripts need, or record with the restored data, and that are not part of the plan. */
     private Map<String, String> variables(HostAccess host, ModuleCall<RestoreArguments> call)
             throws Failure, InterruptedException {
-        StoredData current = MemberToRestore.on(
-                        host, discovery, call.args().access().unit(), Optional.empty())
-                .data();
+        MemberToRestore found =
+                MemberToRestore.on(host, discovery, call.args().access().unit(), Optional.empty());
+        MemberToRestore member = found.in(call.args().members()).orElse(found);
+        StoredData current = member.data();
         Set<String> origins = new TreeSet<>(current.origins());
         snapshot(call).cluster().ifPresent(origins::add);
         return Map.of(
@@ -220,7 +225,22 @@ public record RestoreModule(MemberDiscovery discovery, SnapshotReader snapshots)
                 "origins",
                 String.join(" ", origins),
                 "replaced",
-                String.join(" ", current.memberships()));
+                String.join(" ", current.memberships()),
+                "unit",
+                member.member().accountUnit(),
+                "wal_dir",
+                member.walDir(),
+                "image_id",
+                member.member()
+                        .container()
+                        .filter(container -> container.lifecycle() != MemberContainer.Lifecycle.RECREATED)
+                        .map(container -> container.current().imageId())
+                        .orElse(""),
+                "peer_names",
+                PeerUrlChoice.parse(List.of(member.peerUrls().split(",", -1))).stream()
+                        .map(Endpoint.Url::host)
+                        .filter(HostAddresses::isName)
+                        .collect(Collectors.joining(" ")));
     }
 
     /**

@@ -50,15 +50,25 @@ final class RestoreNotices {
                         + " restored data");
         add("data loss", dataLoss());
         add("new cluster", join(cluster.members().stream().map(MemberToRestore::host)));
-        cluster.members().stream()
-                .filter(member -> cluster.members().size() > 1 && member.listensElsewhere())
-                .forEach(member -> add(
-                        "peer port",
-                        "warning: %s advertises %s, but listen-peer-urls has another port; unless that is forwarded, the restored members cannot reach each other"
-                                .formatted(member.host(), member.peerUrls())));
+        cluster.members().forEach(this::peerUrls);
         add(
                 "restore tool",
                 join(cluster.members().stream().map(MemberToRestore::tool).distinct()));
+    }
+
+    private void peerUrls(MemberToRestore member) {
+        String configured = String.join(",", member.configuredPeerUrls());
+        if (member.peer().filter(peer -> !peer.verified()).isPresent()) {
+            add(
+                    "peer URL",
+                    "warning: %s keeps %s, but listens at %s; unless that is forwarded, no other member can reach it"
+                            .formatted(member.host(), member.peerUrls(), String.join(",", member.listenPeerUrls())));
+        } else if (!member.peerUrls().equals(configured)) {
+            add(
+                    "peer URL",
+                    "%s gets %s; its initial-advertise-peer-urls, %s, is outdated"
+                            .formatted(member.host(), member.peerUrls(), configured));
+        }
     }
 
     private String dataLoss() {

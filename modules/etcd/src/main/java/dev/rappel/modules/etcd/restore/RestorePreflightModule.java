@@ -42,11 +42,17 @@ public record RestorePreflightModule(MemberDiscovery discovery, SnapshotReader s
      *
      * @param quorum the probes of the hosts' members
      * @param excluded the probes of the excluded members
+     * @param startProblems why members would not start in the restored cluster
      */
-    record State(RestoredCluster cluster, List<QuorumProbe> quorum, List<ExcludedMemberProbe> excluded) {
+    record State(
+            RestoredCluster cluster,
+            List<QuorumProbe> quorum,
+            List<ExcludedMemberProbe> excluded,
+            List<ClusterProblem> startProblems) {
         State {
             quorum = List.copyOf(quorum);
             excluded = List.copyOf(excluded);
+            startProblems = List.copyOf(startProblems);
         }
     }
 
@@ -54,7 +60,7 @@ public record RestorePreflightModule(MemberDiscovery discovery, SnapshotReader s
                     "etcd.restore_preflight", RestorePreflightArguments.class, """
                     Checks that a snapshot can be restored on the hosts of the play: the snapshot is \
                     intact and readable, each host has a matching etcd version and enough free space, \
-                    and no quorum is serving, including among members outside the play. The hosts and \
+                    each member would start and be reachable by its peers, and no quorum is serving, including among members outside the play. The hosts and \
                     the snapshot must belong to one cluster. Reports the snapshot's contents and the \
                     data loss. The result holds the arguments for `etcd.restore`; after an interrupted \
                     run, it describes the same cluster again.\
@@ -99,12 +105,12 @@ public record RestorePreflightModule(MemberDiscovery discovery, SnapshotReader s
         MemberAccessByHost connections = MemberAccessByHost.of(call, RestorePreflightArguments::access);
         SnapshotSummary snapshot = SnapshotArgument.open(
                 snapshots, call, call.args().snapshot(), call.args().downloadTimeout());
-        List<MemberToRestore> members = Parallel.all(
+        List<MemberToRestore> found = Parallel.all(
                 host.partitionHosts(),
                 h -> MemberToRestore.on(h, discovery, connections.of(h).unit(), snapshot.minor()));
-        // The play may cover only some of the hosts, so one member with a quorum means that the
-        // cluster
-        // serves.
+        List<MemberToRestore> members =
+                PeerNetwork.assignUrls(host.partitionHosts(), found, snapshot, call.resumedText("members"));
+        // The play may cover only some of the hosts, so one member with a quorum means that the cluster serves.
         List<QuorumProbe> quorum = Parallel.all(
                 host.partitionHosts(), h -> QuorumProbe.at(h, connections.of(h), QuorumProbe.FULL_TIMEOUT));
         RestoredCluster cluster = RestoredCluster.of(
@@ -127,14 +133,16 @@ public record RestorePreflightModule(MemberDiscovery discovery, SnapshotReader s
                 .filter(earlier -> new Value.Int(snapshot.revision())
                         .equals(earlier.fields().get("revision")))
                 .isPresent();
+        RestoredCluster restored = call.resumedText("token")
+                .map(RestoreToken::new)
+                .map(earlier -> cluster.resuming(earlier, sameSnapshot))
+                .orElse(cluster);
         return new State(
-                call.resumedText("token")
-                        .map(RestoreToken::new)
-                        .map(earlier -> cluster.resuming(earlier, sameSnapshot))
-                        .orElse(cluster),
+                restored,
                 quorum,
                 new ExcludedHostCheck(discovery, members.getFirst(), connections, included, QuorumProbe.FULL_TIMEOUT)
-                        .refine(probes, host, inventory));
+                        .refine(probes, host, inventory),
+                RestoredStartCheck.of(host.partitionHosts(), restored));
     }
 
     @Override
@@ -149,6 +157,7 @@ public record RestorePreflightModule(MemberDiscovery discovery, SnapshotReader s
                 .ifPresent(problems::add);
         state.excluded.forEach(probe -> probe.problem(cluster.members()).ifPresent(problems::add));
         problems.addAll(cluster.problems());
+        problems.addAll(state.startProblems);
         if (!call.args().keptVersion()) {
             problems.addAll(cluster.keptVersionProblems());
         }

@@ -193,11 +193,12 @@ record RestoredCluster(
                                 + " cluster as soon as it starts",
                         "remove that option"));
             }
+            member.peer().flatMap(PeerUrlChoice.Result::problem).ifPresent(found::add);
             if (found.isEmpty() && !isOnOneMachine() && member.isOnlyLocal()) {
                 found.add(new ClusterProblem(
                         member.host(),
                         "the other members cannot reach it at " + member.peerUrls(),
-                        "set initial-advertise-peer-urls to a reachable address"));
+                        "set initial-advertise-peer-urls and listen-peer-urls to a reachable address"));
             }
         }
         long names = members.stream().map(MemberToRestore::name).distinct().count();

@@ -1,6 +1,7 @@
-# Makes room for the restored data beside the present one, which a rename can then replace. $1 the data directory, $2 its
-# owner where it is missing
-d=$1
-[ -d "$d" ] || { mkdir -p -- "$d" && chmod 700 -- "$d" && chown "$2" -- "$d"; } || exit
-rm -rf -- "$d/restoring"
-mkdir -m 700 -- "$d/restoring"
+# Makes room for the restored data beside the present one, which a rename can then replace. $1 the data directory; $unit and
+# $wal_dir are the member's, if it has them
+# shellcheck disable=SC2154
+make_directory "$unit" "$1" || exit
+[ -z "$wal_dir" ] || make_directory "$unit" "$wal_dir" || exit
+rm -rf -- "$1/restoring"
+mkdir -m 700 -- "$1/restoring"

@@ -2,9 +2,13 @@
 # restores, if there is one, $3 the directory of the write-ahead log where it has one of its own
 d=$1
 say() { printf '%s=%s\n' "$1" "$2"; }
-at=$d
-while [ ! -d "$at" ]; do at=${at%/*} at=${at:-/}; done
-df -Pk -- "$at" | { read -r _; read -r _ _ _ free _; say free "$free"; }
+free() {
+  at=$(readlink -m -- "$1")
+  while [ ! -d "$at" ]; do at=${at%/*} at=${at:-/}; done
+  df -Pk -- "$at" | { read -r _; read -r _ _ _ available _; echo "$available"; }
+}
+say free "$(free "$d")"
+[ -z "$3" ] || say wal_free "$(free "$3")"
 [ ! -d "$d/member" ] || say data yes
 t=
 { read -r t < "$d/member/restored"; } 2>/dev/null

@@ -1,6 +1,6 @@
 # Makes a member's data of the snapshot that was sent. $1 the data directory, then the program and its options; $token is
 # the new cluster's, $bump the revision bump, $origins the ids of the clusters that this and earlier snapshots came from,
-# $replaced the ids of the clusters whose data this and earlier restores replaced
+# $replaced the ids of the clusters whose data this and earlier restores replaced, $unit the member's
 # shellcheck disable=SC2154
 d=$1/restoring like=$1
 shift
@@ -10,5 +10,5 @@ rm -f -- "$d/snapshot.db"
 printf '%s\n' "$bump" > "$d/data/member/restored-bump" || exit
 printf '%s\n' "$origins" > "$d/data/member/restored-from" || exit
 printf '%s\n' "$replaced" > "$d/data/member/restored-over" || exit
-printf '%s\n' "$token" > "$d/data/member/restored" && chown -R --reference="$like" -- "$d" || exit
+printf '%s\n' "$token" > "$d/data/member/restored" && give_to_member "$unit" "$like" "$d" || exit
 sync -f -- "$d" 2>/dev/null || sync

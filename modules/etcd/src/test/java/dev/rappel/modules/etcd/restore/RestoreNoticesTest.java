@@ -34,7 +34,9 @@ final class RestoreNoticesTest {
                 .extracting(Act::line)
                 .asString()
                 .contains("since revision 7", "time is unknown");
-        assertThat(module.message(new RestorePreflightModule.State(cluster, List.of(), List.of()), ModuleCall.of(args))
+        assertThat(module.message(
+                                new RestorePreflightModule.State(cluster, List.of(), List.of(), List.of()),
+                                ModuleCall.of(args))
                         .orElseThrow()
                         .toString())
                 .contains("age is unknown; it ends at revision 7, and the hosts' data at 900");

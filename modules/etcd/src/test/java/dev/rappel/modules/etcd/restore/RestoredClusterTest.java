@@ -237,7 +237,7 @@ final class RestoredClusterTest {
     }
 
     private static MemberToRestore member(String name, Map<String, String> more, String flag, String url) {
-        Map<String, String> state = new HashMap<>(Map.of("free", "1000"));
+        Map<String, String> state = new HashMap<>(Map.of("free", "100000"));
         state.putAll(more);
         DiscoveredMember member = TestMember.of(
                 TestMember.unit("""
