@@ -71,8 +71,9 @@ final class LiveOrder {
             leaders.putAll(guards.leaders(
                     play, rules.strategy().keepsOrder() ? List.of() : unknown, host -> membersOn(play, host)));
             order = rules.with(planned.first(), leaders).sort(sorted);
+            // A leader whose peers are done still waits for the hosts that are not interrupted, as the plan has shown.
             unknown = order.subList(0, batchSize).stream()
-                    .filter(host -> !asked.contains(host) && planned.hasPeerIn(remaining, host))
+                    .filter(host -> remaining.size() > 1 && !asked.contains(host) && planned.hasPeer(host))
                     .toList();
         } while (!unknown.isEmpty());
         log.emit(new Event.OrderDecided(log.now(), play, partition, order, sorted.last()));

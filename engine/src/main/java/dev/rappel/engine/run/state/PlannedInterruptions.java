@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.BinaryOperator;
+import java.util.stream.Stream;
 
 /**
  * The planned interruptions of a play, indexed by host. Built once per play, so that a partition or
@@ -101,15 +102,11 @@ public final class PlannedInterruptions {
         return leaders;
     }
 
-    /**
-     * Whether the play interrupts this host and another of {@code hosts} that may be in the same
-     * cluster.
-     */
-    public boolean hasPeerIn(List<String> hosts, String host) {
-        Set<String> known = peers.getOrDefault(host, peers.keySet());
+    /** Whether the play interrupts this host and another that may be in the same cluster. */
+    public boolean hasPeer(String host) {
         return (peers.containsKey(host) || undecided.contains(host))
-                && hosts.stream()
-                        .anyMatch(other -> !other.equals(host) && (known.contains(other) || undecided.contains(other)));
+                && Stream.concat(peers.getOrDefault(host, peers.keySet()).stream(), undecided.stream())
+                        .anyMatch(other -> !other.equals(host));
     }
 
     /** Returns the hosts of {@link PlayPlan#startsFirst} and {@link PlayPlan#repairedFirst}. */
