@@ -9,6 +9,7 @@ import dev.rappel.modules.etcd.cluster.MemberConnector;
 import dev.rappel.modules.etcd.host.member.DiscoveredMember;
 import dev.rappel.modules.etcd.host.member.MemberDiscovery;
 import dev.rappel.modules.etcd.restore.ExcludedMemberProbe.Finding;
+import dev.rappel.modules.etcd.rpc.Endpoint;
 import dev.rappel.modules.etcd.rpc.ListedMember;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -78,15 +79,18 @@ record ExcludedHostCheck(
         } catch (Failure lost) {
             return Optional.empty();
         }
-        List<String> peerUrls = found.option("initial-advertise-peer-urls")
-                .map(urls -> List.of(urls.split(",", -1)))
-                .orElse(List.of());
+        // A member that has been moved still has its first address in initial-advertise-peer-urls.
+        List<String> listening = urls(found, "listen-peer-urls").stream()
+                .filter(url -> !Endpoint.isLocalUrl(url))
+                .toList();
+        List<String> peerUrls = listening.isEmpty() ? urls(found, "initial-advertise-peer-urls") : listening;
         ListedMember configured = new ListedMember(0, found.option("name").orElse(""), peerUrls, List.of(), false);
         if ((!found.isUnit() && !found.isPod()) || included.test(configured)) {
             return Optional.empty();
         }
         List<ExcludedMemberProbe> same = probes.stream()
-                .filter(probe -> probe.member().isOn(name, peerUrls))
+                .filter(probe -> probe.member().isOn(name, peerUrls)
+                        || probe.member().isOn(name, urls(found, "initial-advertise-peer-urls")))
                 .toList();
         ExcludedMember member = same.isEmpty()
                 ? new ExcludedMember(
@@ -101,6 +105,10 @@ record ExcludedHostCheck(
                         && same.stream().allMatch(other -> own.finding().compareTo(other.finding()) < 0)
                 ? Optional.of(new Answer(own, same))
                 : Optional.empty();
+    }
+
+    private static List<String> urls(DiscoveredMember member, String option) {
+        return member.option(option).map(urls -> List.of(urls.split(",", -1))).orElse(List.of());
     }
 
     private ExcludedMemberProbe probe(

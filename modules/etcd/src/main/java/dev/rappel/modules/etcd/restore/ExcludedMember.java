@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
+import java.util.stream.Collectors;
 
 /**
  * A possible member of the old cluster that is not part of the restore.
@@ -34,9 +35,14 @@ record ExcludedMember(String name, String peerUrl, List<String> clientUrls, Sour
      * inventory.
      *
      * @param initialCluster the members of the new cluster, which are omitted from the result
+     * @param snapshot the member list of the snapshot
      * @param inventory the addresses of the hosts that are not in the play, by name
      */
-    static List<ExcludedMember> of(List<MemberToRestore> hosts, String initialCluster, Map<String, String> inventory) {
+    static List<ExcludedMember> of(
+            List<MemberToRestore> hosts,
+            String initialCluster,
+            List<ListedMember> snapshot,
+            Map<String, String> inventory) {
         Set<String> seen = new HashSet<>(InitialCluster.peerUrls(initialCluster).values().stream()
                 .flatMap(List::stream)
                 .toList());
@@ -46,7 +52,7 @@ record ExcludedMember(String name, String peerUrl, List<String> clientUrls, Sour
                 .forEach(listed -> seen.addAll(listed.peerUrls()));
         List<ExcludedMember> found = new ArrayList<>();
         for (MemberToRestore host : hosts) {
-            for (ListedMember listed : host.data().members()) {
+            for (ListedMember listed : knownMembers(host, hosts, snapshot)) {
                 if (addUnseen(seen, listed.peerUrls())) {
                     String url = listed.peerUrls().getFirst();
                     found.add(new ExcludedMember(
@@ -58,10 +64,13 @@ record ExcludedMember(String name, String peerUrl, List<String> clientUrls, Sour
                 }
             }
         }
+        // The initial-* options keep the addresses that the members had at their first start.
+        hosts.forEach(host -> seen.addAll(host.configuredPeerUrls()));
+        Set<String> listedNames = found.stream().map(ExcludedMember::name).collect(Collectors.toSet());
         for (MemberToRestore host : hosts) {
             InitialCluster.peerUrls(host.member().option("initial-cluster").orElse(""))
                     .forEach((name, urls) -> {
-                        if (addUnseen(seen, urls)) {
+                        if (!listedNames.contains(name) && addUnseen(seen, urls)) {
                             found.add(new ExcludedMember(
                                     name,
                                     urls.getFirst(),
@@ -79,6 +88,17 @@ record ExcludedMember(String name, String peerUrl, List<String> clientUrls, Sour
             }
         });
         return found;
+    }
+
+    /** Returns the host's member list or, if no host has one left, that of a snapshot in which the host is a member. */
+    private static List<ListedMember> knownMembers(
+            MemberToRestore host, List<MemberToRestore> hosts, List<ListedMember> snapshot) {
+        boolean fromSnapshot =
+                hosts.stream().allMatch(each -> each.data().members().isEmpty())
+                        && snapshot.stream()
+                                .flatMap(listed -> listed.peerUrls().stream())
+                                .anyMatch(url -> !Endpoint.isLocalUrl(url) && host.hasPeerUrl(url));
+        return fromSnapshot ? snapshot : host.data().members();
     }
 
     /** Whether a member of the old cluster is also in the new cluster, matched by ID or peer URL. */

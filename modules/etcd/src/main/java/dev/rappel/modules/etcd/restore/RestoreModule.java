@@ -91,7 +91,7 @@ public record RestoreModule(MemberDiscovery discovery, SnapshotReader snapshots)
             MemberToRestore found =
                     MemberToRestore.on(host, discovery, call.args().access().unit(), snapshot.minor());
             MemberToRestore member = found.in(call.args().members()).orElse(found);
-            return new State(member, snapshot, splits(host, member, call));
+            return new State(member, snapshot, splits(host, member, snapshot, call));
         });
     }
 
@@ -99,19 +99,20 @@ public record RestoreModule(MemberDiscovery discovery, SnapshotReader snapshots)
      * Checks again for serving members outside the new cluster. Members that were down during the preflight may have
      * restarted while the data was being staged.
      */
-    private List<ClusterProblem> splits(HostAccess host, MemberToRestore member, ModuleCall<RestoreArguments> call)
+    private List<ClusterProblem> splits(
+            HostAccess host, MemberToRestore member, SnapshotSummary snapshot, ModuleCall<RestoreArguments> call)
             throws Failure, InterruptedException {
         RestoreArguments args = call.args();
         if (args.stage() || member.isRestored(args.token())) {
             return List.of();
         }
         List<MemberToRestore> own = List.of(member);
-        // Only the preflight knows the other hosts' member ids; here their names stand in for
-        // those.
+        // Only the preflight knows the other hosts' member IDs; here their names stand in for those.
         Set<String> names = InitialCluster.peerUrls(args.members()).keySet();
-        List<ExcludedMember> excluded = ExcludedMember.of(own, args.members(), Map.of()).stream()
-                .filter(other -> !names.contains(other.name()))
-                .toList();
+        List<ExcludedMember> excluded =
+                ExcludedMember.of(own, args.members(), snapshot.backend().members(), Map.of()).stream()
+                        .filter(other -> !names.contains(other.name()))
+                        .toList();
         Predicate<ListedMember> included = listed -> names.contains(listed.name());
         List<ExcludedMemberProbe> probes =
                 ExcludedMemberProbe.all(excluded, List.of(host), args.access(), included, QuorumProbe.RECHECK_TIMEOUT);

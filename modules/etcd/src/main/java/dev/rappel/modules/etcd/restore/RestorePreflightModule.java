@@ -124,7 +124,8 @@ public record RestorePreflightModule(MemberDiscovery discovery, SnapshotReader s
         Predicate<ListedMember> included =
                 listed -> ExcludedMember.isIncluded(listed, members, cluster.initialCluster());
         List<ExcludedMemberProbe> probes = ExcludedMemberProbe.all(
-                ExcludedMember.of(members, cluster.initialCluster(), inventory),
+                ExcludedMember.of(
+                        members, cluster.initialCluster(), snapshot.backend().members(), inventory),
                 host.partitionHosts(),
                 connections,
                 included,

@@ -99,7 +99,7 @@ final class ExcludedHostCheckTest {
     }
 
     private List<ExcludedMemberProbe> refine(Finding seen, HostAccess from) throws Exception {
-        List<ExcludedMemberProbe> probes = ExcludedMember.of(List.of(a), a.inCluster(), inventory).stream()
+        List<ExcludedMemberProbe> probes = ExcludedMember.of(List.of(a), a.inCluster(), List.of(), inventory).stream()
                 .map(member -> ExcludedMemberProbe.withoutStatus(member, seen, ""))
                 .toList();
         return new ExcludedHostCheck(

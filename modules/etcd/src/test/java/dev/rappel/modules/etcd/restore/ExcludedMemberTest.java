@@ -11,6 +11,7 @@ import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.etcd.cluster.InitialCluster;
 import dev.rappel.modules.etcd.cluster.MemberAccess;
 import dev.rappel.modules.etcd.restore.ExcludedMemberProbe.Finding;
+import dev.rappel.modules.etcd.rpc.ListedMember;
 import dev.rappel.modules.etcd.rpc.MemberStatus;
 import dev.rappel.testkit.LocalHost;
 import java.nio.channels.ByteChannel;
@@ -29,7 +30,21 @@ final class ExcludedMemberTest {
             "--initial-cluster a=http://a:2380,b=http://b:2380,c=http://c:2380 --advertise-client-urls"
                     + " https://a:4001"));
     private final List<ExcludedMember> excluded =
-            ExcludedMember.of(hosts, "a=http://a:2380", Map.of("host-b", "b", "d", "fd00::4"));
+            ExcludedMember.of(hosts, "a=http://a:2380", List.of(), Map.of("host-b", "b", "d", "fd00::4"));
+
+    @Test
+    void hosts_without_data_know_the_members_from_a_snapshot_of_their_own_cluster() {
+        List<MemberToRestore> empty = List.of(RestoreFixtures.host(
+                "a", StoredData.NONE, Map.of(), "--initial-cluster a=http://a:2380,b=http://old:2380"));
+        ListedMember b = RestoreFixtures.listed("b");
+
+        assertThat(ExcludedMember.of(empty, "a=http://a:2380", List.of(RestoreFixtures.listed("a"), b), Map.of()))
+                .extracting(ExcludedMember::peerUrl)
+                .containsExactly("http://b:2380");
+        assertThat(ExcludedMember.of(empty, "a=http://a:2380", List.of(b), Map.of()))
+                .extracting(ExcludedMember::peerUrl)
+                .containsExactly("http://old:2380");
+    }
 
     @Test
     void data_configuration_and_inventory_name_each_member_once() {

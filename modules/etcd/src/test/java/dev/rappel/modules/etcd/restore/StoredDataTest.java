@@ -55,8 +55,8 @@ final class StoredDataTest {
         write("member/restored-from", "c1 c2\n".getBytes(StandardCharsets.US_ASCII));
         write("member/restored-over", "c1\n".getBytes(StandardCharsets.US_ASCII));
         List<MemberToRestore> hosts = List.of(RestoreFixtures.host("a", read()));
-        ExcludedMember other =
-                ExcludedMember.of(hosts, "a=http://a:2380", Map.of("z", "z")).getFirst();
+        ExcludedMember other = ExcludedMember.of(hosts, "a=http://a:2380", List.of(), Map.of("z", "z"))
+                .getFirst();
 
         assertThat(ExcludedMemberTest.serving(other, 0xc2, "z").problem(hosts)).isEmpty();
         assertThat(ExcludedMemberTest.serving(other, 0xc1, "z").problem(hosts)).isPresent();
