@@ -4,13 +4,18 @@ import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.Parallel;
 import dev.rappel.engine.module.PortReason;
 import dev.rappel.engine.text.Failure;
+import dev.rappel.modules.Failures;
 import dev.rappel.modules.etcd.cluster.ClusterState;
 import dev.rappel.modules.etcd.cluster.ConfiguredMember;
 import dev.rappel.modules.etcd.cluster.MemberAccessByHost;
+import dev.rappel.modules.etcd.cluster.MemberConnector;
+import dev.rappel.modules.etcd.cluster.PeerListener;
 import dev.rappel.modules.etcd.host.restart.PeerMemberList;
 import dev.rappel.modules.etcd.rpc.Endpoint;
 import dev.rappel.modules.etcd.rpc.ListedMember;
 import dev.rappel.modules.etcd.rpc.MemberStatus;
+import dev.rappel.modules.etcd.snapshot.BackendSummary;
+import dev.rappel.modules.etcd.snapshot.HostDatabase;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -45,8 +50,9 @@ record PeerCensus(List<String> active, List<String> stopped, List<String> unknow
     }
 
     /**
-     * Checks the peers in the member list, which comes from {@code state} or else from the member's peer port. Without
-     * a list, falls back to the hosts of the play and {@code initial-cluster}, which may both be incomplete.
+     * Checks the peers in the member list, which comes from {@code state}, the member's peer port or its database.
+     * Without a list, as before a member's first start has ended, falls back to the hosts of the play and {@code
+     * initial-cluster}, which may both be incomplete.
      */
     static PeerCensus take(HostAccess host, MemberAccessByHost connections, ClusterState state)
             throws Failure, InterruptedException {
@@ -58,6 +64,9 @@ record PeerCensus(List<String> active, List<String> stopped, List<String> unknow
                         .toList());
         if (listed.isEmpty()) {
             listed = PeerMemberList.peersOf(host, unit);
+        }
+        if (listed.isEmpty()) {
+            listed = storedPeers(host, connections);
         }
         if (listed.isPresent()) {
             PeerCensus byPort = ofVoters(host, listed.get());
@@ -79,6 +88,24 @@ record PeerCensus(List<String> active, List<String> stopped, List<String> unknow
             return of(urls, Parallel.all(urls, url -> port(host, url)));
         }
         return byUnit.size() > 1 ? byUnit : new PeerCensus(List.of(), List.of(), List.of(), false);
+    }
+
+    private static Optional<List<ListedMember>> storedPeers(HostAccess host, MemberAccessByHost connections)
+            throws Failure, InterruptedException {
+        try {
+            List<ListedMember> members = HostDatabase.read(
+                            host, MemberConnector.dataDir(host, connections) + "/member/snap/db", BackendSummary::read)
+                    .map(BackendSummary::members)
+                    .orElse(List.of());
+            return PeerListener.of(host, connections.of(host).unit())
+                    .entryIn(members)
+                    .map(self -> members.stream()
+                            .filter(member -> !member.equals(self))
+                            .toList());
+        } catch (Failure failure) {
+            Failures.throwIfUnreachable(failure);
+            return Optional.empty();
+        }
     }
 
     private static PeerCensus ofPlay(HostAccess host, MemberAccessByHost connections)
