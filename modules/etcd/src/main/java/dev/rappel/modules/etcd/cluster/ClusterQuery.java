@@ -163,17 +163,13 @@ public final class ClusterQuery {
     }
 
     /** Queries another member at its client URL, through the connection to a host of its cluster. */
-    static MemberReport remote(
-            HostAccess via, MemberAccess access, ListedMember member, String url, String clusterVersion)
+    static MemberReport remote(HostAccess via, MemberAccess access, String name, String url, String clusterVersion)
             throws Failure, InterruptedException {
         return via.share(
-                List.of(Question.of(REPORT, via, access), member, url, clusterVersion),
+                List.of(Question.of(REPORT, via, access), name, url, clusterVersion),
                 LIFETIME,
                 () -> queryMember(
-                        member.name(),
-                        () -> MemberConnector.remote(via, access, url),
-                        EtcdClient::status,
-                        _ -> clusterVersion));
+                        name, () -> MemberConnector.remote(via, access, url), EtcdClient::status, _ -> clusterVersion));
     }
 
     /**

@@ -150,7 +150,12 @@ public record ClusterState(List<MemberReport> reports, Map<String, String> units
 
     /** Returns what selects only this member in a command: its name, or its ID if it has no name of its own. */
     String uniqueName(ListedMember member) {
-        boolean shared = listed().stream()
+        return uniqueName(member, listed());
+    }
+
+    /** Like {@link #uniqueName(ListedMember)}, for a list from another source. */
+    public static String uniqueName(ListedMember member, List<ListedMember> listed) {
+        boolean shared = listed.stream()
                 .anyMatch(other -> other.id() != member.id() && other.name().equals(member.name()));
         return shared || member.name().isEmpty() ? MemberStatus.hex(member.id()) : member.name();
     }

@@ -85,11 +85,10 @@ public final class ClusterSurvey {
             return state;
         }
         HostAccess via = state.voterHost(host);
-        MemberReport.Answered own = state.answered().getFirst();
-        Predicate<MemberStatus> foreign =
-                status -> status.cluster() != own.status().cluster();
+        long own = state.answered().getFirst().status().cluster();
+        Predicate<MemberStatus> foreign = status -> status.cluster() != own;
         List<MemberReport> reports = new ArrayList<>(state.reports());
-        Parallel.all(missing(state), member -> remote(via, connections.of(via), member, own.clusterVersion(), foreign))
+        Parallel.all(missing(state), member -> remote(via, connections.of(via), state, member, foreign))
                 .forEach(report -> report.ifPresent(reports::add));
         return new ClusterState(reports, state.units());
     }
@@ -156,17 +155,12 @@ public final class ClusterSurvey {
         if (missing.isEmpty()) {
             return state;
         }
-        String clusterVersion = state.answered().getFirst().clusterVersion();
         List<MemberReport> reports = new ArrayList<>(state.reports());
         // An advertised URL may lead to a load balancer, and so to any member.
         Parallel.all(
                         missing,
-                        member -> remote(
-                                host,
-                                connections.of(host),
-                                member,
-                                clusterVersion,
-                                status -> status.id() == member.id()))
+                        member ->
+                                remote(host, connections.of(host), state, member, status -> status.id() == member.id()))
                 .forEach(report -> report.ifPresent(reports::add));
         return new ClusterState(reports, state.units());
     }
@@ -174,13 +168,14 @@ public final class ClusterSurvey {
     private static Optional<MemberReport> remote(
             HostAccess via,
             MemberAccess access,
+            ClusterState state,
             ListedMember member,
-            String clusterVersion,
             Predicate<MemberStatus> wanted)
             throws Failure, InterruptedException {
+        String clusterVersion = state.answered().getFirst().clusterVersion();
         for (String url : member.clientUrls()) {
             if (!Endpoint.isLocalUrl(url)
-                    && ClusterQuery.remote(via, access, member, url, clusterVersion)
+                    && ClusterQuery.remote(via, access, state.uniqueName(member), url, clusterVersion)
                             instanceof MemberReport.Answered answered
                     && wanted.test(answered.status())) {
                 return Optional.of(answered);

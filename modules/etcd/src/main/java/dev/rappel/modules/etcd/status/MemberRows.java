@@ -4,7 +4,6 @@ import dev.rappel.modules.etcd.cluster.ClusterState;
 import dev.rappel.modules.etcd.cluster.MemberReason;
 import dev.rappel.modules.etcd.cluster.MemberReport;
 import dev.rappel.modules.etcd.rpc.ListedMember;
-import dev.rappel.modules.etcd.rpc.MemberStatus;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -66,7 +65,7 @@ final class MemberRows {
         // Otherwise the unpaired hosts already stand for these members.
         if (missing.size() > unpaired.size()) {
             for (ListedMember member : missing) {
-                String name = member.name().isEmpty() ? MemberStatus.hex(member.id()) : member.name();
+                String name = ClusterState.uniqueName(member, listed);
                 rows.add(new MemberRow(
                         name,
                         OptionalLong.of(member.id()),

@@ -159,6 +159,7 @@ final class StatusReportTest {
         listed.add(new ListedMember(6, "", List.of(), List.of(), true));
         answer(1, 2);
 
+        assertThat(status().members()).extracting(MemberRow::name).doesNotHaveDuplicates();
         assertThat(warnings()).singleElement().satisfies(warning -> {
             assertThat(warning.kind()).isEqualTo(StatusWarning.Kind.DUPLICATE_NAME);
             assertThat(warning.members()).containsExactly("etcd1", "etcd1 (3)");
