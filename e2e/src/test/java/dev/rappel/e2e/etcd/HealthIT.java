@@ -221,6 +221,45 @@ final class HealthIT {
     }
 
     @Test
+    void the_member_list_is_reported_without_a_quorum_and_with_duplicate_names() throws Exception {
+        TestRoll roll = site.cluster(ClusterSpec.of(3, TestSite.NEW));
+        editUnit(roll, "etcd2", "s/(--name[= ])etcd2/\\1etcd1/");
+        Operator.exec(roll, "etcd2", "systemctl restart etcd");
+        JsonNode warning = result(roll, 0).path("warnings").path(0);
+        assertThat(warning.path("kind").asText()).isEqualTo("duplicate_name");
+        assertThat(warning.path("members")).extracting(JsonNode::asText).containsExactly("etcd1", "etcd2");
+
+        for (String host : roll.hosts()) {
+            Operator.exec(roll, host, "systemctl kill -s KILL etcd; systemctl stop etcd");
+        }
+        assertThat(run(roll, REFUSED, HEALTH, "-l", "etcd3")).contains(": 3 members");
+
+        for (String host : roll.hosts()) {
+            editUnit(roll, host, "s#(--listen-peer-urls[= ])[^ ]*#\\1http://0.0.0.0:2390#");
+            Operator.exec(roll, host, "systemctl start --no-block etcd");
+        }
+        String moved = Operator.run(roll, REFUSED, HEALTH);
+        for (String host : roll.hosts()) {
+            assertThat(moved)
+                    .containsPattern(host + ": it runs, but its peers cannot connect to its URL in the member list,"
+                            + " \\S+:2380: connection refused \\(it listens at http://0.0.0.0:2390\\)");
+        }
+
+        for (String host : roll.hosts()) {
+            editUnit(roll, host, "s/:2390/:2380/");
+            Operator.exec(roll, host, "systemctl kill -s KILL etcd; systemctl restart --no-block etcd");
+        }
+        String _ = roll.leader();
+        editUnit(roll, "etcd2", "s/(--name[= ])etcd1/\\1etcd2/");
+        Operator.run(roll, 0, Command.PLAYBOOKS.resolve("etcd-rolling-restart.yml"));
+        assertThat(result(roll, 0).path("warnings")).isEmpty();
+    }
+
+    private static void editUnit(TestRoll roll, String host, String sed) throws Exception {
+        Operator.exec(roll, host, "sed -i -E '" + sed + "' /etc/systemd/system/etcd.service; systemctl daemon-reload");
+    }
+
+    @Test
     void mixed_versions_are_fixed_by_the_named_playbook() throws Exception {
         TestRoll roll = site.cluster(ClusterSpec.of(3, TestSite.NEW));
         Release newer = site.release(new EtcdVersion(3, 6, 17));
