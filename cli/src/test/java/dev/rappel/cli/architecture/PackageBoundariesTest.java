@@ -51,7 +51,7 @@ final class PackageBoundariesTest {
                     + " ConfigValidator ContainerDataCheck CrashLoopWatch ImageName MemberContainer"
                     + " DataMountCheck DiscoveredMember FileRevert HostProblem LocalReleaseCache MemberDiscovery MemberModules"
                     + " MemberRebootArguments MemberRestartArguments MemberRestartModule MemberScripts MemberTimeouts"
-                    + " OutageRestart PackagedBinary PeerConnections PeerHandshake PeerMemberList RestartBlockers"
+                    + " OutageRestart PackagedBinary PeerConnections PeerHandshake PeerMemberList PeerReachability PeerUrlCheck KeepsStartConditions RestartBlockers"
                     + " RestartGuard RestartNeed RevocationListCheck RollbackVersion StartupFilesCheck"
                     + " StartupPlacesCheck Supervisor UnreadableWalEntries V2KeysCheck VersionChangeCheck");
 

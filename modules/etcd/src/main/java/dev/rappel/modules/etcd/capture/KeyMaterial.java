@@ -1,6 +1,6 @@
 package dev.rappel.modules.etcd.capture;
 
-import dev.rappel.modules.etcd.membership.ReferencedFiles;
+import dev.rappel.modules.etcd.config.ReferencedFiles;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -149,7 +149,7 @@ public record ClusterState(List<MemberReport> reports, Map<String, String> units
     }
 
     /** Returns what selects only this member in a command: its name, or its ID if it has no name of its own. */
-    String uniqueName(ListedMember member) {
+    public String uniqueName(ListedMember member) {
         return uniqueName(member, listed());
     }
 

@@ -1,11 +1,15 @@
 package dev.rappel.modules.etcd.cluster;
 
+import dev.rappel.modules.etcd.rpc.ListedMember;
+import dev.rappel.modules.etcd.rpc.MemberStatus;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.SequencedMap;
+import java.util.stream.Stream;
 
-/** Parses the {@code initial-cluster} option: {@code NAME=URL} pairs, in which a name may repeat. */
+/** Parses and formats the {@code initial-cluster} option: {@code NAME=URL} pairs, in which a name may repeat. */
 public final class InitialCluster {
     private InitialCluster() {}
 
@@ -22,5 +26,23 @@ public final class InitialCluster {
             }
         }
         return urls;
+    }
+
+    /**
+     * Formats the option for a new member. etcd reads a repeated name as one member with several URLs, and matches the
+     * other members by their URLs alone (server/etcdserver/api/membership/cluster.go, {@code
+     * ValidateClusterAndAssignIDs}). So a peer whose name is not unique, or would need quoting, is listed by its ID.
+     */
+    public static String forJoin(List<ListedMember> peers, String name, List<String> peerUrls) {
+        List<String> names = Stream.concat(peers.stream().map(ListedMember::name), Stream.of(name))
+                .toList();
+        List<String> entries = new ArrayList<>();
+        for (ListedMember peer : peers) {
+            boolean usable = peer.name().matches("[\\w.:@-]+") && Collections.frequency(names, peer.name()) == 1;
+            peer.peerUrls()
+                    .forEach(url -> entries.add((usable ? peer.name() : MemberStatus.hex(peer.id())) + "=" + url));
+        }
+        peerUrls.forEach(url -> entries.add(name + "=" + url));
+        return String.join(",", entries);
     }
 }

@@ -4,6 +4,7 @@ import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.Step;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.ScriptFactory;
+import dev.rappel.modules.etcd.config.ReferencedFiles;
 import dev.rappel.modules.etcd.host.member.DiscoveredMember;
 import java.util.List;
 
@@ -29,6 +30,19 @@ record DataDirectories(String data, String wal) {
         return new DataDirectories(
                 data,
                 member.hostPath("wal-dir").filter(wal -> wal.startsWith("/")).orElse(""));
+    }
+
+    /** Returns the directories of a new member whose template has these options. */
+    static DataDirectories of(ReferencedFiles template, NameAndAddressMapping mapping) {
+        return new DataDirectories(
+                template.dataDir().map(mapping::path).orElse(""),
+                template.path("wal-dir").map(mapping::path).orElse(""));
+    }
+
+    /** Returns where a dynamic user's data is stored even if the links to it are missing; systemd restores those. */
+    DataDirectories inPrivate(UnitSandbox sandbox) {
+        return new DataDirectories(
+                sandbox.privatePath(data).orElse(""), sandbox.privatePath(wal).orElse(""));
     }
 
     /** Returns the directories that currently hold data. */

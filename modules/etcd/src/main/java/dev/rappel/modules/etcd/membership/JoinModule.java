@@ -22,6 +22,7 @@ import dev.rappel.modules.etcd.cluster.ClusterState;
 import dev.rappel.modules.etcd.cluster.MemberAccessByHost;
 import dev.rappel.modules.etcd.cluster.MemberReport;
 import dev.rappel.modules.etcd.consistency.DataComparator;
+import dev.rappel.modules.etcd.health.SplitCheck;
 import dev.rappel.modules.etcd.host.member.DiscoveredMember;
 import dev.rappel.modules.etcd.host.member.MemberDiscovery;
 import dev.rappel.modules.etcd.host.member.MemberTimeouts;
@@ -110,7 +111,7 @@ public record JoinModule(MemberDiscovery discovery, MemberRestartModule start)
     @Override
     public ObservationMethod<State> observe(ModuleCall<JoinArguments> call) {
         return new ObservationMethod.Direct<>(host -> {
-            ClusterState cluster = ClusterQuery.at(host, connections(call));
+            ClusterState cluster = SplitCheck.requireUnsplit(host, connections(call));
             Optional<MemberReport.Answered> own = cluster.on(host.name());
             // The first host reports for the whole play.
             boolean first = host.partitionHosts().getFirst().name().equals(host.name());
@@ -187,11 +188,15 @@ public record JoinModule(MemberDiscovery discovery, MemberRestartModule start)
         if (own.isEmpty()) {
             return new JoinPlanner(host, call, discovery, cluster, leaving).plan();
         }
-        return JoinPlanner.Remaining.of(cluster.listed().stream()
+        List<Act> promotion = cluster.listed().stream()
                 .filter(m ->
                         m.id() == own.get().status().id() && !leaving.listed().contains(m))
                 .map(m -> JoinStep.Promote.act(m.name(), m.peerUrls()))
-                .toList());
+                .toList();
+        if (!promotion.isEmpty()) {
+            PeerConnections.all(host, connections(call), cluster).verify(host, Duration.ZERO);
+        }
+        return JoinPlanner.Remaining.of(promotion);
     }
 
     @Override
@@ -234,7 +239,7 @@ public record JoinModule(MemberDiscovery discovery, MemberRestartModule start)
                 case JoinStep.Start() -> {
                     DiscoveredMember member =
                             discovery.on(host, call.args().access().unit());
-                    long data = data(host, connections(call));
+                    long data = largestDatabase(ClusterQuery.at(host, connections(call)));
                     start.start(host, JoinArguments.start(call, data, MemberTimeouts.toStart(member)));
                 }
                 case JoinStep.Promote(List<String> urls) -> {
@@ -252,8 +257,8 @@ public record JoinModule(MemberDiscovery discovery, MemberRestartModule start)
     }
 
     /** Returns the size of the largest database among the members. */
-    private static long data(HostAccess host, MemberAccessByHost connections) throws Failure, InterruptedException {
-        return ClusterQuery.at(host, connections).answered().stream()
+    static long largestDatabase(ClusterState cluster) {
+        return cluster.answered().stream()
                 .mapToLong(a -> a.status().dbSize())
                 .max()
                 .orElse(0);

@@ -3,7 +3,6 @@ package dev.rappel.modules.etcd.membership;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.ModuleCall;
-import dev.rappel.engine.platform.PemReader;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.text.syntax.ShellWords;
 import dev.rappel.modules.etcd.certificates.LocalCertificateDirectory;
@@ -14,17 +13,24 @@ import dev.rappel.modules.etcd.cluster.MemberReport;
 import dev.rappel.modules.etcd.cluster.PendingDowngradeProbe;
 import dev.rappel.modules.etcd.config.ConfigTranslator;
 import dev.rappel.modules.etcd.config.MemberConfig;
+import dev.rappel.modules.etcd.config.ReferencedFiles;
+import dev.rappel.modules.etcd.config.UnitSettings;
 import dev.rappel.modules.etcd.host.member.DiscoveredMember;
+import dev.rappel.modules.etcd.host.member.HostProblem;
 import dev.rappel.modules.etcd.host.member.MemberContainer;
 import dev.rappel.modules.etcd.host.member.MemberDiscovery;
 import dev.rappel.modules.etcd.host.member.MemberTimeouts;
+import dev.rappel.modules.etcd.host.member.RestartBlockers;
 import dev.rappel.modules.etcd.host.options.ConfigValidator;
+import dev.rappel.modules.etcd.host.options.PeerUrlCheck;
+import dev.rappel.modules.etcd.host.restart.StartupPlacesCheck;
 import dev.rappel.modules.etcd.rpc.DowngradeStatus;
 import dev.rappel.modules.etcd.rpc.Endpoint;
 import dev.rappel.modules.etcd.rpc.ListedMember;
 import dev.rappel.modules.etcd.rpc.MemberStatus;
 import dev.rappel.modules.etcd.version.MinorVersion;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -32,7 +38,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * Plans the join of a host, using a healthy member as the template. Skips the steps that an earlier
@@ -84,7 +89,7 @@ record JoinPlanner(
         MemberContainer.requireNone(newHost, "adding a member");
         checkAddresses(remainingMembers());
         if (newHost.isPod()) {
-            return Remaining.of(rejoinPod(newHost, template));
+            return Remaining.of(rejoinPod(newHost, template, source, listed));
         } else if (member.isPod()) {
             return new Remaining(List.of(), Optional.of(kubeadmInstructions(template, member, newHost)));
         }
@@ -110,7 +115,7 @@ record JoinPlanner(
                             ? instructions
                             : "first remove only the lost member: -e etcd_remove="
                                     + leaving.lost().stream()
-                                            .map(MembersToRemove::name)
+                                            .map(lost -> MembersToRemove.selector(lost, cluster))
                                             .collect(Collectors.joining(",")));
         }
         return instructions;
@@ -129,17 +134,20 @@ record JoinPlanner(
     }
 
     /** Plans a new member on a node that still has its manifest and certificates, but no data. */
-    private List<Act> rejoinPod(DiscoveredMember pod, MemberReport.Answered template)
+    private List<Act> rejoinPod(
+            DiscoveredMember pod, MemberReport.Answered template, HostAccess source, ListedMember listed)
             throws Failure, InterruptedException {
         MinorVersion minor = JoinVersions.minor(template);
         RejoiningPod rejoining = RejoiningPod.of(pod, minor);
-        Optional<ListedMember> existingLearner = remainingMembers().stream()
-                .filter(m -> m.peerUrls().equals(rejoining.peerUrls()))
-                .findFirst();
-        leaving.checkNewName(rejoining.name());
-        checkMembers(rejoining.name(), existingLearner);
+        NewMemberAddresses addresses =
+                new NewMemberAddresses(host, source, call.args().address());
+        JoiningMember identity = new JoiningMember(
+                rejoining.name(),
+                rejoining.peerUrls(addresses, listed.peerUrls().getLast()),
+                remainingMembers());
+        checkIdentity(identity, pod.config(minor));
         checkVersion(template, minor);
-        if (existingLearner.isEmpty()
+        if (identity.listed().isEmpty()
                 && (!pod.property("ActiveState").equals("inactive")
                         || pod.startsWithHost()
                         || !DataDirectories.of(pod).held(host).isEmpty())) {
@@ -147,25 +155,25 @@ record JoinPlanner(
                     "the host has the static pod of an earlier member",
                     "stop it and move its data aside with " + leaving.retireFirst(host.name()));
         }
-        List<Act> acts = new ArrayList<>(rejoining.configure(initialCluster(rejoining.name(), rejoining.peerUrls())));
-        acts.addAll(membershipActs(
-                rejoining.name(), rejoining.peerUrls(), existingLearner, JoinStep.Start.ofPod(pod.unit())));
+        List<Act> acts = new ArrayList<>(rejoining.configure(identity));
+        checkHost(new HostNeeds(), identity, DataDirectories.of(pod), pod, pod.config(minor));
+        new JoinConnections(host, identity, cluster).check(option -> rejoining.pem(host, option));
+        acts.addAll(membershipActs(identity, JoinStep.Start.ofPod(pod.unit())));
         return acts;
     }
 
     /** Returns the acts that add, start and promote the configured member. */
-    private List<Act> membershipActs(
-            String name, List<String> peerUrls, Optional<ListedMember> existingLearner, Act start) throws Failure {
+    private List<Act> membershipActs(JoiningMember identity, Act start) throws Failure {
         List<Act> acts = new ArrayList<>();
         if (JoinVersions.mustCancelDowngrade(
                 cluster, remainingMembers().stream().filter(m -> !m.learner()).count())) {
             acts.add(JoinStep.CancelDowngrade.act());
         }
-        if (existingLearner.isEmpty()) {
-            acts.add(JoinStep.Add.act(name, peerUrls));
+        if (identity.listed().isEmpty()) {
+            acts.add(JoinStep.Add.act(identity.name(), identity.peerUrls()));
         }
         acts.add(start);
-        acts.add(JoinStep.Promote.act(name, peerUrls));
+        acts.add(JoinStep.Promote.act(identity.name(), identity.peerUrls()));
         return acts;
     }
 
@@ -187,40 +195,145 @@ record JoinPlanner(
                 .findFirst()
                 .map(ListedMember::peerUrls)
                 .orElse(List.of());
-        NameAndAddressMapping own = addresses.map(
-                names(listed, source.name(), member.node(), newHost.node()), config, listed.peerUrls(), learnerUrls);
-        String name = own.name(listed.name());
-        List<String> peerUrls = listed.peerUrls().stream().map(own::urls).toList();
-        Optional<ListedMember> existingLearner = remainingMembers().stream()
-                .filter(m -> m.peerUrls().equals(peerUrls))
-                .findFirst();
-        leaving.checkNewName(name);
+        UnitSandbox templateSandbox = new UnitSandbox(
+                new UnitSettings(config.source().unitFiles(), config.source().specifiers()));
+        NameAndAddressMapping own = addresses
+                .map(
+                        names(listed, source.name(), member.node(), newHost.node()),
+                        config,
+                        listed.peerUrls(),
+                        learnerUrls)
+                .withFixedPaths(templateSandbox.writableDirectories());
+        String name = own.name(listed.name()).equals(listed.name()) ? host.name() : own.name(listed.name());
+        JoiningMember identity = new JoiningMember(name, own.peerUrls(listed.peerUrls()), remainingMembers());
         // The host keeps its configured name until the join replaces its configuration.
         leaving.checkNewName(newHost.option("name").orElse(name));
-        checkMembers(name, existingLearner);
+        checkIdentity(identity, config);
+        checkTemplateListens(source, member, config, listed);
         addresses.checkResolves(remainingMembers());
         ReferencedFiles references = new ReferencedFiles(
                 config,
                 member.process()
                         .map(DiscoveredMember.RunningMember::workingDirectory)
                         .orElse("/"));
+        NewMemberConfig written = NewMemberConfig.derive(config, minor, own, identity);
+        LeftoverConfig leftovers = LeftoverConfig.of(newHost.sources(), written.config());
+        UnitSandbox sandbox = new UnitSandbox(leftovers.unit());
+        DataDirectories directories = DataDirectories.of(references, own);
+        checkUnit(newHost, directories, sandbox, templateSandbox);
         List<Act> acts = new ArrayList<>();
-        if (existingLearner.isEmpty()) {
-            clearHost(newHost, references, own).ifPresent(acts::add);
+        if (identity.listed().isEmpty()) {
+            clearHost(newHost, directories, sandbox).ifPresent(acts::add);
         }
-        NewMemberConfig written = NewMemberConfig.derive(config, minor, own, initialCluster(name, peerUrls));
+        leftovers.acts().forEach(acts::add);
         NewMemberSetup copy = new NewMemberSetup(
                 source,
                 host,
                 member,
                 references,
                 own,
-                new LocalCertificateDirectory(call.args().certificates()));
+                new LocalCertificateDirectory(call.args().certificates()),
+                sandbox);
         acts.addAll(copy.acts(written));
         checkConfig(source, member, written, minor);
-        checkCertificate(references, copy, peerUrls);
-        acts.addAll(membershipActs(name, peerUrls, existingLearner, JoinStep.Start.act(member.unit(), copy.paths())));
+        checkHost(copy.needs(), identity, directories, newHost, written.config());
+        new JoinConnections(host, identity, cluster).check(option -> {
+            Optional<String> path = references.path(option);
+            return path.isEmpty() ? Optional.empty() : copy.pem(path.get());
+        });
+        acts.addAll(membershipActs(identity, JoinStep.Start.act(member.unit(), copy.paths())));
         return acts;
+    }
+
+    /** Checks that the cluster would accept this member. */
+    private void checkIdentity(JoiningMember identity, MemberConfig config) throws Failure {
+        leaving.checkNewName(identity.name());
+        checkMembers(identity.name(), identity.listed());
+        for (ListedMember other : remainingMembers()) {
+            boolean itself = other.learner() && identity.listed().equals(Optional.of(other));
+            if (!itself && !Collections.disjoint(other.peerUrls(), identity.peerUrls())) {
+                throw refused(
+                        "%s already has the new member's peer URL, %s"
+                                .formatted(
+                                        MembersToRemove.names(List.of(other)), String.join(",", identity.peerUrls())),
+                        "set etcd_address for %s in the inventory".formatted(host.name()));
+            }
+        }
+        if (identity.listed().isEmpty()) {
+            checkLearnerLimit(config);
+        }
+    }
+
+    /** Counts the serving learners that this run does not promote before the host joins. */
+    private void checkLearnerLimit(MemberConfig config) throws Failure {
+        List<String> learners = cluster.answered().stream()
+                .filter(member -> member.status().learner())
+                .map(MemberReport::host)
+                .filter(learner -> isLater(learner) || leaving.includesHost(learner))
+                .toList();
+        int limit = config.value("max-learners")
+                .or(() -> config.value("experimental-max-learners"))
+                .filter(value -> value.matches("[0-9]{1,9}"))
+                .map(Integer::parseInt)
+                .orElse(1);
+        if (!learners.isEmpty() && learners.size() >= limit) {
+            throw refused(
+                    "the cluster accepts no more learners beside " + String.join(", ", learners),
+                    "promote or remove them first, without this host: -l 'all:!%s'".formatted(host.name()));
+        }
+    }
+
+    /** A template whose listener was edited but not restarted would pass on a URL at which nothing listens. */
+    private static void checkTemplateListens(
+            HostAccess source, DiscoveredMember member, MemberConfig config, ListedMember listed)
+            throws Failure, InterruptedException {
+        String listenUrls = PeerUrlCheck.listenUrls(config);
+        if (member.runsOldConfig()
+                && RestartBlockers.isLiteral(listenUrls)
+                && !PeerUrlCheck.serves(listenUrls, listed.peerUrls())
+                && LearnerHosts.isAt(listed.peerUrls(), source, Optional.empty())) {
+            throw refused(
+                    "%s is configured to listen at %s, but the member list has it at %s"
+                            .formatted(source.name(), listenUrls, String.join(",", listed.peerUrls())),
+                    "finish or revert that change on %s, which is the template for the new member"
+                            .formatted(source.name()));
+        }
+    }
+
+    private void checkUnit(
+            DiscoveredMember newHost, DataDirectories directories, UnitSandbox sandbox, UnitSandbox templateSandbox)
+            throws Failure {
+        if (newHost.property("LoadState").equals("masked")) {
+            throw refused(newHost.unit() + " is masked", "run `systemctl unmask %s`".formatted(newHost.unit()));
+        }
+        for (String path : List.of(directories.data(), directories.wal())) {
+            if (!path.isEmpty() && sandbox.isReadOnly(path) && !templateSandbox.isReadOnly(path)) {
+                throw refused(
+                        "a drop-in of %s on %s makes %s read-only".formatted(newHost.unit(), host.name(), path),
+                        "add the directory to its StateDirectory= or ReadWritePaths=");
+            }
+        }
+    }
+
+    /** Checks the host's disks and listen addresses, besides the given needs. */
+    private void checkHost(
+            HostNeeds needs,
+            JoiningMember identity,
+            DataDirectories directories,
+            DiscoveredMember newHost,
+            MemberConfig config)
+            throws Failure, InterruptedException {
+        // A learner of an earlier run may have filled that space already.
+        if (identity.listed().isEmpty()) {
+            needs.addStorage(directories, JoinModule.largestDatabase(cluster));
+        }
+        needs.check(host);
+        Optional<HostProblem> unbindable =
+                StartupPlacesCheck.listeners(host, newHost, config).stream().findFirst();
+        if (unbindable.isPresent()) {
+            throw refused(
+                    unbindable.get().what(), "free the port on %s, or set its etcd_address".formatted(host.name()));
+        }
     }
 
     /** The members that remain in the cluster when the new one joins. */
@@ -279,31 +392,36 @@ record JoinPlanner(
                         "member %s is not serving on any host of this play, and no member can join while one is down"
                                 .formatted(MembersToRemove.names(List.of(other))),
                         "start it, or add its host to the play; if it is permanently lost, pass -e etcd_remove="
-                                + MembersToRemove.name(other));
+                                + MembersToRemove.selector(other, cluster));
             } else if (!itself && other.name().equals(name)) {
                 throw refused(
                         "another member is already named " + name,
                         leaving.listed().contains(other)
                                 ? "rename the host: a serving member is removed only after the new one has joined"
-                                : "rename the host, or remove that member: -e etcd_remove=" + name);
+                                : "rename the host, or remove that member: -e etcd_remove="
+                                        + MembersToRemove.selector(other, cluster));
             }
         }
     }
 
     /** Checks that an unfinished join belongs to another host that this run handles before the current one. */
     private void checkJoinsEarlier(ListedMember learner, String learnerHost) throws Failure {
-        List<String> order =
-                host.partitionHosts().stream().map(HostAccess::name).toList();
         if (learnerHost.equals(host.name())) {
             throw refused(
                     "an earlier run added this host as a learner at another address: "
                             + String.join(",", learner.peerUrls()),
                     "use that address, or abandon that join: -e etcd_remove=" + learnerHost);
-        } else if (order.indexOf(learnerHost) > order.indexOf(host.name())) {
+        } else if (isLater(learnerHost)) {
             throw refused(
                     learnerHost + " has not finished joining",
                     "finish that join first: -l 'all:!%s'".formatted(host.name()));
         }
+    }
+
+    private boolean isLater(String other) {
+        List<String> order =
+                host.partitionHosts().stream().map(HostAccess::name).toList();
+        return order.indexOf(other) > order.indexOf(host.name());
     }
 
     private void checkVersion(MemberReport.Answered template, MinorVersion installed)
@@ -337,55 +455,20 @@ record JoinPlanner(
         }
     }
 
-    private void checkCertificate(ReferencedFiles references, NewMemberSetup copy, List<String> peerUrls)
-            throws Failure, InterruptedException {
-        Optional<PeerCertificateCheck> shown = certificate("peer-", references, copy);
-        if (shown.isPresent()) {
-            shown.get().checkIncoming(peerUrls);
-        }
-        // Since 3.5 a member may use a separate client certificate for outgoing peer connections.
-        Optional<PeerCertificateCheck> own =
-                certificate("peer-client-", references, copy).or(() -> shown);
-        if (own.isPresent()) {
-            own.get().checkOutgoing(peerUrls, remainingMembers());
-        }
-    }
-
-    /**
-     * @param prefix the prefix of the certificate and key options
-     */
-    private Optional<PeerCertificateCheck> certificate(String prefix, ReferencedFiles references, NewMemberSetup copy)
-            throws Failure, InterruptedException {
-        Optional<PemReader> shown = pem(prefix + "cert-file", references, copy);
-        Optional<PemReader> key = pem(prefix + "key-file", references, copy);
-        return shown.isEmpty() || key.isEmpty()
-                ? Optional.empty()
-                : Optional.of(new PeerCertificateCheck(
-                        host, shown.get(), key.get(), pem("peer-trusted-ca-file", references, copy)));
-    }
-
-    private static Optional<PemReader> pem(String option, ReferencedFiles references, NewMemberSetup copy)
-            throws Failure, InterruptedException {
-        Optional<String> path = references.path(option);
-        return path.isEmpty() ? Optional.empty() : copy.pem(path.get());
-    }
-
     /**
      * Checks that the host has no other member or leftover data, which would keep the new member from starting.
      *
      * @return the action that stops the default member started by the etcd package, if that member is running
      */
-    private Optional<Act> clearHost(DiscoveredMember newHost, ReferencedFiles references, NameAndAddressMapping own)
+    private Optional<Act> clearHost(DiscoveredMember newHost, DataDirectories wanted, UnitSandbox sandbox)
             throws Failure, InterruptedException {
         Optional<String> defaultData = defaultMemberData(newHost);
-        String data = references
-                .dataDir()
-                .map(own::path)
-                .map(path -> path.replaceFirst("/+$", ""))
-                .filter(path -> !defaultData.equals(Optional.of(path)))
-                .orElse("");
-        String wal = references.path("wal-dir").map(own::path).orElse("");
-        List<String> held = new DataDirectories(data, wal).held(host);
+        DataDirectories empty =
+                defaultData.equals(Optional.of(wanted.data())) ? new DataDirectories("", wanted.wal()) : wanted;
+        List<String> held = empty.held(host);
+        if (held.isEmpty() && sandbox.hasDynamicUser()) {
+            held = empty.inPrivate(sandbox).held(host);
+        }
         if (!held.isEmpty()) {
             throw refused(
                     "found data of an earlier member in " + String.join(" and ", held),
@@ -397,7 +480,7 @@ record JoinPlanner(
                                             held.stream()
                                                     .map(JoinPlanner::moveCommand)
                                                     .collect(Collectors.joining(" && "))));
-        } else if (defaultData.isEmpty() && newHost.process().isPresent()) {
+        } else if (defaultData.isEmpty() && (newHost.process().isPresent() || isCrashLooping(newHost))) {
             throw refused(
                     "%s already runs an etcd that is not a member of this cluster".formatted(newHost.unit()),
                     "stop it and move its data aside with " + leaving.retireFirst(host.name()));
@@ -410,6 +493,11 @@ record JoinPlanner(
                         "stop the empty single-member etcd on localhost; its data is kept in " + directories.kept(),
                         newHost.supervisor().disable(newHost, MemberTimeouts.of(newHost, Optional.empty())),
                         directories.moveAside()));
+    }
+
+    /** Such a unit has a process only now and then, and could start with half of its new configuration. */
+    private static boolean isCrashLooping(DiscoveredMember member) {
+        return member.property("ActiveState").equals("activating");
     }
 
     static String moveCommand(String path) {
@@ -431,21 +519,16 @@ record JoinPlanner(
                 .map(directory -> directory.path().replaceFirst("/+$", ""));
     }
 
-    private String initialCluster(String name, List<String> peerUrls) {
-        Stream<String> others = remainingMembers().stream()
-                .filter(m -> !m.peerUrls().equals(peerUrls))
-                .flatMap(m -> m.peerUrls().stream().map(url -> MembersToRemove.name(m) + "=" + url));
-        return Stream.concat(others, peerUrls.stream().map(url -> name + "=" + url))
-                .collect(Collectors.joining(","));
-    }
-
     /** Maps the source's member name, inventory name and hostname to those of the new member. */
     private SequencedMap<String, String> names(ListedMember listed, String source, String from, String to) {
         Map<String, String> names = new HashMap<>();
         names.put(source, host.name());
         names.put(shortName(from), shortName(to));
         names.put(from, to);
-        names.putIfAbsent(listed.name(), host.name());
+        // A name that several members have, such as etcd, does not mark a path as the source's own.
+        if (cluster.uniqueName(listed).equals(listed.name())) {
+            names.putIfAbsent(listed.name(), host.name());
+        }
         return NameAndAddressMapping.longestFirst(names);
     }
 

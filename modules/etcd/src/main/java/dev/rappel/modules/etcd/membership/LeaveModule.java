@@ -46,6 +46,8 @@ public record LeaveModule(MemberDiscovery discovery) implements ResultlessModule
      * @param held the directories that contain its data
      * @param divergence the signs that the members hold different data, while it serves
      * @param dissents whether its hash is known to differ from the majority's
+     * @param refusal why it cannot leave
+     * @param note what the operator must do instead, on the host of a member that is already out of the cluster
      */
     public record State(
             Optional<ListedMember> member,
@@ -53,13 +55,50 @@ public record LeaveModule(MemberDiscovery discovery) implements ResultlessModule
             Optional<DiscoveredMember> local,
             List<String> held,
             List<ClusterProblem> divergence,
-            boolean dissents) {
+            boolean dissents,
+            Optional<Change.Blocked<State>> refusal,
+            Optional<String> note) {
         private static final State OTHER =
                 new State(Optional.empty(), 0, Optional.empty(), List.of(), List.of(), false);
 
         public State {
             held = List.copyOf(held);
             divergence = List.copyOf(divergence);
+        }
+
+        State(
+                Optional<ListedMember> member,
+                int voters,
+                Optional<DiscoveredMember> local,
+                List<String> held,
+                List<ClusterProblem> divergence,
+                boolean dissents) {
+            this(member, voters, local, held, divergence, dissents, Optional.empty(), Optional.empty());
+        }
+
+        /** A plan would overlook a failure to observe once an earlier task removes a lost member; not so a blocker. */
+        private static State refused(Change.Blocked<State> refusal) {
+            return new State(
+                    Optional.empty(),
+                    0,
+                    Optional.empty(),
+                    List.of(),
+                    List.of(),
+                    false,
+                    Optional.of(refusal),
+                    Optional.empty());
+        }
+
+        private static State noted(String note) {
+            return new State(
+                    Optional.empty(),
+                    0,
+                    Optional.empty(),
+                    List.of(),
+                    List.of(),
+                    false,
+                    Optional.empty(),
+                    Optional.of(note));
         }
     }
 
@@ -106,14 +145,31 @@ public record LeaveModule(MemberDiscovery discovery) implements ResultlessModule
         }
         String unit = call.args().access().unit();
         DiscoveredMember member = discovery.on(host, unit);
-        MemberContainer.requireNone(member, "removing a member");
+        Optional<ListedMember> serving = leaving.on(host.name()).filter(leaving.serving()::contains);
+        try {
+            MemberContainer.requireNone(member, "removing a member");
+        } catch (Failure unsupported) {
+            return serving.isPresent()
+                    ? State.refused(new Change.Blocked<>(unsupported.getMessage(), unsupported.help()))
+                    : State.noted("its container and data are left in place: " + unsupported.help());
+        }
         if (!member.isUnit() || member.installed().isEmpty()) {
             return State.OTHER;
         }
         Optional<HostProblem> refusal = member.supervisor().refusal(member);
         if (member.isPod() && refusal.isPresent()) {
-            throw Failure.of(Failure.Kind.REFUSED, refusal.get().what())
-                    .help(refusal.get().help());
+            return State.refused(refusal.get().blocked());
+        }
+        List<ListedMember> down = cluster.voters().stream()
+                .filter(voter ->
+                        cluster.byId(voter.id()).isEmpty() && !leaving.listed().contains(voter))
+                .toList();
+        if (serving.filter(m -> !m.learner()).isPresent() && !down.isEmpty()) {
+            return State.refused(new Change.Blocked<>(
+                    "all other voters must be serving before %s leaves; not serving on any host of this play: %s"
+                            .formatted(host.name(), MembersToRemove.names(down)),
+                    "start them, or add their hosts to the play; add those that are permanently lost to etcd_remove",
+                    Change.Lifted.BY_ACTS));
         }
         if (member.process().isPresent()
                 && leaving.on(host.name())
@@ -130,7 +186,6 @@ public record LeaveModule(MemberDiscovery discovery) implements ResultlessModule
                 throw PeerContact.notLost(heard.get());
             }
         }
-        Optional<ListedMember> serving = leaving.on(host.name()).filter(leaving.serving()::contains);
         int voters = votersAfterRemoval(cluster, leaving);
         DataComparator comparator = new DataComparator(host, connections(call));
         List<ClusterProblem> divergence = serving.isPresent() ? comparator.signsOfDivergence(cluster) : List.of();
@@ -162,7 +217,9 @@ public record LeaveModule(MemberDiscovery discovery) implements ResultlessModule
 
     @Override
     public Change<State> diff(State state, ModuleCall<RemovalArguments> call) {
-        if (state.local.isEmpty()) {
+        if (state.refusal.isPresent()) {
+            return state.refusal.get();
+        } else if (state.local.isEmpty()) {
             return new Change.None<>();
         }
         DiscoveredMember local = state.local.get();
@@ -324,6 +381,8 @@ public record LeaveModule(MemberDiscovery discovery) implements ResultlessModule
     public Optional<Message> message(State state, ModuleCall<RemovalArguments> call) {
         return state.local
                 .filter(DiscoveredMember::isPod)
-                .map(pod -> new Message(new Value.Text(KubeadmJoin.afterRemoval(pod.node())), 0));
+                .map(pod -> KubeadmJoin.afterRemoval(pod.node()))
+                .or(state::note)
+                .map(text -> new Message(new Value.Text(text), 0));
     }
 }

@@ -10,10 +10,10 @@ import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
 import dev.rappel.modules.ResultlessModule;
-import dev.rappel.modules.etcd.cluster.ClusterQuery;
 import dev.rappel.modules.etcd.cluster.ClusterState;
 import dev.rappel.modules.etcd.cluster.MemberAccessByHost;
 import dev.rappel.modules.etcd.consistency.DataComparator;
+import dev.rappel.modules.etcd.health.SplitCheck;
 import dev.rappel.modules.etcd.rpc.ListedMember;
 import java.util.ArrayList;
 import java.util.List;
@@ -58,7 +58,7 @@ public final class LostMemberModule implements ResultlessModule<RemovalArguments
 
     private static LostMemberSearch search(HostAccess host, ModuleCall<RemovalArguments> call)
             throws Failure, InterruptedException {
-        ClusterState cluster = ClusterQuery.at(host, connections(call));
+        ClusterState cluster = SplitCheck.requireUnsplit(host, connections(call));
         LostMemberSearch search = LostMemberSearch.in(MembersToRemove.find(
                 call.args().names(),
                 cluster,
@@ -88,12 +88,12 @@ public final class LostMemberModule implements ResultlessModule<RemovalArguments
                 Failure refusal = PeerContact.notLost(member);
                 yield new Change.Blocked<>(refusal.what(), refusal.help());
             }
-            case LostMemberSearch.Unnamed(ListedMember member) ->
+            case LostMemberSearch.Unnamed(ListedMember member, String selector) ->
                 new Change.Blocked<>(
                         "member %s is not serving on any host of this play"
                                 .formatted(MembersToRemove.names(List.of(member))),
                         "start it, or add its host to the play; if it is permanently lost, pass -e etcd_remove="
-                                + MembersToRemove.name(member));
+                                + selector);
             case LostMemberSearch.Named(var lost, int others, int healthy, int needed)
             when healthy < needed ->
                 new Change.Blocked<>(

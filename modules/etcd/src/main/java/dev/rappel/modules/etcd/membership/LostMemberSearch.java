@@ -30,8 +30,12 @@ public sealed interface LostMemberSearch {
     /** The named members are not serving, and the others may differ: a lost member's data may be needed to decide. */
     record Disputed(Named named) implements LostMemberSearch {}
 
-    /** A member is not serving, and the operator has named no member to remove. */
-    record Unnamed(ListedMember member) implements LostMemberSearch {}
+    /**
+     * A member is not serving, and the operator has named no member to remove.
+     *
+     * @param selector what would name it
+     */
+    record Unnamed(ListedMember member, String selector) implements LostMemberSearch {}
 
     /** A member cannot be queried, but is still in contact with its peers. */
     record Heard(ListedMember member) implements LostMemberSearch {}
@@ -41,7 +45,7 @@ public sealed interface LostMemberSearch {
         return switch (this) {
             case Named named -> named.members();
             case Disputed(Named named) -> named.members();
-            case Unnamed(ListedMember member) -> List.of(member);
+            case Unnamed(ListedMember member, var _) -> List.of(member);
             case None _, Heard _ -> List.of();
         };
     }
@@ -54,7 +58,7 @@ public sealed interface LostMemberSearch {
             return cluster.voters().stream()
                     .filter(m -> MembersToRemove.isUnavailable(m, cluster))
                     .findFirst()
-                    .<LostMemberSearch>map(Unnamed::new)
+                    .<LostMemberSearch>map(m -> new Unnamed(m, MembersToRemove.selector(m, cluster)))
                     .orElseGet(() -> new None(Optional.empty()));
         }
 

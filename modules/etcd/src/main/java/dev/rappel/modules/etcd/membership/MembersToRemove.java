@@ -5,6 +5,7 @@ import dev.rappel.modules.etcd.cluster.ClusterState;
 import dev.rappel.modules.etcd.rpc.ListedMember;
 import dev.rappel.modules.etcd.rpc.MemberStatus;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -51,10 +52,7 @@ record MembersToRemove(
                             || onHost.equals(Optional.of(m.id())))
                     .toList();
             if (matches.size() > 1) {
-                throw Failure.of(Failure.Kind.REFUSED, "two members are named " + name)
-                        .why(names(matches))
-                        .help("specify the member id: -e etcd_remove="
-                                + MemberStatus.hex(matches.getFirst().id()));
+                throw ambiguous(name, matches, cluster);
             }
             found.addAll(matches);
             unknown = matches.isEmpty() ? Optional.of(name) : unknown;
@@ -67,9 +65,34 @@ record MembersToRemove(
         if (unknown.isPresent() && !unresponsive.isEmpty()) {
             throw Failure.of(Failure.Kind.REFUSED, "no member is named " + unknown.get())
                     .why("not serving: " + names(unresponsive))
-                    .help("use the name from the member list: -e etcd_remove=" + name(unresponsive.getFirst()));
+                    .help("specify it as in the member list: -e etcd_remove="
+                            + selector(unresponsive.getFirst(), cluster));
         }
         return new MembersToRemove(names, found, cluster, learnerHosts, Set.of());
+    }
+
+    /** Suggests the member that is down, or else the one on the host of that name. */
+    private static Failure ambiguous(String name, List<ListedMember> matches, ClusterState cluster) {
+        ListedMember likely = matches.stream()
+                .min(Comparator.comparing((ListedMember m) -> !isUnavailable(m, cluster))
+                        .thenComparing(m -> !cluster.name(m.id()).equals(name)))
+                .orElseThrow();
+        return Failure.of(Failure.Kind.REFUSED, name + " matches more than one member")
+                .why(matches.stream()
+                        .map(m -> names(List.of(m))
+                                + (isUnavailable(m, cluster)
+                                        ? " at %s, not serving".formatted(String.join(",", m.peerUrls()))
+                                        : " on " + cluster.name(m.id())))
+                        .collect(Collectors.joining("; ")))
+                .help("specify the member ID: -e etcd_remove=" + MemberStatus.hex(likely.id()));
+    }
+
+    /** Returns what selects exactly this member in {@code etcd_remove}: its name, or its ID if that is ambiguous. */
+    static String selector(ListedMember member, ClusterState cluster) {
+        boolean namesOtherHost = cluster.on(member.name())
+                .filter(other -> other.status().id() != member.id())
+                .isPresent();
+        return namesOtherHost ? MemberStatus.hex(member.id()) : cluster.uniqueName(member);
     }
 
     /** Whether this is the member's name or ID. */

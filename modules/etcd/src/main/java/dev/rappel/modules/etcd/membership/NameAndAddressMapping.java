@@ -21,15 +21,30 @@ import java.util.stream.Stream;
  * @param names member and host names, longest first
  * @param addresses the hosts in its advertised URLs
  * @param listening the IP addresses that it listens on
+ * @param fixedPaths the directories that its unit names, which are the same on the new host
  */
 record NameAndAddressMapping(
-        SequencedMap<String, String> names, Map<String, String> addresses, Map<String, String> listening) {
+        SequencedMap<String, String> names,
+        Map<String, String> addresses,
+        Map<String, String> listening,
+        List<String> fixedPaths) {
     private static final String URLS = "-urls";
     private static final String LISTEN = "listen-";
+
+    NameAndAddressMapping(
+            SequencedMap<String, String> names, Map<String, String> addresses, Map<String, String> listening) {
+        this(names, addresses, listening, List.of());
+    }
+
+    NameAndAddressMapping withFixedPaths(List<String> paths) {
+        return new NameAndAddressMapping(names, addresses, listening, paths);
+    }
 
     /**
      * The hosts in a member's advertised URLs, excluding local addresses that are the same on every
      * member.
+     *
+     * @param peerUrls its URLs in the member list; {@code initial-advertise-peer-urls} may be out of date
      */
     static SequencedSet<String> advertisedHosts(MemberConfig config, List<String> peerUrls) throws Failure {
         return hosts(Stream.concat(peerUrls.stream(), urls(config, false)).toList());
@@ -44,6 +59,7 @@ record NameAndAddressMapping(
         return config.settings().stream()
                 .filter(setting ->
                         setting.name().endsWith(URLS) && setting.name().startsWith(LISTEN) == listen)
+                .filter(setting -> !setting.name().startsWith("initial-"))
                 .flatMap(setting -> Stream.of(setting.value().split(",", -1)))
                 .filter(url -> url.strip().startsWith("http"));
     }
@@ -77,13 +93,20 @@ record NameAndAddressMapping(
         return replaceHosts(urls, addresses);
     }
 
+    /** Maps a member's peer URLs, and sorts them as etcd does in its member list. */
+    List<String> peerUrls(List<String> urls) {
+        return urls.stream().map(this::urls).distinct().sorted().toList();
+    }
+
+    /** Two addresses of the template may become one, and etcd cannot listen there twice. */
     private static String replaceHosts(String urls, Map<String, String> hosts) {
         return Arrays.stream(urls.split(",", -1))
                 .map(url -> replaceHost(url, hosts))
+                .distinct()
                 .collect(Collectors.joining(","));
     }
 
-    private static String replaceHost(String url, Map<String, String> hosts) {
+    static String replaceHost(String url, Map<String, String> hosts) {
         for (Map.Entry<String, String> address : hosts.entrySet()) {
             String host = address.getValue().contains(":") ? "[" + address.getValue() + "]" : address.getValue();
             String now = url.replaceFirst(
@@ -101,6 +124,9 @@ record NameAndAddressMapping(
      * member.
      */
     String path(String path) {
+        if (fixedPaths.contains(path)) {
+            return path;
+        }
         int last = path.lastIndexOf('/') + 1;
         return path.substring(0, last) + name(path.substring(last));
     }

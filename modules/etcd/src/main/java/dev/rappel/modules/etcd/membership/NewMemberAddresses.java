@@ -109,7 +109,21 @@ record NewMemberAddresses(HostAccess host, HostAccess source, Optional<String> g
                 : routeSource(old);
     }
 
-    private String routeSource(String other) throws Failure, InterruptedException {
+    /** Whether one of the URLs resolves, and is not known to lead to another host. */
+    boolean mayBeOwn(List<String> urls) throws Failure, InterruptedException {
+        for (String url : urls) {
+            String name = Endpoint.Url.parse(url).host();
+            if (given.equals(Optional.of(name))
+                    || (!Endpoint.isLocal(name)
+                            && HostRoute.to(host, name).stream().anyMatch(route -> !route.isRemote()))) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Returns the address from which the new host connects to another. */
+    String routeSource(String other) throws Failure, InterruptedException {
         return HostRoute.to(host, other).stream()
                 .flatMap(route -> route.source().stream())
                 .findFirst()

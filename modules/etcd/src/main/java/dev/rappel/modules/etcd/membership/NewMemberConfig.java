@@ -35,10 +35,10 @@ record NewMemberConfig(MemberConfig config, SequencedMap<String, String> files, 
             Pattern.compile("discovery(-(srv|endpoints|token|config|cert|key|cacert|user|password))?");
 
     /**
-     * @param initialCluster the value of {@code --initial-cluster}
+     * @param identity the new member's place in the cluster
      */
     static NewMemberConfig derive(
-            MemberConfig source, MinorVersion minor, NameAndAddressMapping mapping, String initialCluster)
+            MemberConfig source, MinorVersion minor, NameAndAddressMapping mapping, JoiningMember identity)
             throws Failure {
         NewMemberConfig base = new NewMemberConfig(source, new LinkedHashMap<>(), List.of())
                 .apply(OptionRemover.remove(source, minor, DISCOVERY.asMatchPredicate()), minor);
@@ -49,8 +49,13 @@ record NewMemberConfig(MemberConfig config, SequencedMap<String, String> files, 
                     .filter(value -> !mapping.of(setting.name(), value).equals(value))
                     .ifPresent(value -> options.put(setting.name(), mapping.of(setting.name(), value)));
         }
-        options.put("initial-cluster", initialCluster);
-        options.put("initial-cluster-state", "existing");
+        options.put("name", identity.name());
+        options.putAll(identity.initialOptions());
+        // The default directory is named after the member, and must be the one that the join prepares.
+        String defaultData = mapping.path(source.value("name").orElse("default") + ".etcd");
+        if (source.value("data-dir").orElse("").isEmpty() && !defaultData.equals(identity.name() + ".etcd")) {
+            options.put("data-dir", defaultData);
+        }
         // With this option the member would remove all others at its second start.
         source.value("force-new-cluster").ifPresent(_ -> options.put("force-new-cluster", "false"));
         return base.apply(OptionSetter.set(base.config, minor, options, "of the new member"), minor);

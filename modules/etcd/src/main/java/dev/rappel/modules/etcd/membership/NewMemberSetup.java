@@ -12,6 +12,7 @@ import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
 import dev.rappel.modules.ScriptFactory;
 import dev.rappel.modules.etcd.certificates.LocalCertificateDirectory;
+import dev.rappel.modules.etcd.config.ReferencedFiles;
 import dev.rappel.modules.etcd.host.member.ConfigFileInstaller;
 import dev.rappel.modules.etcd.host.member.DiscoveredMember;
 import dev.rappel.modules.etcd.host.member.DiscoveredMember.FoundText;
@@ -31,6 +32,7 @@ import java.util.SequencedMap;
 import java.util.SequencedSet;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -47,6 +49,12 @@ final class NewMemberSetup {
     private final ReferencedFiles references;
     private final NameAndAddressMapping mapping;
     private final LocalCertificateDirectory certificates;
+    private final UnitSandbox sandbox;
+    private final HostNeeds needs = new HostNeeds();
+
+    /** The owners that the acts assign, as {@code user:group}. */
+    private final Set<String> owners = new TreeSet<>();
+
     private final SequencedMap<String, NewFile> files = new LinkedHashMap<>();
 
     /** The binary files to copy, each with its path on the source host and its SHA-256. */
@@ -81,6 +89,7 @@ final class NewMemberSetup {
      * @param host the new host
      * @param member the healthy member
      * @param references the files that its options refer to
+     * @param sandbox that of the new member's unit
      */
     NewMemberSetup(
             HostAccess source,
@@ -88,13 +97,15 @@ final class NewMemberSetup {
             DiscoveredMember member,
             ReferencedFiles references,
             NameAndAddressMapping mapping,
-            LocalCertificateDirectory certificates) {
+            LocalCertificateDirectory certificates,
+            UnitSandbox sandbox) {
         this.source = source;
         this.host = host;
         this.member = member;
         this.references = references;
         this.mapping = mapping;
         this.certificates = certificates;
+        this.sandbox = sandbox;
     }
 
     /**
@@ -108,6 +119,11 @@ final class NewMemberSetup {
         addReferencedFiles();
         addDirectories();
         return differences();
+    }
+
+    /** Returns what the acts and the unit need of the host; valid after {@link #acts} was called. */
+    HostNeeds needs() {
+        return needs;
     }
 
     /** Reads the new member's counterpart of a PEM file on the source; empty if there is none. */
@@ -207,9 +223,13 @@ final class NewMemberSetup {
     private void addDirectories() {
         Stream.of(references.dataDir(), references.path("wal-dir"))
                 .flatMap(Optional::stream)
+                // systemd creates and owns these, and etcd creates what is below.
+                .filter(path -> sandbox.privatePath(mapping.path(path)).isEmpty())
                 .forEach(path -> directories.put(mapping.path(path), path));
         String working = member.property("WorkingDirectory").replaceFirst("^[!-]", "");
-        if (working.startsWith("/") && working.length() > 1) {
+        if (working.startsWith("/")
+                && working.length() > 1
+                && !sandbox.privateDirectories().contains(working.replaceFirst("/+$", ""))) {
             directories.put(working, working);
         }
         links.keySet().removeIf(name -> !name.startsWith("/") || paths().contains(name));
@@ -260,6 +280,7 @@ final class NewMemberSetup {
         });
         binaryFiles.forEach((path, file) -> {
             if (!hostState.has(path, file.sha256()) || denied.contains(path)) {
+                require(path, sourceOwnership.of(file.like()));
                 acts.add(Act.quiet(
                                 Act.Kind.CREATE,
                                 path,
@@ -276,6 +297,7 @@ final class NewMemberSetup {
             if (sourceOwnership.permissions().containsKey(log)
                     && !hostState.files().containsKey(log)) {
                 MemberFileOwnership.Permissions permissions = sourceOwnership.of(log);
+                require(log, permissions);
                 acts.add(Act.quiet(
                         Act.Kind.CREATE,
                         log,
@@ -302,7 +324,32 @@ final class NewMemberSetup {
                 acts.add(copyBinary(binary));
             }
         });
+        requireAccounts(sourceOwnership.user().filter(_ -> !hostState.user()).orElse(List.of()));
+        needs.addUnit(sandbox, path -> paths.contains(path) || sandbox.isCreatedBySystemd(path));
         return acts;
+    }
+
+    /** Records that an act writes a path. */
+    private void require(String path, MemberFileOwnership.Permissions permissions) {
+        needs.add(HostNeeds.Kind.WRITABLE, path.substring(0, Math.max(1, path.lastIndexOf('/'))));
+        owners.add(permissions.owner());
+    }
+
+    /** @param created the user and group that the join creates, if any */
+    private void requireAccounts(List<String> created) {
+        List<HostNeeds.Kind> kinds = List.of(HostNeeds.Kind.USER, HostNeeds.Kind.GROUP);
+        if (!sandbox.hasDynamicUser()) {
+            owners.add(":" + member.property("Group"));
+        }
+        for (String owner : owners) {
+            String[] names = owner.split(":", 2);
+            for (int i = 0; i < names.length; i++) {
+                if (!names[i].matches("[0-9]*")
+                        && (created.isEmpty() || !created.get(i).equals(names[i]))) {
+                    needs.add(kinds.get(i), names[i]);
+                }
+            }
+        }
     }
 
     private void checkCertificates(JoiningHostState hostState) throws Failure {
@@ -328,11 +375,13 @@ final class NewMemberSetup {
      */
     private DeniedPaths checkAccess(MemberFileOwnership sourceOwnership, JoiningHostState hostState)
             throws Failure, InterruptedException {
-        if (sourceOwnership.user().isEmpty()) {
+        if (sourceOwnership.user().isEmpty() && !sandbox.hasDynamicUser()) {
             return DeniedPaths.NONE;
         }
-        String user = sourceOwnership.user().get().getFirst();
-        String group = sourceOwnership.user().get().get(1);
+        List<String> account =
+                sourceOwnership.user().orElse(List.of(member.property("User"), member.property("Group")));
+        String user = account.getFirst();
+        String group = account.get(1);
         Collection<DeniedPaths.Requirement> requirements = requirements();
         DeniedPaths denied = DeniedPaths.find(host, source, user, group, requirements);
         Set<String> installable = paths();
@@ -353,7 +402,7 @@ final class NewMemberSetup {
                                                 .collect(Collectors.joining(", "))))
                 .help("%sset the mode and owner as on %s: %s"
                         .formatted(
-                                hostState.user() ? "" : "create that user, then ",
+                                hostState.user() || sourceOwnership.user().isEmpty() ? "" : "create that user, then ",
                                 source.name(),
                                 blocked.stream()
                                         .map(r -> r.path() + " "
@@ -384,10 +433,13 @@ final class NewMemberSetup {
                 .ifPresent(parent -> all.add(new DeniedPaths.Requirement(parent, "rwx", parent)));
         Map<String, DeniedPaths.Requirement> lastByPath = new TreeMap<>();
         all.forEach(requirement -> lastByPath.put(requirement.path(), requirement));
+        // A dynamic user gets its state directory from systemd, whatever its permissions are now.
+        lastByPath.keySet().removeIf(path -> sandbox.privatePath(path).isPresent());
         return lastByPath.values();
     }
 
     private Act setPermissions(String directory, MemberFileOwnership.Permissions permissions) {
+        owners.add(permissions.owner());
         return Act.quiet(
                 Act.Kind.CHANGE,
                 directory,
@@ -414,6 +466,8 @@ final class NewMemberSetup {
         directories.forEach((path, like) -> {
             if (!hostState.directories().contains(path)) {
                 MemberFileOwnership.Permissions permissions = sourceOwnership.ofDirectory(like);
+                require(path, permissions);
+                needs.add(HostNeeds.Kind.VACANT, path);
                 created.add(path);
                 described.add(permissions.describe());
                 arguments.addAll(List.of(permissions.mode(), permissions.owner(), path));
@@ -431,6 +485,7 @@ final class NewMemberSetup {
     }
 
     private Act file(String path, NewFile file, MemberFileOwnership.Permissions permissions) {
+        require(path, permissions);
         Step put = new Step.Put(new Upload(file.content(), path, permissions.mode(), Optional.of(permissions.owner())));
         String from = file.content() instanceof FileContent.Local(var local, var _, var _)
                 ? "from " + local
@@ -450,6 +505,7 @@ final class NewMemberSetup {
 
     private Act copyBinary(DiscoveredMember.Binary binary) {
         MemberFileOwnership.Permissions permissions = new MemberFileOwnership.Permissions("755", "root:root");
+        require(binary.path(), permissions);
         return Act.quiet(
                         Act.Kind.CREATE,
                         binary.path(),

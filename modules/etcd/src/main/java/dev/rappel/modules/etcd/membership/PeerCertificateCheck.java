@@ -53,10 +53,7 @@ record PeerCertificateCheck(HostAccess host, PemReader certificate, PemReader ke
      * @throws Failure of kind REFUSED if either side would reject the handshake
      */
     void checkOutgoing(List<String> peerUrls, List<ListedMember> others) throws Failure, InterruptedException {
-        List<X509Certificate> chain = chain();
-        List<X509Certificate> trusted =
-                caCertificates.isPresent() ? caCertificates.get().certificates() : List.of();
-        PeerHandshake handshake = new PeerHandshake(chain, key.privateKey(), trusted);
+        PeerHandshake handshake = handshake();
         for (ListedMember other : others) {
             Optional<PeerHandshake.Refusal> refusal = handshake.with(host, other);
             if (refusal.isPresent()) {
@@ -72,6 +69,13 @@ record PeerCertificateCheck(HostAccess host, PemReader certificate, PemReader ke
                 };
             }
         }
+    }
+
+    PeerHandshake handshake() throws Failure {
+        return new PeerHandshake(
+                chain(),
+                key.privateKey(),
+                caCertificates.isPresent() ? caCertificates.get().certificates() : List.of());
     }
 
     private List<X509Certificate> chain() throws Failure {

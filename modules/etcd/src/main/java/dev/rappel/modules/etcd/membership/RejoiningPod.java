@@ -2,6 +2,8 @@ package dev.rappel.modules.etcd.membership;
 
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Approval;
+import dev.rappel.engine.module.HostAccess;
+import dev.rappel.engine.platform.PemReader;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.etcd.config.ConfigTranslation;
 import dev.rappel.modules.etcd.config.OptionSetter;
@@ -9,15 +11,20 @@ import dev.rappel.modules.etcd.host.member.ConfigFileInstaller;
 import dev.rappel.modules.etcd.host.member.DiscoveredMember;
 import dev.rappel.modules.etcd.host.member.HostProblem;
 import dev.rappel.modules.etcd.host.member.RestartBlockers;
+import dev.rappel.modules.etcd.host.options.PeerUrlCheck;
+import dev.rappel.modules.etcd.rpc.Endpoint;
 import dev.rappel.modules.etcd.version.MinorVersion;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/** A static pod that becomes a new member under its old name and address. */
-record RejoiningPod(DiscoveredMember pod, MinorVersion minor, String name, List<String> peerUrls) {
+/** A static pod that becomes a new member under its old name, at the address where it listens. */
+record RejoiningPod(DiscoveredMember pod, MinorVersion minor) {
+    private static final long MAX_PEM_SIZE = 1 << 20;
+
     /**
      * @param minor the version that a new member must run
      * @throws Failure of kind REFUSED if the pod could not start as a new member
@@ -35,24 +42,67 @@ record RejoiningPod(DiscoveredMember pod, MinorVersion minor, String name, List<
                                     .formatted(minor))
                     .help("run `kubeadm reset` on the node, then run again to add it as a new node");
         }
-        String urls = pod.option("initial-advertise-peer-urls")
-                .orElseThrow(() -> Failure.of(Failure.Kind.REFUSED, "the static pod has no advertised peer URL")
-                        .help("set initial-advertise-peer-urls in its manifest"));
-        // etcd sorts the URLs in its member list.
-        return new RejoiningPod(
-                pod,
-                minor,
-                pod.option("name").orElse("default"),
-                Stream.of(urls.split(",", -1)).sorted().toList());
+        return new RejoiningPod(pod, minor);
+    }
+
+    String name() {
+        return pod.option("name").orElse("default");
+    }
+
+    /**
+     * Returns its peer URLs, sorted as in a member list. {@code initial-advertise-peer-urls} counts only if it leads to
+     * one of the listeners, because etcd has ignored it since the member's first start.
+     *
+     * @param peer a URL of another member, to find the address of a pod that listens on all
+     */
+    List<String> peerUrls(NewMemberAddresses addresses, String peer) throws Failure, InterruptedException {
+        String listenUrls = PeerUrlCheck.listenUrls(pod.config(minor));
+        List<String> initial = pod.option("initial-advertise-peer-urls").stream()
+                .flatMap(urls -> Stream.of(urls.split(",", -1)))
+                .sorted()
+                .toList();
+        if (PeerUrlCheck.serves(listenUrls, initial) && addresses.mayBeOwn(initial)) {
+            return initial;
+        }
+        SortedSet<String> urls = new TreeSet<>();
+        for (String written : listenUrls.split(",", -1)) {
+            Endpoint.Url url = Endpoint.Url.parse(written);
+            boolean wildcard = url.host().matches("[0:.]+");
+            if (wildcard || !Endpoint.isLocal(url.host())) {
+                String address = addresses.given().isPresent()
+                        ? addresses.given().get()
+                        : wildcard
+                                ? addresses.routeSource(Endpoint.Url.parse(peer).host())
+                                : url.host();
+                urls.add(NameAndAddressMapping.replaceHost(written, Map.of(url.host(), address)));
+            }
+        }
+        if (urls.isEmpty()) {
+            throw Failure.of(Failure.Kind.REFUSED, "the static pod listens for peers only at " + listenUrls)
+                    .help("set listen-peer-urls in its manifest to an address that the other members can reach");
+        }
+        return List.copyOf(urls);
+    }
+
+    /** Reads the file that an option refers to; empty if the option is not set. */
+    Optional<PemReader> pem(HostAccess host, String option) throws Failure, InterruptedException {
+        Optional<String> path = pod.hostPath(option);
+        if (path.isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of(new PemReader(
+                path.get(),
+                host.read(path.get(), MAX_PEM_SIZE)
+                        .orElseThrow(() -> Failure.of(
+                                        Failure.Kind.REFUSED,
+                                        "the static pod's %s, %s, does not exist".formatted(option, path.get()))
+                                .help("restore the node's certificates"))));
     }
 
     /** Returns the acts that make the pod join the existing cluster. The first node's would bootstrap a new one. */
-    List<Act> configure(String initialCluster) throws Failure {
-        ConfigTranslation change = OptionSetter.set(
-                pod.config(minor),
-                minor,
-                new TreeMap<>(Map.of("initial-cluster", initialCluster, "initial-cluster-state", "existing")),
-                "to join the cluster");
+    List<Act> configure(JoiningMember identity) throws Failure {
+        ConfigTranslation change =
+                OptionSetter.set(pod.config(minor), minor, identity.initialOptions(), "to join the cluster");
         if (!change.refusals().isEmpty()) {
             ConfigTranslation.Refusal first = change.refusals().getFirst();
             throw Failure.of(Failure.Kind.REFUSED, first.setting() + ": " + first.why())

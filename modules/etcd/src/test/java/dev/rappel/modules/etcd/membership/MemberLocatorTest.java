@@ -4,7 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.rappel.engine.text.Failure;
+import dev.rappel.modules.etcd.cluster.ClusterState;
+import dev.rappel.modules.etcd.cluster.MemberReport;
+import dev.rappel.modules.etcd.rpc.ListedMember;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 final class MemberLocatorTest {
@@ -36,6 +42,23 @@ final class MemberLocatorTest {
         assertThat(resolve(new FakeCluster(0, 2, 2).withStopped(9, NAMED, ""), "m3")
                         .includesHost("h9"))
                 .isTrue();
+    }
+
+    @Test
+    void a_shared_name_is_refused_in_favour_of_the_id_of_the_member_that_is_down() {
+        List<ListedMember> twins = LongStream.rangeClosed(1, 2)
+                .mapToObj(id -> new ListedMember(id, "twin", List.of(), List.of(), false))
+                .toList();
+        ClusterState cluster = new ClusterState(
+                List.of(new MemberReport.Answered(
+                        "h1", LostMemberSearchTest.status(1, "3.6.14"), "3.6.0", twins, List.of(), Optional.empty())),
+                Map.of());
+
+        for (String name : List.of("twin", "h2")) {
+            assertThatThrownBy(() -> MembersToRemove.find(List.of(name), cluster, Map.of()))
+                    .isInstanceOfSatisfying(
+                            Failure.class, no -> assertThat(no.help()).endsWith("-e etcd_remove=2"));
+        }
     }
 
     @Test

@@ -2,6 +2,7 @@ package dev.rappel.modules.etcd.membership;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -25,6 +26,20 @@ final class NameAndAddressMappingTest {
         assertThat(OWN.of("key-file", "/etc/ssl/node1.example.com-key.pem"))
                 .isEqualTo("/etc/ssl/node4.example.com-key.pem");
         assertThat(OWN.of("data-dir", "/var/lib/node10.etcd")).isEqualTo("/var/lib/node10.etcd");
+    }
+
+    @Test
+    void two_addresses_of_the_template_may_become_one() {
+        assertThat(OWN.peerUrls(List.of("http://10.0.0.1:2390", "http://10.0.0.4:2390", "http://10.0.0.4:2380")))
+                .containsExactly("http://10.0.0.4:2380", "http://10.0.0.4:2390");
+        assertThat(OWN.of("listen-peer-urls", "http://10.0.0.1:2380,http://10.0.0.4:2380"))
+                .isEqualTo("http://10.0.0.4:2380");
+    }
+
+    @Test
+    void a_directory_that_the_unit_names_is_not_renamed() {
+        assertThat(OWN.withFixedPaths(List.of("/var/lib/node1")).of("data-dir", "/var/lib/node1"))
+                .isEqualTo("/var/lib/node1");
     }
 
     @Test

@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.etcd.config.ConfigSources;
 import dev.rappel.modules.etcd.config.MemberConfig;
+import dev.rappel.modules.etcd.config.ReferencedFiles;
 import dev.rappel.modules.etcd.config.TestSources;
+import dev.rappel.modules.etcd.rpc.ListedMember;
 import dev.rappel.modules.etcd.version.MinorVersion;
 import java.util.List;
 import java.util.Map;
@@ -25,10 +27,36 @@ final class NewMemberConfigTest {
                 .containsExactlyInAnyOrder(
                         "--name=b",
                         "--force-new-cluster=false",
+                        "--initial-advertise-peer-urls=http://b:1",
                         "--initial-cluster=b=http://b:1",
                         "--initial-cluster-state=existing");
         assertThat(String.join("", derived.files().values())).doesNotContain("discovery");
         assertThat(derived.config().value("initial-cluster-state")).hasValue("existing");
+    }
+
+    @Test
+    void the_identity_does_not_come_from_the_templates_options() throws Failure {
+        MemberConfig derived =
+                derive(config("--initial-advertise-peer-urls=http://old:9", "")).config();
+
+        assertThat(derived.value("name")).hasValue("b");
+        assertThat(derived.value("initial-advertise-peer-urls")).hasValue("http://b:1");
+        assertThat(derived.value("data-dir")).hasValue("default.etcd");
+    }
+
+    @Test
+    void peers_without_a_usable_name_are_listed_by_id() {
+        List<ListedMember> members = List.of(
+                new ListedMember(1, "twin", List.of("http://h:1"), List.of(), false),
+                new ListedMember(2, "twin", List.of("http://h:2"), List.of(), false),
+                new ListedMember(3, "a,b", List.of("http://h:3"), List.of(), false),
+                new ListedMember(4, "plain", List.of("http://h:4", "http://h:5"), List.of(), false),
+                new ListedMember(6, "", List.of("http://h:6"), List.of(), true));
+
+        assertThat(new JoiningMember("b", List.of("http://h:6"), members).initialOptions())
+                .containsEntry(
+                        "initial-cluster",
+                        "1=http://h:1,2=http://h:2,3=http://h:3,plain=http://h:4,plain=http://h:5,b=http://h:6");
     }
 
     @Test
@@ -65,7 +93,7 @@ final class NewMemberConfigTest {
     }
 
     private static NewMemberConfig derive(MemberConfig config) throws Failure {
-        return NewMemberConfig.derive(config, MINOR, MAPPING, "b=http://b:1");
+        return NewMemberConfig.derive(config, MINOR, MAPPING, new JoiningMember("b", List.of("http://b:1"), List.of()));
     }
 
     private static MemberConfig config(String flags, String file) {

@@ -11,6 +11,8 @@ import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.ScriptFactory;
 import dev.rappel.modules.etcd.certificates.LocalCertificateDirectory;
 import dev.rappel.modules.etcd.config.MemberConfig;
+import dev.rappel.modules.etcd.config.ReferencedFiles;
+import dev.rappel.modules.etcd.config.UnitSettings;
 import dev.rappel.modules.etcd.host.TestMember;
 import dev.rappel.modules.etcd.host.member.DiscoveredMember;
 import dev.rappel.modules.etcd.version.MinorVersion;
@@ -104,7 +106,8 @@ final class NewMemberSetupTest {
                         member,
                         new ReferencedFiles(config, root.toString()),
                         mapping,
-                        new LocalCertificateDirectory(Optional.empty()))
+                        new LocalCertificateDirectory(Optional.empty()),
+                        new UnitSandbox(new UnitSettings(List.of(), Map.of())))
                 .acts(new NewMemberConfig(config, new LinkedHashMap<>(), List.of())).stream()
                         .filter(act -> act.subject().equals(root.resolve(name).toString()))
                         .toList();

@@ -60,7 +60,8 @@ public final class PeerUrlCheck {
                 : listed(host, connections).flatMap(listed -> problem(listed, running.get(), next));
     }
 
-    static String listenUrls(MemberConfig config) {
+    /** Returns the value of {@code listen-peer-urls}, or its default. */
+    public static String listenUrls(MemberConfig config) {
         return config.value(OPTION).filter(urls -> !urls.isEmpty()).orElse(DEFAULT);
     }
 
@@ -69,7 +70,9 @@ public final class PeerUrlCheck {
      * that URL in the first place, such as one behind a proxy.
      */
     static Optional<HostProblem> problem(ListedMember member, String before, String after) {
-        if (!RestartBlockers.isLiteral(after) || !serves(before, member) || serves(after, member)) {
+        if (!RestartBlockers.isLiteral(after)
+                || !serves(before, member.peerUrls())
+                || serves(after, member.peerUrls())) {
             return Optional.empty();
         }
         return Optional.of(new HostProblem(
@@ -79,10 +82,10 @@ public final class PeerUrlCheck {
                         .formatted(MemberStatus.hex(member.id()))));
     }
 
-    private static boolean serves(String listenUrls, ListedMember member) {
+    /** Whether a member with these listeners accepts connections at one of the peer URLs. */
+    public static boolean serves(String listenUrls, List<String> peerUrls) {
         List<Endpoint.Url> listeners = parse(List.of(listenUrls.split(",", -1)));
-        return parse(member.peerUrls()).stream()
-                .anyMatch(url -> listeners.stream().anyMatch(listener -> serves(listener, url)));
+        return parse(peerUrls).stream().anyMatch(url -> listeners.stream().anyMatch(listener -> serves(listener, url)));
     }
 
     private static boolean serves(Endpoint.Url listener, Endpoint.Url url) {

@@ -22,7 +22,7 @@ import javax.net.ssl.SSLException;
 
 /** Opens a new connection to a peer URL and requests {@code /version}, as etcd's members do. */
 final class PeerProbe {
-    private static final Duration TIMEOUT = Duration.ofSeconds(5);
+    static final Duration TIMEOUT = Duration.ofSeconds(5);
 
     /**
      * The result for a connection that is closed after the handshake. etcd checks the client's address and the CRL at

@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -22,6 +23,7 @@ import java.util.stream.Stream;
  */
 public final class StartupPlacesCheck {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
+    private static final String DELETED = "deleted";
 
     /** Captures the IP address and port of a listen URL. IPv4-mapped IPv6 addresses are skipped. */
     private static final Pattern ADDRESS = Pattern.compile("https?://(\\[[0-9a-fA-F:]+]|[0-9.]+):(\\d+)");
@@ -43,27 +45,38 @@ public final class StartupPlacesCheck {
         return check.isEmpty()
                 ? List.of()
                 : problems(
-                        host, check.get().script(), check.get().walDirectory().orElse(""));
+                        host,
+                        check.get().script(),
+                        _ -> true,
+                        check.get().walDirectory().orElse(""));
     }
 
     /** Returns the reasons why a member, whether it is running or not, could not listen at its next start. */
     public static List<HostProblem> listeners(HostAccess host, DiscoveredMember member)
             throws Failure, InterruptedException {
         Optional<MemberConfig> config = RestartBlockers.minor(member).map(member::config);
+        return config.isEmpty() ? List.of() : listeners(host, member, config.get());
+    }
+
+    /** Like {@link #listeners(HostAccess, DiscoveredMember)}, for a configuration that will replace the member's. */
+    public static List<HostProblem> listeners(HostAccess host, DiscoveredMember member, MemberConfig config)
+            throws Failure, InterruptedException {
         // The network of a stopped container is unknown.
         String owner =
                 member.process().map(process -> Long.toString(process.pid())).orElse(member.accountUnit());
-        return config.isEmpty() || owner.isEmpty()
+        return owner.isEmpty()
                 ? List.of()
-                : problems(host, script(new Value.Text(owner), "", config.get()), "");
+                : problems(host, script(new Value.Text(owner), "", config), line -> !line.startsWith(DELETED), "");
     }
 
-    private static List<HostProblem> problems(HostAccess host, Script script, String walDirectory)
+    private static List<HostProblem> problems(
+            HostAccess host, Script script, Predicate<String> counts, String walDirectory)
             throws Failure, InterruptedException {
         return host.run(script)
                 .out()
                 .lines()
                 .distinct()
+                .filter(counts)
                 .map(line -> problem(line.split(" ", 2), walDirectory))
                 .toList();
     }
@@ -120,6 +133,10 @@ public final class StartupPlacesCheck {
                         "the member's WAL is in " + fields[1] + ", but after a restart the member would use "
                                 + walDirectory,
                         "set its wal-dir to " + fields[1] + "; to move the WAL, stop the member first");
+            case DELETED ->
+                new HostProblem(
+                        "the member's WAL in " + fields[1] + " was deleted, so it could not start again",
+                        "replace the member: etcd-replace-member.yml");
             case "absent" -> unbindable(fields[1] + ", which is not an address of this host");
             default -> unbindable("port " + fields[1].replaceFirst(" ", ", where ") + " is already listening");
         };

@@ -1,12 +1,15 @@
 # Tells what would stand in a process's way if it was started again now: "log FOLDER" where it has its log and would not
-# look for it, "absent ADDRESS" where it would listen and the host has no such address, "taken PORT PROGRAM" where
+# look for it, "deleted FOLDER" where that log was deleted, "absent ADDRESS" where it would listen and the host has no such address, "taken PORT PROGRAM" where
 # another process listens there. $1 the process or, if it is stopped, its unit; $2 the folder in which it would look for its log, as it sees it, or
 # nothing; then each address with its port
 pid=$1 unit=
 case $pid in *[!0-9]*) pid=self unit=$1 ;; esac
-if [ -n "$2" ]; then
-  open=$(ls -l "/proc/$pid/fd" 2>/dev/null | sed -n 's,.* -> \(/.*\)/[^/]*\.wal$,\1,p' | head -n 1)
-  [ -z "$open" ] || [ "/proc/$pid/root$open" -ef "/proc/$pid/root$2" ] || printf 'log %s\n' "$open"
+files=$(ls -l "/proc/$pid/fd" 2>/dev/null)
+open=$(printf '%s\n' "$files" | sed -n 's,.* -> \(/.*\)/[^/]*\.wal$,\1,p' | head -n 1)
+if [ -z "$open" ]; then
+  printf '%s\n' "$files" | sed -n 's,.* -> \(/.*\)/[^/]*\.wal (deleted)$,deleted \1,p'
+elif [ -n "$2" ]; then
+  [ "/proc/$pid/root$open" -ef "/proc/$pid/root$2" ] || printf 'log %s\n' "$open"
 fi
 shift 2
 [ $# -gt 0 ] && [ "/proc/$pid/ns/net" -ef /proc/self/ns/net ] && command -v ip > /dev/null || exit 0

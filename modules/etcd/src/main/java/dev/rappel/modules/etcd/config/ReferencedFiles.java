@@ -1,7 +1,5 @@
-package dev.rappel.modules.etcd.membership;
+package dev.rappel.modules.etcd.config;
 
-import dev.rappel.modules.etcd.config.ConfigSetting;
-import dev.rappel.modules.etcd.config.MemberConfig;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -22,7 +20,7 @@ public record ReferencedFiles(MemberConfig config, String directory) {
     }
 
     /** Returns the configured data directory, or etcd's default if none is set. */
-    Optional<String> dataDir() {
+    public Optional<String> dataDir() {
         return absolute(config.value("data-dir")
                 .filter(value -> !value.isEmpty())
                 .orElseGet(() -> config.value("name").orElse("default") + ".etcd"));
@@ -42,7 +40,7 @@ public record ReferencedFiles(MemberConfig config, String directory) {
      * Returns the key files named in {@code auth-token}. All members need the same keys to accept each other's
      * tokens.
      */
-    List<String> tokenKeys() {
+    public List<String> tokenKeys() {
         return config.value("auth-token").stream()
                 .flatMap(value -> JWT_KEY.matcher(value).results())
                 .flatMap(match -> absolute(match.group(1)).stream())
