@@ -13,6 +13,7 @@ import dev.rappel.lab.load.LoadClient;
 import dev.rappel.lab.load.LoadReport;
 import dev.rappel.testkit.LabName;
 import dev.rappel.testkit.LabTest;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -147,6 +148,48 @@ final class TuneIT {
                 .contains("longer timeouts do not fix a slow disk")
                 .containsAnyOf("0 changed", "No changes.");
         HostFaults.undo(roll.host("etcd2"), disk);
+    }
+
+    @Test
+    @Tag("slow")
+    void options_with_which_a_member_would_not_restart_block_the_plan() throws Exception {
+        Map<String, String> causes = Map.of(
+                "listen-metrics-urls: 'http://0.0.0.0:22'", "port 22, where sshd is already listening",
+                "wal-dir: /var/lib/etcd/other", "the member's WAL is in /var/lib/etcd/member/wal",
+                "log-outputs: /var/log/missing/etcd.log", "/var/log/missing/etcd.log cannot be written",
+                "quota-backend-bytes: 4096", "would reject writes with the new quota",
+                "log-level: verbose", "the supported values are debug");
+        for (Map.Entry<String, String> cause : causes.entrySet()) {
+            // The timers are changed by an earlier task.
+            LocalCommand.Result plan =
+                    tune("plan", "-e", "etcd_heartbeat=150", "-e", "{etcd_options: {" + cause.getKey() + "}}");
+            assertThat(plan.status()).as(plan.out() + plan.err()).isEqualTo(4);
+            assertThat(plan.out().replaceAll("\\s+", " ")).contains(cause.getValue());
+        }
+    }
+
+    @Test
+    @Tag("slow")
+    void a_member_that_does_not_listen_at_its_peer_url_blocks_the_restart_of_others() throws Exception {
+        roll.lead("etcd2");
+        Operator.exec(roll, "etcd3", """
+            member=$(etcdctl member list | grep ', etcd3,')
+            etcdctl member update "${member%%,*}" --peer-urls="$(echo "$member" | grep -o 'http://[0-9.]*:2380')1"
+            """);
+        Path archive = site.release(TestSite.OLD).archive();
+
+        for (LocalCommand.Result plan : List.of(
+                tune("plan", "-e", "etcd_heartbeat=150"),
+                roll.rappel(
+                        "plan", Command.PLAYBOOKS.resolve("etcd-rolling-restart.yml"), "-e", "etcd_restart_all=true"),
+                roll.rappel(
+                        "plan",
+                        Command.PLAYBOOKS.resolve("etcd-upgrade-3.6-to-3.7.yml"),
+                        "-e",
+                        "etcd_archive=" + archive))) {
+            assertThat(plan.status()).as(plan.out() + plan.err()).isEqualTo(4);
+            assertThat(plan.out().replaceAll("\\s+", " ")).contains("new peer connections fail");
+        }
     }
 
     private String on(String host, String script) throws Failure, InterruptedException {

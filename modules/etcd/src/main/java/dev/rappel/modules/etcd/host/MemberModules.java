@@ -41,7 +41,9 @@ public final class MemberModules {
                         ConfigTranslationModule.SPEC, () -> new ConfigTranslationModule(caches().digests())),
                 new ModuleRegistration(MemberRestartModule.SPEC, () -> new MemberRestartModule(caches().digests())),
                 new ModuleRegistration(MemberStopModule.SPEC, () -> new MemberStopModule(caches().digests())),
-                new ModuleRegistration(OptionsModule.SPEC, () -> new OptionsModule(caches().digests())),
+                new ModuleRegistration(
+                        OptionsModule.SPEC,
+                        () -> new OptionsModule(caches().digests(), MemberRestartModule::plannedBlocker)),
                 new ModuleRegistration(CleanUpModule.SPEC, () -> new CleanUpModule(caches().digests())),
                 new ModuleRegistration(MemberRebootModule.SPEC, () -> new MemberRebootModule(caches().digests())));
     }

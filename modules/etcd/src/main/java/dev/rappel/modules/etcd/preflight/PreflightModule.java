@@ -21,6 +21,7 @@ import dev.rappel.modules.etcd.host.member.DiscoveredMember;
 import dev.rappel.modules.etcd.host.member.MemberDiscovery;
 import dev.rappel.modules.etcd.host.member.MemberTimeouts;
 import dev.rappel.modules.etcd.host.member.V2KeysCheck;
+import dev.rappel.modules.etcd.host.restart.PeerConnections;
 import dev.rappel.modules.etcd.rpc.AuthStatus;
 import dev.rappel.modules.etcd.version.MinorVersion;
 import java.time.Duration;
@@ -44,19 +45,26 @@ public record PreflightModule(MemberDiscovery discovery, LocalReleaseCache relea
         /** The size of the largest member's v2 data; empty if there is none or it does not matter to the step. */
         private final OptionalLong v2Bytes;
 
-        State(PreflightContext situation, OptionalLong v2Bytes) {
+        /** The voters that accept no new peer connections, beside which the guard restarts no other. */
+        private final List<ClusterProblem> isolated;
+
+        State(PreflightContext situation, OptionalLong v2Bytes, List<ClusterProblem> isolated) {
+            this.isolated = isolated;
             this.v2Bytes = v2Bytes;
             this.situation = situation;
         }
 
         @Override
         public boolean equals(Object other) {
-            return other instanceof State state && state.situation.equals(situation) && state.v2Bytes.equals(v2Bytes);
+            return other instanceof State state
+                    && state.situation.equals(situation)
+                    && state.v2Bytes.equals(v2Bytes)
+                    && state.isolated.equals(isolated);
         }
 
         @Override
         public int hashCode() {
-            return Objects.hash(situation, v2Bytes);
+            return Objects.hash(situation, v2Bytes, isolated);
         }
     }
 
@@ -113,8 +121,21 @@ public record PreflightModule(MemberDiscovery discovery, LocalReleaseCache relea
                             MinorVersion.of(call.args().to()),
                             discovery,
                             releases);
-                    return new State(context, v2Bytes(host, context, VersionStep.of(context, call.args())));
+                    return new State(
+                            context,
+                            v2Bytes(host, context, VersionStep.of(context, call.args())),
+                            isolated(host, call, context));
                 }));
+    }
+
+    /** In a run the guard makes these probes, right before each restart. A rollback must work on a degraded cluster. */
+    private static List<ClusterProblem> isolated(
+            HostAccess host, ModuleCall<PreflightArguments> call, PreflightContext context)
+            throws Failure, InterruptedException {
+        return host.isPlanning() && !call.args().back() && PreflightChecks.left(context, call.args()) > 0
+                ? PeerConnections.isolatedVoters(
+                        host, MemberAccessByHost.of(call, PreflightArguments::access), context.cluster())
+                : List.of();
     }
 
     private static OptionalLong v2Bytes(HostAccess host, PreflightContext context, VersionStep step)
@@ -148,7 +169,8 @@ public record PreflightModule(MemberDiscovery discovery, LocalReleaseCache relea
 
     @Override
     public Change<State> diff(State state, ModuleCall<PreflightArguments> call) {
-        List<ClusterProblem> findings = PreflightChecks.of(state.situation, call.args());
+        List<ClusterProblem> findings = new ArrayList<>(PreflightChecks.of(state.situation, call.args()));
+        findings.addAll(state.isolated);
         if (!findings.isEmpty()) {
             return new Change.Blocked<>(ProblemsText.seen(findings), ProblemsText.help(findings));
         }

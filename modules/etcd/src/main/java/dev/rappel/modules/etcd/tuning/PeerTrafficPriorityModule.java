@@ -16,6 +16,7 @@ import dev.rappel.modules.ScriptFactory;
 import dev.rappel.modules.etcd.cluster.ClusterQuery;
 import dev.rappel.modules.etcd.cluster.MemberAccessByHost;
 import dev.rappel.modules.etcd.host.member.FileRevert;
+import dev.rappel.modules.etcd.host.options.KeepsStartConditions;
 import dev.rappel.modules.etcd.rpc.Endpoint;
 import dev.rappel.modules.etcd.rpc.EtcdClient;
 import dev.rappel.modules.etcd.rpc.ListedMember;
@@ -84,6 +85,12 @@ public final class PeerTrafficPriorityModule
     }
 
     @Override
+    public PeerTrafficPriorityState predict(
+            PeerTrafficPriorityState observed, ModuleCall<PeerTrafficPriorityArguments> call, List<Act> earlier) {
+        return observed.after(earlier);
+    }
+
+    @Override
     public List<String> removals(ModuleCall<PeerTrafficPriorityArguments> call) {
         return call.args().state() == State.ABSENT ? List.of(PeerTrafficPriorityUnit.NAME) : List.of();
     }
@@ -105,12 +112,14 @@ public final class PeerTrafficPriorityModule
                 state.installed().isEmpty() ? Act.Kind.CREATE : wanted.isEmpty() ? Act.Kind.REMOVE : Act.Kind.CHANGE;
         return new Change.Some<>(
                 List.of(Act.quiet(
-                        kind,
-                        PeerTrafficPriorityUnit.NAME,
-                        wanted.isEmpty()
-                                ? "stop prioritizing peer traffic"
-                                : state.description() + (kind == Act.Kind.CREATE ? "; new, 0644, root:root" : ""),
-                        install(wanted))),
+                                kind,
+                                PeerTrafficPriorityUnit.NAME,
+                                wanted.isEmpty()
+                                        ? "stop prioritizing peer traffic"
+                                        : state.description()
+                                                + (kind == Act.Kind.CREATE ? "; new, 0644, root:root" : ""),
+                                install(wanted))
+                        .withEffects(List.of(new KeepsStartConditions()))),
                 state.with(wanted),
                 Set.of());
     }

@@ -1,9 +1,11 @@
 package dev.rappel.modules.etcd.tuning;
 
+import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Change;
 import dev.rappel.engine.module.ScriptResult;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.NameValueParser;
+import dev.rappel.modules.etcd.host.options.KeepsStartConditions;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;
@@ -21,6 +23,7 @@ import java.util.stream.Collectors;
  * @param queues the root qdisc of each interface, as printed by {@code tc}
  * @param below {@code VLAN INTERFACE} for each interface whose packets queue on an underlying one
  * @param filters the number of filters on each interface
+ * @param lifted what may still install {@code tc}
  */
 record PeerTrafficPriorityState(
         PeerTrafficPriorityUnit unit,
@@ -29,11 +32,28 @@ record PeerTrafficPriorityState(
         boolean active,
         List<String> queues,
         List<String> below,
-        List<Long> filters) {
+        List<Long> filters,
+        Change.Lifted lifted) {
     PeerTrafficPriorityState {
         queues = List.copyOf(queues);
         below = List.copyOf(below);
         filters = List.copyOf(filters);
+    }
+
+    PeerTrafficPriorityState(
+            PeerTrafficPriorityUnit unit,
+            String tc,
+            String installed,
+            boolean active,
+            List<String> queues,
+            List<String> below,
+            List<Long> filters) {
+        this(unit, tc, installed, active, queues, below, filters, Change.Lifted.BY_ACTS);
+    }
+
+    PeerTrafficPriorityState after(List<Act> earlier) {
+        return new PeerTrafficPriorityState(
+                unit, tc, installed, active, queues, below, filters, KeepsStartConditions.liftedAfter(earlier));
     }
 
     /** Parses the output of {@code traffic.sh}. */
@@ -93,9 +113,7 @@ record PeerTrafficPriorityState(
     Optional<Change<PeerTrafficPriorityState>> refusal() {
         if (tc.isEmpty()) {
             return Optional.of(new Change.Blocked<>(
-                    "tc is not installed on the host",
-                    "install iproute2 (Debian) or iproute-tc (Red Hat)",
-                    Change.Lifted.BY_ACTS));
+                    "tc is not installed on the host", "install iproute2 (Debian) or iproute-tc (Red Hat)", lifted));
         }
         if (!below.isEmpty()) {
             String[] names = below.getFirst().split(" ", 2);

@@ -13,6 +13,7 @@ import dev.rappel.modules.ScriptFactory;
 import dev.rappel.modules.etcd.cluster.EtcdProcessScript;
 import dev.rappel.modules.etcd.host.member.FileRevert;
 import dev.rappel.modules.etcd.host.member.MemberDiscovery;
+import dev.rappel.modules.etcd.host.options.KeepsStartConditions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -95,7 +96,8 @@ public final class PriorityModule implements ResultlessModule<PriorityArguments,
                         : Optional.empty(),
                 false,
                 List.of(set(call, call.args().dropIn())));
-        return new Change.Some<>(List.of(act), state.with(call.args()), Set.of());
+        return new Change.Some<>(
+                List.of(act.withEffects(List.of(new KeepsStartConditions()))), state.with(call.args()), Set.of());
     }
 
     private static Step set(ModuleCall<PriorityArguments> call, String dropIn) {

@@ -3,8 +3,12 @@ package dev.rappel.modules.etcd.host.member;
 import dev.rappel.modules.etcd.cluster.ProcessOptionsReader;
 import dev.rappel.modules.etcd.config.ConfigSetting;
 import dev.rappel.modules.etcd.config.MemberConfig;
+import dev.rappel.modules.etcd.config.OptionValueCheck;
+import dev.rappel.modules.etcd.version.MinorVersion;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -26,8 +30,10 @@ public record OptionConflicts(MemberConfig config) {
     private static final Pattern HTTP2_REQUIRED_SUITE =
             Pattern.compile("TLS_ECDHE_(RSA|ECDSA)_WITH_AES_128_GCM_SHA256");
 
-    /** Captures the host of a listen URL. Other schemes name a Unix socket. */
-    private static final Pattern LISTEN_URL = Pattern.compile("\\s*https?://([^/]*):\\d+");
+    /** Captures the host and port of a listen URL. Other schemes name a Unix socket. */
+    private static final Pattern LISTEN_URL = Pattern.compile("\\s*https?://([^/]*):(\\d+)");
+
+    private static final Set<String> WILDCARDS = Set.of("0.0.0.0", "[::]");
 
     private static final Pattern BINDABLE = Pattern.compile("localhost|[0-9.]+|\\[[0-9a-fA-F:.%]+]");
 
@@ -53,6 +59,7 @@ public record OptionConflicts(MemberConfig config) {
                         conflicts.incompleteKeyPair("client-", "listen-client-urls"),
                         conflicts.incompleteKeyPair("peer-client-", "listen-peer-urls"),
                         conflicts.hostnameListener(),
+                        conflicts.sharedPort(),
                         conflicts.withoutCertificate("", "listen-client-urls"),
                         conflicts.withoutCertificate("peer-", "listen-peer-urls"),
                         conflicts.tlsVersions(),
@@ -62,6 +69,15 @@ public record OptionConflicts(MemberConfig config) {
                         conflicts.advertised(),
                         conflicts.bootstrapConflict())
                 .flatMap(Optional::stream);
+    }
+
+    /** Returns all conflicts, and the values that this minor version rejects. */
+    public static Stream<HostProblem> of(MemberConfig config, MinorVersion minor) {
+        return Stream.concat(
+                of(config),
+                new OptionValueCheck(config, minor)
+                        .rejections()
+                        .flatMap(rejection -> refused(rejection.setting(), rejection.why()).stream()));
     }
 
     /**
@@ -109,14 +125,47 @@ public record OptionConflicts(MemberConfig config) {
 
     /** Finds a listen URL with a hostname. etcd binds only to IP addresses and localhost. */
     private Optional<HostProblem> hostnameListener() {
-        return Stream.of("client", "peer", "client-http", "metrics")
-                .flatMap(prefix -> given("listen-" + prefix + "-urls").stream())
+        return listenOptions()
                 .filter(s -> Stream.of(s.value().split(","))
                         .map(LISTEN_URL::matcher)
                         .anyMatch(url ->
                                 url.matches() && !BINDABLE.matcher(url.group(1)).matches()))
                 .findFirst()
                 .flatMap(s -> refused(s, "listen URLs need an IP address, not a hostname"));
+    }
+
+    /** Finds two kinds of listeners on one port, at the same address or a wildcard. Only the first could bind it. */
+    private Optional<HostProblem> sharedPort() {
+        record Listener(ConfigSetting setting, String host, String port) {
+            boolean collides(Listener other) {
+                return !setting.equals(other.setting)
+                        && port.equals(other.port)
+                        && !port.equals("0")
+                        && (host.equals(other.host) || WILDCARDS.contains(host) || WILDCARDS.contains(other.host));
+            }
+        }
+        List<Listener> listeners = listenOptions()
+                .flatMap(setting -> Stream.of(setting.value().split(","))
+                        .map(LISTEN_URL::matcher)
+                        .filter(Matcher::matches)
+                        .map(url ->
+                                new Listener(setting, url.group(1).replace("localhost", "127.0.0.1"), url.group(2))))
+                .toList();
+        return listeners.reversed().stream()
+                .filter(_ -> !isOn("socket-reuse-port"))
+                .flatMap(listener -> listeners.stream()
+                        .filter(listener::collides)
+                        .flatMap(other ->
+                                refused(
+                                        listener.setting,
+                                        "%s uses port %s too".formatted(other.setting.name(), other.port))
+                                        .stream()))
+                .findFirst();
+    }
+
+    private Stream<ConfigSetting> listenOptions() {
+        return Stream.of("client", "peer", "client-http", "metrics")
+                .flatMap(prefix -> given("listen-" + prefix + "-urls").stream());
     }
 
     private Optional<HostProblem> withoutCertificate(String prefix, String urls) {

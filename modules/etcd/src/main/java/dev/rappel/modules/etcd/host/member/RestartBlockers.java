@@ -46,19 +46,20 @@ public final class RestartBlockers {
         return Stream.concat(
                 Stream.of(newCluster(config), changedDataDirectory(member, config))
                         .flatMap(Optional::stream),
-                rejectedOptions(member, config));
+                minor(member).map(minor -> rejectedBy(minor, config)).orElseGet(() -> OptionConflicts.of(config)));
     }
 
     /** Returns the options that etcd rejects at startup, whatever its data. Performs no I/O. */
     public static Stream<HostProblem> rejectedOptions(DiscoveredMember member) {
-        return minor(member).map(member::config).stream().flatMap(config -> rejectedOptions(member, config));
+        return minor(member).stream().flatMap(minor -> rejectedBy(minor, member.config(minor)));
     }
 
-    private static Stream<HostProblem> rejectedOptions(DiscoveredMember member, MemberConfig config) {
+    /** Returns the reasons why a minor version would exit with this configuration. Performs no I/O. */
+    static Stream<HostProblem> rejectedBy(MinorVersion minor, MemberConfig config) {
         return Stream.concat(
-                Stream.of(emptyMapping(member, config), wrongValue(member, config))
+                Stream.of(emptyMapping(minor, config), wrongValue(minor, config))
                         .flatMap(Optional::stream),
-                OptionConflicts.of(config));
+                OptionConflicts.of(config, minor));
     }
 
     /**
@@ -187,9 +188,8 @@ public final class RestartBlockers {
                         "remove the option; if it is set only in the running process, restart that member manually"));
     }
 
-    private static Optional<HostProblem> wrongValue(DiscoveredMember member, MemberConfig config) {
-        return minor(member)
-                .flatMap(m -> FileValueCheck.firstError(config, m))
+    private static Optional<HostProblem> wrongValue(MinorVersion minor, MemberConfig config) {
+        return FileValueCheck.firstError(config, minor)
                 .map(why -> new HostProblem(why + "; etcd would exit at startup", "fix the option, then run again"));
     }
 
@@ -197,10 +197,9 @@ public final class RestartBlockers {
      * Checks for an empty mapping, on which etcd 3.6 and later exit with "invalid
      * peer-transport-security" (server/embed/config.go, configFromFile).
      */
-    private static Optional<HostProblem> emptyMapping(DiscoveredMember member, MemberConfig config) {
-        return minor(member)
-                .filter(m -> m.compareTo(NEEDS_MAPPING) >= 0)
-                .flatMap(_ -> config.setting("peer-transport-security"))
+    private static Optional<HostProblem> emptyMapping(MinorVersion minor, MemberConfig config) {
+        return config.setting("peer-transport-security")
+                .filter(_ -> minor.compareTo(NEEDS_MAPPING) >= 0)
                 .map(s -> new HostProblem(
                         s.location().at() + " is empty, which etcd rejects at startup",
                         "remove the empty section, or add its keys"));

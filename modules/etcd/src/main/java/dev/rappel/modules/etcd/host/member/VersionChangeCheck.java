@@ -54,8 +54,13 @@ public final class VersionChangeCheck {
         readOnlyDirectory(member).ifPresent(found::add);
         noexecDirectory(member).ifPresent(found::add);
         MemberConfig config = member.config(from);
-        CheckedTranslation.of(member, from, to).refusals().forEach(r -> found.add(problem(r)));
-        RestartBlockers.blockers(member, config).forEach(found::add);
+        ConfigTranslation translation = CheckedTranslation.of(member, from, to);
+        translation.refusals().forEach(r -> found.add(problem(r)));
+        List<HostProblem> blockers = RestartBlockers.blockers(member, config).toList();
+        found.addAll(blockers);
+        if (blockers.isEmpty() && translation.refusals().isEmpty() && !member.isKeptFor(to, from)) {
+            found.addAll(afterTranslation(ConfigFileInstaller.promised(member, translation), to));
+        }
         checkDataSpace(member, config, freeSpaceFactor, found);
         if (from.equals(to)
                 || !isReady(member, to)) { // in a patch update the target release is unknown here, so assume an
@@ -90,8 +95,19 @@ public final class VersionChangeCheck {
             }
             // The options of the current process no longer apply after the first restart.
             predicted = ConfigFileInstaller.promised(predicted, translation).stopped();
+            List<HostProblem> rejected = afterTranslation(predicted, to);
+            if (!rejected.isEmpty()) {
+                return from.equals(first) ? List.of() : rejected;
+            }
         }
         return List.of();
+    }
+
+    /** Returns what the restart would refuse once the target version is installed. */
+    private static List<HostProblem> afterTranslation(DiscoveredMember translated, MinorVersion to) {
+        return RestartBlockers.rejectedBy(to, translated.config(to))
+                .map(problem -> new HostProblem("with etcd " + to + ", " + problem.what(), problem.help()))
+                .toList();
     }
 
     private static HostProblem problem(ConfigTranslation.Refusal refusal) {

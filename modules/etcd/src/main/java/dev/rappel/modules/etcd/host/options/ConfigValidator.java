@@ -25,7 +25,7 @@ public final class ConfigValidator {
             HostAccess host, String binary, MemberConfig config, MinorVersion minor, List<String> flags)
             throws Failure, InterruptedException {
         Optional<String> known = FileValueCheck.firstError(config, minor)
-                .or(() -> OptionConflicts.of(config).findFirst().map(HostProblem::what));
+                .or(() -> OptionConflicts.of(config, minor).findFirst().map(HostProblem::what));
         return known.isPresent() ? known : RestartBlockers.rejection(host, binary, flags);
     }
 }

@@ -41,15 +41,33 @@ public final class OptionsModule implements ResultlessModule<OptionsArguments, O
      * @param listed the member's entry in the member list; queried only if its peer listeners
      *     change
      * @param rejection the error with which the installed binary rejects the new values
+     * @param nextStart what the host has against a start with the new values
+     * @param lifted what may still shrink the database
      */
-    record State(DiscoveredMember member, Optional<ListedMember> listed, Optional<String> rejection) {
-        State with(DiscoveredMember other) {
-            return new State(other, listed, rejection);
+    record State(
+            DiscoveredMember member,
+            Optional<ListedMember> listed,
+            Optional<String> rejection,
+            NextStart nextStart,
+            Change.Lifted lifted) {
+        State(DiscoveredMember member, Optional<ListedMember> listed, Optional<String> rejection, NextStart nextStart) {
+            this(member, listed, rejection, nextStart, Change.Lifted.BY_ACTS);
+        }
+
+        State with(DiscoveredMember other, NextStart start) {
+            return new State(other, listed, rejection, start, lifted);
         }
     }
 
     /** The member's files as an earlier task will have left them. */
-    public record OptionsWritten(DiscoveredMember member) implements Effect {}
+    public record OptionsWritten(DiscoveredMember member, NextStart nextStart) implements Effect {}
+
+    /** The checks that {@code etcd.start} makes on the host. */
+    @FunctionalInterface
+    public interface StartCheck {
+        Optional<HostProblem> blocker(HostAccess host, DiscoveredMember member, MemberAccessByHost connections)
+                throws Failure, InterruptedException;
+    }
 
     public static final ModuleSpec<OptionsArguments> SPEC =
             ModuleSpec.of("etcd.options", OptionsArguments.class, """
@@ -66,7 +84,10 @@ public final class OptionsModule implements ResultlessModule<OptionsArguments, O
 
     private final MemberDiscovery discovery;
 
-    public OptionsModule(BinaryVersionCache digests) {
+    private final StartCheck startCheck;
+
+    public OptionsModule(BinaryVersionCache digests, StartCheck startCheck) {
+        this.startCheck = startCheck;
         this.discovery = new MemberDiscovery(digests);
     }
 
@@ -84,11 +105,10 @@ public final class OptionsModule implements ResultlessModule<OptionsArguments, O
         DiscoveredMember member = discovery.on(host, call.args().access().unit());
         Map<String, String> options = call.args().options();
         Optional<MinorVersion> minor = RestartBlockers.minor(member);
-        if (minor.isEmpty()
-                || OptionSetter.set(member.config(minor.get()), minor.get(), options, "")
-                        .files()
-                        .isEmpty()) {
-            return new State(member, Optional.empty(), Optional.empty());
+        Optional<ConfigTranslation> translation = minor.map(m -> OptionSetter.set(member.config(m), m, options, ""))
+                .filter(change -> !change.files().isEmpty());
+        if (minor.isEmpty() || translation.isEmpty()) {
+            return new State(member, Optional.empty(), Optional.empty(), NextStart.of(options, Optional.empty()));
         }
         // A configuration file takes durations as bare numbers, which flags do not; OptionSetter
         // checks those.
@@ -98,24 +118,35 @@ public final class OptionsModule implements ResultlessModule<OptionsArguments, O
                 .filter(option -> !inFile || !option.getValue().matches("-?[0-9]+"))
                 .map(option -> "--" + option.getKey() + "=" + option.getValue())
                 .toList();
+        MemberAccessByHost connections = MemberAccessByHost.of(call, OptionsArguments::access);
         return new State(
                 member,
-                options.containsKey(PeerUrlCheck.OPTION)
-                        ? PeerUrlCheck.listed(host, MemberAccessByHost.of(call, OptionsArguments::access))
-                        : Optional.empty(),
+                options.containsKey(PeerUrlCheck.OPTION) ? PeerUrlCheck.listed(host, connections) : Optional.empty(),
                 RestartBlockers.rejection(
                         host,
                         Objects.requireNonNull(member.binaries().get("etcd")).path(),
-                        flags));
+                        flags),
+                NextStart.of(
+                        options,
+                        startCheck.blocker(
+                                host, ConfigFileInstaller.promised(member, translation.get()), connections)));
     }
 
     @Override
     public State predict(State observed, ModuleCall<OptionsArguments> call, List<Act> earlier) {
-        return observed.with(earlier.stream()
+        State state = new State(
+                observed.member,
+                observed.listed,
+                observed.rejection,
+                observed.nextStart,
+                KeepsStartConditions.liftedAfter(earlier));
+        return earlier.stream()
                 .flatMap(act -> act.effects(OptionsWritten.class))
-                .map(OptionsWritten::member)
-                .filter(member -> member.unit().equals(observed.member().unit()))
-                .reduce(observed.member(), (_, last) -> last));
+                .filter(written ->
+                        written.member().unit().equals(observed.member().unit()))
+                .reduce((_, last) -> last)
+                .map(last -> state.with(last.member(), last.nextStart().then(observed.nextStart())))
+                .orElse(state);
     }
 
     @Override
@@ -163,7 +194,7 @@ public final class OptionsModule implements ResultlessModule<OptionsArguments, O
                             + QuantityText.size(database)
                             + ", so the cluster would reject writes with the new quota",
                     "choose a larger quota-backend-bytes, or shrink the database first: etcd-defrag.yml",
-                    Change.Lifted.BY_ACTS);
+                    state.lifted());
         }
         DiscoveredMember predicted = ConfigFileInstaller.promised(member, translation);
         Optional<HostProblem> moved = state.listed()
@@ -181,9 +212,10 @@ public final class OptionsModule implements ResultlessModule<OptionsArguments, O
                 translation));
         for (FileChange file : translation.files()) {
             acts.add(ConfigFileInstaller.write(member, translation, file, List.of())
-                    .withEffects(List.of(new OptionsWritten(predicted))));
+                    .withEffects(
+                            List.of(new OptionsWritten(predicted, state.nextStart()), new KeepsStartConditions())));
         }
-        return new Change.Some<>(acts, state.with(predicted), Set.of());
+        return new Change.Some<>(acts, state.with(predicted, state.nextStart()), Set.of());
     }
 
     @Override

@@ -27,6 +27,7 @@ import dev.rappel.modules.ResultBuilder;
 import dev.rappel.modules.etcd.cluster.ClusterHealthCheck;
 import dev.rappel.modules.etcd.cluster.ClusterProblem;
 import dev.rappel.modules.etcd.cluster.ClusterQuery;
+import dev.rappel.modules.etcd.cluster.ClusterState;
 import dev.rappel.modules.etcd.cluster.ClusterSurvey;
 import dev.rappel.modules.etcd.cluster.JournalExplainer;
 import dev.rappel.modules.etcd.cluster.MemberAccessByHost;
@@ -41,6 +42,7 @@ import dev.rappel.modules.etcd.host.member.MemberTimeouts;
 import dev.rappel.modules.etcd.host.member.PlannedMemberStart;
 import dev.rappel.modules.etcd.host.member.RestartBlockers;
 import dev.rappel.modules.etcd.host.member.Supervisor;
+import dev.rappel.modules.etcd.host.options.KeepsStartConditions;
 import dev.rappel.modules.etcd.host.options.OptionsModule;
 import dev.rappel.modules.etcd.host.options.PeerUrlCheck;
 import dev.rappel.modules.etcd.leadership.LeadershipTransfer;
@@ -108,7 +110,42 @@ public final class MemberRestartModule implements DisruptingModule<MemberRestart
     }
 
     RestartNeed inspect(HostAccess host, ModuleCall<MemberRestartArguments> call) throws Failure, InterruptedException {
-        return inspect(host, connections(call), call.args().always());
+        RestartNeed state = inspect(host, connections(call), call.args().always());
+        boolean restarts = !call.args().readOnly()
+                && state.member().process().isPresent()
+                && (!state.isFresh() || call.args().always());
+        // In a run the guards make these queries, right before the restart.
+        return restarts && host.isPlanning()
+                ? state.withDenial(denial(host, state.member(), connections(call)))
+                : state;
+    }
+
+    /** Returns why the guards would deny the restart, apart from the quorum, which the plan asks them about. */
+    private static Optional<HostProblem> denial(
+            HostAccess host, DiscoveredMember member, MemberAccessByHost connections)
+            throws Failure, InterruptedException {
+        ClusterState cluster = ClusterQuery.at(host, connections);
+        Optional<HostProblem> storage = RestartGuard.newerStorage(cluster, host.name(), member.installedMinor());
+        if (storage.isPresent() || !cluster.hasQuorum()) {
+            return storage;
+        }
+        List<ClusterProblem> isolated =
+                PeerConnections.working(host, connections, cluster).isolatedPeers(host);
+        return isolated.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new HostProblem(ClusterProblem.seen(isolated), ClusterProblem.help(isolated)));
+    }
+
+    /** Returns what would block the restart of a member whose new configuration is not written yet. */
+    public static Optional<HostProblem> plannedBlocker(
+            HostAccess host, DiscoveredMember member, MemberAccessByHost connections)
+            throws Failure, InterruptedException {
+        // A run makes these queries once the files are written.
+        if (!host.isPlanning()) {
+            return Optional.empty();
+        }
+        Optional<HostProblem> found = blocker(host, member, connections);
+        return found.isPresent() || member.process().isEmpty() ? found : denial(host, member, connections);
     }
 
     /** Returns whether the member needs a restart, and what would block it. Changes nothing. */
@@ -174,7 +211,7 @@ public final class MemberRestartModule implements DisruptingModule<MemberRestart
         boolean stopped = false;
         boolean binaryChanged = false;
         boolean config = false;
-        Optional<DiscoveredMember> withOptions = Optional.empty();
+        Optional<OptionsModule.OptionsWritten> withOptions = Optional.empty();
         for (Act act : earlier) {
             String subject = act.subject();
             if (act.kind() == Act.Kind.CHECK) {
@@ -190,22 +227,17 @@ public final class MemberRestartModule implements DisruptingModule<MemberRestart
             DiscoveredMember.Binary etcd = member.binaries().get("etcd");
             binaryChanged |= etcd != null && etcd.path().equals(subject);
             // Only etcd.options declares the text that it writes.
-            Optional<DiscoveredMember> stillKnown = withOptions.filter(
-                    known -> known.texts().stream().noneMatch(t -> t.path().equals(subject)));
+            Optional<OptionsModule.OptionsWritten> stillKnown = withOptions.filter(known ->
+                    known.member().texts().stream().noneMatch(t -> t.path().equals(subject)));
             withOptions = act.effects(OptionsModule.OptionsWritten.class)
-                    .map(OptionsModule.OptionsWritten::member)
-                    .filter(written -> written.unit().equals(member.unit()))
+                    .filter(written -> written.member().unit().equals(member.unit()))
                     .findFirst()
                     .or(() -> stillKnown);
             config |= subject.startsWith(dropIns)
                     || member.texts().stream().anyMatch(t -> t.path().equals(subject));
         }
-        // Other planned files are checked once they are written; they may fix the existing
-        // problems.
         Optional<HostProblem> blocker = config
-                ? withOptions
-                        .filter(_ -> RestartBlockers.ofConfig(member).isEmpty())
-                        .flatMap(RestartBlockers::ofConfig)
+                ? blockerWith(withOptions, member, KeepsStartConditions.holdAfter(earlier))
                 : binaryChanged ? RestartBlockers.ofConfig(member) : observed.blocker();
         if (stopped) {
             return new RestartNeed(member.stopped(), false, false, blocker);
@@ -216,7 +248,23 @@ public final class MemberRestartModule implements DisruptingModule<MemberRestart
                 (observed.oldBinary() && !restarted) || (binaryChanged && runs),
                 (observed.oldConfig() && !restarted) || (config && runs),
                 blocker,
-                restarted);
+                restarted,
+                observed.denial());
+    }
+
+    /**
+     * Returns what would block a start after the configuration has changed. Files that other tasks write are checked
+     * once they are written; they may fix the existing problems.
+     *
+     * @param predictable whether the earlier tasks change nothing but options
+     */
+    private static Optional<HostProblem> blockerWith(
+            Optional<OptionsModule.OptionsWritten> options, DiscoveredMember member, boolean predictable) {
+        return options.flatMap(written -> predictable
+                ? RestartBlockers.blocker(written.member())
+                        .or(() -> written.nextStart().blocker())
+                : RestartBlockers.ofConfig(written.member())
+                        .filter(_ -> RestartBlockers.ofConfig(member).isEmpty()));
     }
 
     @Override
@@ -232,6 +280,11 @@ public final class MemberRestartModule implements DisruptingModule<MemberRestart
         }
         if (state.blocker().isPresent()) {
             return state.blocker().get().blocked();
+        }
+        if (state.denial().isPresent()) {
+            // An earlier task may enable the downgrade or repair the peer, on any host.
+            HostProblem denial = state.denial().get();
+            return new Change.Blocked<>(denial.what(), denial.help(), Change.Lifted.BY_ACTS);
         }
         boolean runs = state.started() || member.process().isPresent();
         if (!runs && member.property("ActiveState").equals("active")) {

@@ -10,6 +10,7 @@ import dev.rappel.modules.etcd.cluster.ClusterHealthCheck;
 import dev.rappel.modules.etcd.cluster.ClusterProblem;
 import dev.rappel.modules.etcd.cluster.ClusterQuery;
 import dev.rappel.modules.etcd.cluster.ClusterState;
+import dev.rappel.modules.etcd.host.member.HostProblem;
 import dev.rappel.modules.etcd.leadership.LeadershipTransfer;
 import dev.rappel.modules.etcd.rpc.MemberAlarm;
 import dev.rappel.modules.etcd.version.MinorVersion;
@@ -68,20 +69,22 @@ public record RestartGuard(
 
     /** Returns a reason other than the quorum to deny the restart. */
     private Optional<GuardVerdict> blocker(ClusterState state, String host) {
-        return incompatibleStorage(state, host).or(() -> newAlarm(state, host));
+        return newerStorage(state, host, next.map(MinorVersion::of))
+                .<GuardVerdict>map(
+                        problem -> new GuardVerdict.Denied(problem.what(), problem.help(), ModuleCall.nothing()))
+                .or(() -> newAlarm(state, host));
     }
 
     /**
-     * Denies the restart if the storage version is too new for the next binary, which happens when
-     * the downgrade has been cancelled. Members before 3.6 do not report a storage version.
+     * Returns a problem if the storage version is too new for the next binary, because no downgrade was enabled or it
+     * has been cancelled. Members before 3.6 do not report a storage version.
      */
-    private Optional<GuardVerdict> incompatibleStorage(ClusterState state, String host) {
-        Optional<MinorVersion> minor = next.map(MinorVersion::of);
+    static Optional<HostProblem> newerStorage(ClusterState state, String host, Optional<MinorVersion> minor) {
         return state.on(host)
                 .flatMap(self -> self.status().storage())
                 .flatMap(MinorVersion::parse)
                 .filter(storage -> minor.filter(n -> storage.compareTo(n) > 0).isPresent())
-                .map(storage -> new GuardVerdict.Denied(
+                .map(storage -> new HostProblem(
                         host
                                 + " has storage version "
                                 + storage
@@ -91,8 +94,7 @@ public record RestartGuard(
                         "to downgrade, run the playbook again from the start; to stay at "
                                 + storage
                                 + ": "
-                                + storage.rollbackPlaybook(),
-                        ModuleCall.nothing()));
+                                + storage.rollbackPlaybook()));
     }
 
     /**

@@ -14,11 +14,17 @@ import java.util.Optional;
  *     earlier planned acts
  * @param blocker why it must not be started with the files on disk
  * @param started whether an earlier task of the plan starts or restarts it
+ * @param denial why the guards would deny the restart in the present state of the cluster
  */
 public record RestartNeed(
-        DiscoveredMember member, boolean oldBinary, boolean oldConfig, Optional<HostProblem> blocker, boolean started) {
+        DiscoveredMember member,
+        boolean oldBinary,
+        boolean oldConfig,
+        Optional<HostProblem> blocker,
+        boolean started,
+        Optional<HostProblem> denial) {
     RestartNeed(DiscoveredMember member, boolean oldBinary, boolean oldConfig, Optional<HostProblem> blocker) {
-        this(member, oldBinary, oldConfig, blocker, false);
+        this(member, oldBinary, oldConfig, blocker, false, Optional.empty());
     }
 
     public static RestartNeed of(DiscoveredMember member) {
@@ -27,7 +33,11 @@ public record RestartNeed(
 
     /** Returns a copy with this blocker, unless there already is one. */
     RestartNeed with(Optional<HostProblem> found) {
-        return new RestartNeed(member, oldBinary, oldConfig, blocker.or(() -> found), started);
+        return new RestartNeed(member, oldBinary, oldConfig, blocker.or(() -> found), started, denial);
+    }
+
+    RestartNeed withDenial(Optional<HostProblem> found) {
+        return new RestartNeed(member, oldBinary, oldConfig, blocker, started, found);
     }
 
     boolean isUp() {

@@ -13,6 +13,8 @@ import dev.rappel.modules.etcd.cluster.MemberAccessByHost;
 import dev.rappel.modules.etcd.cluster.MemberConnector;
 import dev.rappel.modules.etcd.cluster.MemberReason;
 import dev.rappel.modules.etcd.config.MemberConfig;
+import dev.rappel.modules.etcd.config.ReferencedFiles;
+import dev.rappel.modules.etcd.config.UnitSettings;
 import dev.rappel.modules.etcd.host.member.DiscoveredMember;
 import dev.rappel.modules.etcd.host.member.HostProblem;
 import dev.rappel.modules.etcd.host.member.MemberDiscovery;
@@ -38,6 +40,7 @@ public final class StartupFilesCheck {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
     private static final long MAX_FILE_BYTES = 1 << 20;
     private static final String PEER = "peer-";
+    private static final String WRITTEN = "written ";
 
     /**
      * The option prefix of the separate key pair for outgoing connections, available since 3.5
@@ -165,7 +168,8 @@ public final class StartupFilesCheck {
     private Optional<Script> unreadableQuery() {
         Optional<Long> pid = member.process().map(DiscoveredMember.RunningMember::pid);
         String[] arguments = Stream.concat(
-                        Stream.of(pid.map(String::valueOf).orElse(member.accountUnit())), paths().stream())
+                        Stream.of(pid.map(String::valueOf).orElse(member.accountUnit())),
+                        Stream.concat(paths().stream(), otherFiles()))
                 .toArray(String[]::new);
         // A wrapper script or an entrypoint may create the files of a stopped member.
         if (arguments.length == 1
@@ -180,6 +184,26 @@ public final class StartupFilesCheck {
         return Optional.of(ScriptFactory.reading(script, TIMEOUT, arguments));
     }
 
+    /** Returns the token keys and the log files of a unit's running member, as arguments of {@code closed.sh}. */
+    private Stream<String> otherFiles() {
+        if (member.process().isEmpty() || member.accountUnit().isEmpty()) {
+            return Stream.empty();
+        }
+        ReferencedFiles files =
+                new ReferencedFiles(config, member.process().get().workingDirectory());
+        UnitSettings unit =
+                new UnitSettings(config.source().unitFiles(), config.source().specifiers());
+        // Such a unit may create the log's directory at its start.
+        boolean prepared = Stream.of("LogsDirectory", "ExecStartPre")
+                .anyMatch(key -> unit.value(key).isPresent());
+        return Stream.concat(
+                        files.tokenKeys().stream(),
+                        prepared || files.logs().isEmpty()
+                                ? Stream.empty()
+                                : Stream.concat(Stream.of("--"), files.logs().stream()))
+                .filter(RestartBlockers::isLiteral);
+    }
+
     /** Finds the files that the member's user cannot open. */
     private void checkReadable() throws Failure, InterruptedException {
         Optional<Script> query = unreadableQuery();
@@ -189,8 +213,11 @@ public final class StartupFilesCheck {
         host.run(query.get())
                 .out()
                 .lines()
-                .map(path -> new HostProblem(
-                        path + " cannot be read by the member's user, so etcd would fail to start",
+                .map(line -> new HostProblem(
+                        (line.startsWith(WRITTEN)
+                                        ? line.substring(WRITTEN.length()) + " cannot be written"
+                                        : line + " cannot be read")
+                                + " by the member's user, so etcd would fail to start",
                         "check that it exists, its owner and mode, and those of its parent directories"))
                 .forEach(found::add);
     }

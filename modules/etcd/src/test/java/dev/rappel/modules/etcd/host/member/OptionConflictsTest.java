@@ -71,6 +71,7 @@ final class OptionConflictsTest {
                 "--listen-client-urls=http://1.2.3.4:1 | requires advertise-client-urls",
                 "--listen-metrics-urls=http://1.2.3.4:1,http://node1:2 | not a hostname",
                 "--listen-peer-urls=https://1.2.3.4:1 | requires peer-cert-file and peer-key-file",
+                "--listen-peer-urls=http://1.2.3.4:1 --listen-metrics-urls=http://0.0.0.0:1 | uses port 1 too",
                 "--tls-min-version=1.2 | TLS1.2 and TLS1.3",
                 "--tls-min-version=TLS1.3 --tls-max-version=TLS1.2 | tls-min-version is higher",
                 "--auto-compaction-mode=hourly | periodic and revision",
@@ -93,6 +94,7 @@ final class OptionConflictsTest {
                 "--listen-peer-urls=https://[fd00::1]:1,unix:///run/etcd --peer-auto-tls",
                 "--tls-min-version=TLS1.2 --tls-max-version=TLS1.3",
                 "--auto-compaction-retention=1h30m --auto-compaction-mode=periodic",
+                "--listen-peer-urls=http://1.2.3.4:1 --listen-metrics-urls=http://localhost:1",
                 "--election-timeout=500",
                 "--election-timeout=${SLOW}",
                 "--listen-client-urls=http://localhost:1 --advertise-client-urls=http://%H:1"

@@ -12,6 +12,9 @@ import dev.rappel.modules.etcd.host.member.DiscoveredMember;
 import dev.rappel.modules.etcd.host.member.HostProblem;
 import dev.rappel.modules.etcd.host.member.MemberTimeouts;
 import dev.rappel.modules.etcd.host.member.RestartBlockers;
+import dev.rappel.modules.etcd.host.options.KeepsStartConditions;
+import dev.rappel.modules.etcd.host.options.NextStart;
+import dev.rappel.modules.etcd.host.options.OptionsModule;
 import dev.rappel.testkit.LocalHost;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -222,6 +225,35 @@ final class MemberRestartModuleTest {
         String program = "program etcd 11 3.7.1 - /bin/etcd";
         assertThat(afterANewProgram(program, unit)).isPresent();
         assertThat(afterANewProgram(program, "pid 7", "exe_version 3.5.33")).isEmpty();
+    }
+
+    @Test
+    void what_the_host_has_against_new_options_blocks_unless_another_task_may_fix_it() throws Exception {
+        DiscoveredMember member = member("active", running());
+        HostProblem missing = new HostProblem("/peer.pem cannot be read", "");
+        Act options = Act.quiet(Act.Kind.CREATE, "/etc/systemd/system/etcd.service.d/options.conf", "")
+                .withEffects(List.of(
+                        new OptionsModule.OptionsWritten(member, new NextStart(true, Optional.of(missing))),
+                        new KeepsStartConditions()));
+        Act copy = Act.quiet(Act.Kind.CREATE, "/peer.pem", "");
+        MemberRestartModule module = new MemberRestartModule(BinaryVersionCache.none());
+
+        assertThat(module.predict(RestartNeed.of(member), CALL, List.of(options))
+                        .blocker())
+                .hasValue(missing);
+        assertThat(module.predict(RestartNeed.of(member), CALL, List.of(copy, options))
+                        .blocker())
+                .isEmpty();
+    }
+
+    @Test
+    void storage_that_is_too_new_blocks_the_plan_unless_something_changes_first() throws Exception {
+        MemberRestartModule module = new MemberRestartModule(BinaryVersionCache.none());
+        RestartNeed observed = new RestartNeed(member("active", running()), true, false, Optional.empty())
+                .withDenial(Optional.of(new HostProblem("storage version 3.7", "")));
+
+        assertThat(module.diff(module.predict(observed, CALL, List.of()), CALL))
+                .isEqualTo(new Change.Blocked<>("storage version 3.7", "", Change.Lifted.BY_ACTS));
     }
 
     private static Optional<HostProblem> afterANewProgram(String... told) throws Exception {

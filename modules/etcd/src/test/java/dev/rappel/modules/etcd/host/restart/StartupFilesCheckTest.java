@@ -129,6 +129,17 @@ final class StartupFilesCheckTest {
                 .hasSize(2);
     }
 
+    @Test
+    void a_missing_token_key_and_a_log_in_a_missing_directory_are_reported(@TempDir Path temporary) throws Exception {
+        assumeTrue(System.getProperty("user.name").equals("root"), "the test needs root");
+        String flags =
+                " --auth-token=jwt,priv-key=token.key,sign-method=HS256 --log-outputs=stderr,new.log,gone/etcd.log";
+        assertThat(findings(temporary.toRealPath(), flags))
+                .satisfiesExactly(
+                        key -> assertThat(key).contains("token.key cannot be read"),
+                        log -> assertThat(log).contains("gone/etcd.log cannot be written"));
+    }
+
     /** An etcd that finds no log begins anew, or does not start at all. */
     @Test
     void a_member_whose_log_would_be_looked_for_elsewhere_is_told(@TempDir Path temporary) throws Exception {
@@ -157,6 +168,10 @@ final class StartupFilesCheckTest {
             Files.writeString(directory.resolve("etcd.yml"), "data-dir: data\nwal-dir: null\n");
             assertThat(findings(host, directory, " --config-file=" + directory + "/etcd.yml"))
                     .isEmpty();
+            Files.delete(directory.resolve("data/member/wal/0-0.wal"));
+            assertThat(findings(host, directory, " --data-dir=data"))
+                    .singleElement()
+                    .satisfies(why -> assertThat(why).contains("data/member/wal was deleted"));
             member.destroyForcibly();
         }
     }
