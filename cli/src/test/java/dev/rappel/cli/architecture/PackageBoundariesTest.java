@@ -49,7 +49,7 @@ final class PackageBoundariesTest {
             "modules.etcd.host",
             "ArchiveArchitectureReader ArchiveVersionReader BinaryVersionCache ConfigFileInstaller"
                     + " ConfigValidator ContainerDataCheck CrashLoopWatch ImageName MemberContainer"
-                    + " DataMountCheck DiscoveredMember FileRevert HostProblem LocalReleaseCache MemberDiscovery MemberModules"
+                    + " DataMountCheck DirectoryProblem DiscoveredMember FileRevert HostProblem LocalReleaseCache MemberDiscovery MemberModules"
                     + " MemberRebootArguments MemberRestartArguments MemberRestartModule MemberScripts MemberTimeouts"
                     + " OutageRestart PackagedBinary PeerConnections PeerHandshake PeerMemberList PeerReachability PeerUrlCheck KeepsStartConditions RestartBlockers"
                     + " RestartGuard RestartNeed RevocationListCheck RollbackVersion StartupFilesCheck"

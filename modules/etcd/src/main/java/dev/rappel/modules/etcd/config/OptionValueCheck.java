@@ -131,9 +131,14 @@ public record OptionValueCheck(MemberConfig config, MinorVersion minor) {
         return given(option).filter(s -> s.value().matches("(?s)" + pattern)).map(s -> new Rejection(s, why)).stream();
     }
 
-    /** Returns a setting that this version reads, unless only systemd can expand its value. */
+    /**
+     * Returns a setting that this version reads, unless only systemd can expand its value. One that only the running
+     * process has may be gone at the next start.
+     */
     private Optional<ConfigSetting> given(String option) {
-        return config.setting(option).filter(s -> isSet(option) && !s.value().matches("(?s).*[$%].*"));
+        return config.setting(option)
+                .filter(s -> isSet(option) && !s.value().matches("(?s).*[$%].*"))
+                .filter(s -> !(s.location() instanceof SettingLocation.Running));
     }
 
     private boolean isSet(String option) {

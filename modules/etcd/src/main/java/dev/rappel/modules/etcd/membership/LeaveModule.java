@@ -78,27 +78,11 @@ public record LeaveModule(MemberDiscovery discovery) implements ResultlessModule
 
         /** A plan would overlook a failure to observe once an earlier task removes a lost member; not so a blocker. */
         private static State refused(Change.Blocked<State> refusal) {
-            return new State(
-                    Optional.empty(),
-                    0,
-                    Optional.empty(),
-                    List.of(),
-                    List.of(),
-                    false,
-                    Optional.of(refusal),
-                    Optional.empty());
+            return untouched(Optional.of(refusal), Optional.empty());
         }
 
-        private static State noted(String note) {
-            return new State(
-                    Optional.empty(),
-                    0,
-                    Optional.empty(),
-                    List.of(),
-                    List.of(),
-                    false,
-                    Optional.empty(),
-                    Optional.of(note));
+        private static State untouched(Optional<Change.Blocked<State>> refusal, Optional<String> note) {
+            return new State(Optional.empty(), 0, Optional.empty(), List.of(), List.of(), false, refusal, note);
         }
     }
 
@@ -151,7 +135,9 @@ public record LeaveModule(MemberDiscovery discovery) implements ResultlessModule
         } catch (Failure unsupported) {
             return serving.isPresent()
                     ? State.refused(new Change.Blocked<>(unsupported.getMessage(), unsupported.help()))
-                    : State.noted("its container and data are left in place: " + unsupported.help());
+                    : State.untouched(
+                            Optional.empty(),
+                            Optional.of("its container and data are left in place: " + unsupported.help()));
         }
         if (!member.isUnit() || member.installed().isEmpty()) {
             return State.OTHER;

@@ -73,6 +73,13 @@ final class LaterStepsTest {
     }
 
     @Test
+    void a_value_that_only_a_later_version_rejects_is_reported() {
+        assertThat(options("--log-level=warning", 7, 5))
+                .singleElement()
+                .satisfies(problem -> assertThat(problem.what()).contains("with etcd 3.5", "log-level"));
+    }
+
+    @Test
     void an_option_that_earlier_steps_translate_is_not_reported() {
         assertThat(options("--experimental-compaction-batch-limit=500", 4, 7)).isEmpty();
         assertThat(options("--compaction-batch-limit=500 --feature-gates=FastLeaseKeepAlive=true", 7, 4))

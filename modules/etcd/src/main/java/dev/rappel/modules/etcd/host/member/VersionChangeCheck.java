@@ -59,7 +59,8 @@ public final class VersionChangeCheck {
         List<HostProblem> blockers = RestartBlockers.blockers(member, config).toList();
         found.addAll(blockers);
         if (blockers.isEmpty() && translation.refusals().isEmpty() && !member.isKeptFor(to, from)) {
-            found.addAll(afterTranslation(ConfigFileInstaller.promised(member, translation), to));
+            found.addAll(afterTranslation(
+                    ConfigFileInstaller.promised(member, translation).stopped(), to));
         }
         checkDataSpace(member, config, freeSpaceFactor, found);
         if (from.equals(to)
