@@ -10,6 +10,7 @@ import dev.rappel.engine.fleet.ClusterScheduler;
 import dev.rappel.engine.fleet.FleetPlan;
 import dev.rappel.engine.fleet.FleetRequest;
 import dev.rappel.engine.fleet.HostMembersProbe;
+import dev.rappel.engine.fleet.HostMembersProbe.Share;
 import dev.rappel.engine.plan.Plan;
 import dev.rappel.engine.plan.check.LocalInputs;
 import dev.rappel.engine.plan.planner.ObservedResult;
@@ -46,7 +47,7 @@ final class FleetPlanner {
     private final ClusterPlans plans;
     private final FleetView view;
     private final Map<String, List<String>> foreignHosts = new ConcurrentHashMap<>();
-    private final Map<String, Set<String>> clusterIds = new ConcurrentHashMap<>();
+    private final Map<String, Map<String, Share>> clusterIds = new ConcurrentHashMap<>();
 
     /** The hashes of the files that the plans to run have used, by path. */
     private final Map<String, Set<String>> plannedFiles = new ConcurrentHashMap<>();
@@ -129,17 +130,18 @@ final class FleetPlanner {
 
     /** Clusters on the same machines find each other's members, which does not make them parts of one. */
     private List<FleetPlan.Divided> divided(List<String> names) {
-        Map<String, List<String>> parts = new TreeMap<>();
+        Map<String, SequencedMap<String, Share>> parts = new TreeMap<>();
         names.forEach(name -> clusterIds
-                .getOrDefault(name, Set.of())
-                .forEach(id -> parts.computeIfAbsent(id, _ -> new ArrayList<>()).add(name)));
+                .getOrDefault(name, Map.of())
+                .forEach((id, share) ->
+                        parts.computeIfAbsent(id, _ -> new LinkedHashMap<>()).put(name, share)));
         return parts.entrySet().stream()
-                .filter(cluster -> cluster.getValue().stream()
+                .flatMap(cluster -> FleetPlan.Divided.of(cluster.getKey(), cluster.getValue()).stream())
+                .filter(cluster -> cluster.parts().stream()
                                 .map(sessions.inventory()::neighborhood)
                                 .distinct()
                                 .count()
                         > 1)
-                .map(cluster -> new FleetPlan.Divided(cluster.getKey(), cluster.getValue()))
                 .toList();
     }
 
@@ -187,7 +189,7 @@ final class FleetPlanner {
     Set<String> resources(String cluster) {
         Set<String> resources = new HashSet<>(foreignHosts.getOrDefault(cluster, List.of()));
         resources.add("cluster " + sessions.inventory().neighborhood(cluster));
-        clusterIds.getOrDefault(cluster, Set.of()).forEach(id -> resources.add("service " + id));
+        clusterIds.getOrDefault(cluster, Map.of()).keySet().forEach(id -> resources.add("service " + id));
         return resources;
     }
 
@@ -247,7 +249,7 @@ final class FleetPlanner {
             if (saved.isPresent() && !cluster.isStarted()) {
                 sessions.requireApproved(saved.get().get(cluster.name()), plan);
             }
-            Set<String> ids = clusterIds(made);
+            Map<String, Share> ids = clusterIds(made);
             clusterIds.put(cluster.name(), ids);
             restores.add(cluster.name(), inputs(made));
             files(made)
@@ -257,7 +259,8 @@ final class FleetPlanner {
             plans.put(plan);
             foreignHosts.put(cluster.name(), foreign);
             return new Decision(
-                    cluster.withClusterIds(ids).in(cluster.isMidRun() ? State.INTERRUPTED : State.PENDING), results);
+                    cluster.withClusterIds(ids.keySet()).in(cluster.isMidRun() ? State.INTERRUPTED : State.PENDING),
+                    results);
         } catch (Failure failure) {
             return new Decision(
                     cluster.refused(sessions.secrets().mask(failure))
@@ -266,21 +269,24 @@ final class FleetPlanner {
         }
     }
 
-    private static Set<String> clusterIds(PlanCreation.Result.Created made) throws Failure, InterruptedException {
+    private static Map<String, Share> clusterIds(PlanCreation.Result.Created made)
+            throws Failure, InterruptedException {
         return new HostMembersProbe(made.session().engine(), made.session().plays()).clusterIds();
     }
 
     /** Returns the clusters of the services that the plan has modules of. Others may well span several rows. */
-    private static Set<String> describedClusters(PlanCreation.Result.Created made)
+    private static Map<String, Share> describedClusters(PlanCreation.Result.Created made)
             throws Failure, InterruptedException {
         Set<String> services = made.plan().plays().stream()
                 .flatMap(play -> play.tasks().stream())
                 .map(task -> task.module().split("\\.", -1)[0])
                 .collect(Collectors.toSet());
-        return clusterIds(made).stream()
-                .filter(id -> services.stream()
-                        .anyMatch(service -> id.toLowerCase(Locale.ROOT).startsWith(service + " ")))
-                .collect(Collectors.toSet());
+        Map<String, Share> described = new TreeMap<>(clusterIds(made));
+        described
+                .keySet()
+                .removeIf(id -> services.stream()
+                        .noneMatch(service -> id.toLowerCase(Locale.ROOT).startsWith(service + " ")));
+        return described;
     }
 
     private static FleetPlan.Cluster summarize(ClusterRecord cluster, Plan plan, List<ObservedResult> results) {

@@ -10,6 +10,7 @@ import dev.rappel.engine.ledger.Subjects;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.module.UndoInspection;
+import dev.rappel.engine.plan.HostIdentity;
 import dev.rappel.engine.plan.Plan;
 import dev.rappel.engine.plan.PlayPlan;
 import dev.rappel.engine.plan.ValueJson;
@@ -342,7 +343,13 @@ public final class RecordedRun {
      * new service is its result; the operator can confirm that by adding {@code allow_outage} to its play.
      */
     public List<String> replacements(Plan now) {
-        return mayHaveReplacedServices(now) ? List.of() : plan().replacements(now.identities());
+        if (mayHaveReplacedServices(now)) {
+            return List.of();
+        }
+        // An undo checks the machine IDs itself, and accepts hosts that have moved.
+        List<String> otherMachines = now.resumed().isUndo() ? List.of() : plan().otherMachines(now.identities());
+        return Stream.concat(plan().replacements(now.identities()).stream(), otherMachines.stream())
+                .toList();
     }
 
     /** Whether a later run has replaced a service that this one is bound to, so that it cannot be resumed or undone. */
@@ -356,9 +363,10 @@ public final class RecordedRun {
             return !Collections.disjoint(restoredMachines(), restored);
         }
         // A restore of members that were all stopped has not seen the identity of the cluster that it replaced.
-        return later.serviceIds().isEmpty()
-                ? !serviceIds().isEmpty() && !Collections.disjoint(machinesOf(_ -> true), restored)
-                : !Collections.disjoint(serviceIds(), later.serviceIds());
+        List<HostIdentity> replaced = later.plan().identities();
+        return replaced.isEmpty()
+                ? !plan().identities().isEmpty() && !Collections.disjoint(machinesOf(_ -> true), restored)
+                : plan().identities().stream().anyMatch(own -> replaced.stream().anyMatch(own::mayBe));
     }
 
     private Set<String> restoredMachines() {
@@ -377,10 +385,6 @@ public final class RecordedRun {
                 .filter(selected)
                 .map(entry -> entry.invocation().machine())
                 .collect(Collectors.toSet());
-    }
-
-    private List<String> serviceIds() {
-        return plan().identities().stream().map(host -> host.identity().id()).toList();
     }
 
     private boolean mayHaveReplacedServices(Plan now) {

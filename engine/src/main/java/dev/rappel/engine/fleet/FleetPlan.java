@@ -38,6 +38,18 @@ public record FleetPlan(
             parts = List.copyOf(parts);
         }
 
+        /**
+         * Returns the cluster that these parts with one ID divide, if any. A cluster has only one majority, so several
+         * majorities are separate clusters.
+         */
+        public static Optional<Divided> of(String clusterId, SequencedMap<String, HostMembersProbe.Share> parts) {
+            boolean separate = Collections.frequency(parts.values(), HostMembersProbe.Share.MAJORITY) > 1;
+            // The majority that a minority belongs to is unknown, so they are all listed.
+            return parts.size() < 2 || (separate && !parts.containsValue(HostMembersProbe.Share.MINORITY))
+                    ? Optional.empty()
+                    : Optional.of(new Divided(clusterId, List.copyOf(parts.keySet())));
+        }
+
         /** @param each {@code --each} */
         public String describe(String each) {
             return "--each " + each + " divides one cluster (" + clusterId + ") into " + String.join(", ", parts);

@@ -5,22 +5,31 @@ import dev.rappel.engine.host.RunAs;
 import dev.rappel.engine.inventory.Host;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.Parallel;
-import dev.rappel.engine.module.ServiceMember;
+import dev.rappel.engine.module.ServiceCluster;
 import dev.rappel.engine.plan.observe.AffectedMember;
 import dev.rappel.engine.plan.observe.HostAccessWithPeers;
 import dev.rappel.engine.plan.observe.MemberFinder;
 import dev.rappel.engine.plan.resolve.LearnedValues;
 import dev.rappel.engine.playbook.model.Play;
 import dev.rappel.engine.text.Failure;
-import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /** Finds the members of guarded services on the hosts of some plays. */
 public record HostMembersProbe(Session session, List<Play> plays) {
     public HostMembersProbe {
         plays = List.copyOf(plays);
+    }
+
+    /** How many of a cluster's members are on the hosts. */
+    public enum Share {
+        MAJORITY,
+        /** Also if the size of the cluster is unknown. */
+        MINORITY
     }
 
     /** A member, and the access with which its guard queries it. */
@@ -35,28 +44,44 @@ public record HostMembersProbe(Session session, List<Play> plays) {
     }
 
     /**
-     * Returns the IDs of the members' clusters, each prefixed with its service and a space. A cluster of one member is
-     * left out: it cannot be divided, and its ID often follows from default settings.
+     * Returns the IDs of the members' clusters, each prefixed with its service and a space, and how much of each is on
+     * these hosts. A cluster that is all here is left out: it is not divided, and others may have its ID, which often
+     * follows from default settings.
      */
-    public Set<String> clusterIds() throws Failure, InterruptedException {
-        Set<String> ids = new TreeSet<>();
-        Set<String> seen = new HashSet<>();
-        for (List<Found> members : new Parallel(session.forks()).map(hosts(), this::on)) {
-            for (Found found : members) {
-                ServiceMember member = found.affected().member();
-                String id = found.affected().lockName();
-                if (member.clusterId().isPresent()
-                        && seen.add(id)
-                        && unlessUnreachable(
-                                () -> member.cluster(found.access())
-                                        .map(cluster -> cluster.size() > 1)
-                                        .orElse(true),
-                                true)) {
-                    ids.add(id);
-                }
+    public Map<String, Share> clusterIds() throws Failure, InterruptedException {
+        Map<String, List<Found>> clusters = new Parallel(session.forks())
+                .map(hosts(), this::on).stream()
+                        .flatMap(List::stream)
+                        .filter(found -> found.affected().member().clusterId().isPresent())
+                        .collect(Collectors.groupingBy(found -> found.affected().lockName()));
+        Map<String, Share> shares = new TreeMap<>();
+        for (Map.Entry<String, List<Found>> cluster : clusters.entrySet()) {
+            Found first = cluster.getValue().getFirst();
+            Optional<ServiceCluster> whole =
+                    unlessUnreachable(() -> first.affected().member().cluster(first.access()), Optional.empty());
+            int here = countMembers(cluster.getValue());
+            if (whole.isEmpty() || here < whole.get().size()) {
+                shares.put(
+                        cluster.getKey(),
+                        whole.isPresent() && here >= whole.get().majority() ? Share.MAJORITY : Share.MINORITY);
             }
         }
-        return ids;
+        return shares;
+    }
+
+    /** A machine may have several names in the inventory, and a server that does not answer may be no member. */
+    private int countMembers(List<Found> members) throws Failure, InterruptedException {
+        return Set.copyOf(new Parallel(session.forks())
+                        .map(
+                                members.stream()
+                                        .filter(found ->
+                                                found.affected().member().isQueryable())
+                                        .toList(),
+                                found -> List.of(
+                                        session.hosts()
+                                                .machineId(found.affected().host()),
+                                        found.affected().member().unit())))
+                .size();
     }
 
     List<Found> on(String name) throws Failure, InterruptedException {

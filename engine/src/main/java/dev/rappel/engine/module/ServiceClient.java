@@ -13,6 +13,14 @@ public interface ServiceClient {
     /** Queries the identity of the service on a host. This operation is read-only. */
     ServiceIdentity identify(HostAccess host) throws Failure, InterruptedException;
 
+    /**
+     * Queries the machine on which the service runs, if separate instances can have the same ID. A plan is then valid
+     * only for that machine. This operation is read-only.
+     */
+    default Optional<MachineIdentity> machine(HostAccess host) throws Failure, InterruptedException {
+        return Optional.empty();
+    }
+
     /** Whether arguments of this type contain a client. */
     static boolean isIn(Class<? extends Record> arguments) {
         return component(arguments).isPresent();

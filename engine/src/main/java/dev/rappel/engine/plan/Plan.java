@@ -194,4 +194,20 @@ public record Plan(
                         .map(planned -> planned.describeReplacement(current)))
                 .toList();
     }
+
+    /**
+     * Describes each host that now belongs to another service instance with the recorded ID. An instance that has kept
+     * one of its machines is the same: the others may have been replaced.
+     */
+    public List<String> otherMachines(List<HostIdentity> now) {
+        return now.stream()
+                .filter(current -> now.stream()
+                        .filter(peer ->
+                                peer.identity().id().equals(current.identity().id()))
+                        .noneMatch(peer -> identities.stream().anyMatch(peer::isOnSameMachine)))
+                .flatMap(current -> identities.stream()
+                        .filter(planned -> planned.isOnOtherMachine(current))
+                        .map(planned -> planned.describeOtherMachine(current)))
+                .toList();
+    }
 }

@@ -7,6 +7,7 @@ import dev.rappel.engine.module.DeclaredOutput;
 import dev.rappel.engine.module.Disruption;
 import dev.rappel.engine.module.Effect;
 import dev.rappel.engine.module.HostAccess;
+import dev.rappel.engine.module.MachineIdentity;
 import dev.rappel.engine.module.Module;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.ModuleSpec;
@@ -31,6 +32,7 @@ import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /** A module whose act cannot be observed as done, like a command or a forced restart. */
@@ -42,10 +44,19 @@ final class ActionModule implements Module<ActionModule.Arguments, Boolean> {
             byte[] id = host.read("cluster", 100).orElseThrow(() -> Failure.of(Failure.Kind.FAILED, "down"));
             return new ServiceIdentity(service, new String(id, StandardCharsets.UTF_8), true);
         }
+
+        /** Reads an ID and an address from the key {@code machine}. */
+        @Override
+        public Optional<MachineIdentity> machine(HostAccess host) throws Failure, InterruptedException {
+            return host.read("machine", 100)
+                    .map(bytes -> new String(bytes, StandardCharsets.UTF_8).split(" ", -1))
+                    .map(words -> new MachineIdentity(words[0], Set.of(words[1])));
+        }
     }
 
     /**
-     * @param kind {@code command}, {@code restart}, {@code revive} (the restart of a stopped unit), {@code stop}, {@code start}, {@code edit}, {@code outage} or
+     * @param kind {@code command}, {@code restart}, {@code revive} (the restart of a stopped unit), {@code stop}, {@code start}, {@code edit}, {@code outage},
+     *     {@code restore} (an irreversible outage) or
      *     {@code role}; the last acts only where the key {@code leader} is set
      */
     public record Arguments(
@@ -88,7 +99,7 @@ final class ActionModule implements Module<ActionModule.Arguments, Boolean> {
         List<Effect> effects = switch (args.kind()) {
             case "role" -> List.of(Approval.FOLLOWS_ROLE);
             case "revive" -> List.of(new ServiceStart(new Disruption.Unit(args.key())));
-            case "outage" -> List.of(new Disruption(new Disruption.WholeHost(), Disruption.Extent.OUTAGE));
+            case "outage", "restore" -> List.of(new Disruption(new Disruption.WholeHost(), Disruption.Extent.OUTAGE));
             case "stop" -> List.of(new Disruption(new Disruption.Unit(args.key()), Disruption.Extent.LASTING));
             default -> List.of();
         };
@@ -119,7 +130,9 @@ final class ActionModule implements Module<ActionModule.Arguments, Boolean> {
 
     @Override
     public Undo undo(Boolean before, ModuleCall<Arguments> call, Change.Some<Boolean> change) {
-        return call.args().kind().equals("command") ? new Undo.Impossible("it is a command") : new Undo.Nothing();
+        return call.args().kind().matches("command|restore")
+                ? new Undo.Impossible("it is a " + call.args().kind())
+                : new Undo.Nothing();
     }
 
     @Override

@@ -13,6 +13,7 @@ import dev.rappel.engine.plan.PlannedOutcome;
 import dev.rappel.engine.plan.saved.PlanDifference;
 import dev.rappel.engine.plan.saved.PlanJson;
 import dev.rappel.engine.text.Failure;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CancellationException;
@@ -304,6 +305,63 @@ final class ApprovalTest {
         trial.hosts.of("h2").put("cluster", "c2");
         assertThat(differences(saved, roll(COMMAND)))
                 .containsExactly("h2: the plan is for db cluster c1, but the host is now in cluster c2");
+    }
+
+    private void putSite(String id, String network) {
+        trial.putEverywhere("cluster", "c1");
+        for (String host : List.of("h1", "h2", "h3")) {
+            trial.hosts.of(host).put("machine", id + host + " " + network + host.substring(1));
+        }
+    }
+
+    @Test
+    void a_saved_plan_is_stale_on_other_machines_with_the_same_cluster_id() throws Exception {
+        putSite("north", "10.0.0.");
+        Plan saved =
+                edited(plan(roll(COMMAND)), json -> assertThat(json.toString()).doesNotContain("10.0.0."));
+        assertThat(differences(saved, roll(COMMAND))).isEmpty();
+
+        trial.hosts.of("h1").put("machine", "southh1 10.0.0.1");
+        trial.hosts.of("h2").put("machine", "northh2 10.9.0.2");
+        assertThat(differences(saved, roll(COMMAND)))
+                .containsExactly(
+                        "h1: the plan is for db cluster c1 on another machine: the machine ID differs",
+                        "h2: the plan is for db cluster c1 on another machine: the addresses differ");
+        Plan withoutMachines =
+                edited(saved, json -> json.get("identities").forEach(host -> ((ObjectNode) host).remove("machine")));
+        assertThat(differences(withoutMachines, roll(COMMAND))).isEmpty();
+    }
+
+    @Test
+    void a_run_is_resumed_only_on_a_cluster_that_has_kept_one_of_its_machines() throws Exception {
+        putSite("north", "10.0.0.");
+        assertThat(trial.run(roll(COMMAND)).failure()).isEmpty();
+        RecordedRun run = RecordedRun.read(trial.journal).orElseThrow();
+
+        putSite("south", "10.0.0.");
+        assertThat(run.replacements(plan(roll(COMMAND)))).hasSize(3);
+        trial.hosts.of("h3").put("machine", "northh3 10.0.0.3");
+        assertThat(run.replacements(plan(roll(COMMAND)))).isEmpty();
+    }
+
+    @Test
+    void a_restore_at_another_site_with_the_same_cluster_id_overtakes_no_run() throws Exception {
+        putSite("north", "10.0.0.");
+        assertThat(trial.run(roll(COMMAND)).failure()).isEmpty();
+        RecordedRun run = RecordedRun.read(trial.journal).orElseThrow();
+
+        assertThat(run.isOvertakenBy(restore())).isTrue();
+        putSite("south", "10.9.0.");
+        assertThat(run.isOvertakenBy(restore())).isFalse();
+    }
+
+    /** Returns a restore under another name than that of the trial's other runs. */
+    private RecordedRun restore() throws Exception {
+        Files.delete(trial.journal);
+        assertThat(trial.run(play("", "action: {key: data, kind: restore}")).failure())
+                .isEmpty();
+        Files.writeString(trial.journal, Files.readString(trial.journal).replace("\"r1\"", "\"r2\""));
+        return RecordedRun.read(trial.journal).orElseThrow();
     }
 
     @Test

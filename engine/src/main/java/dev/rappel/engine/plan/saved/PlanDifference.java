@@ -126,6 +126,9 @@ public final class PlanDifference {
             now.identities().stream()
                     .filter(planned::isReplacedBy)
                     .forEach(current -> lines.add(planned.describeReplacement(current)));
+            now.identities().stream()
+                    .filter(planned::isOnOtherMachine)
+                    .forEach(current -> lines.add(planned.describeOtherMachine(current)));
         }
         boolean outage = now.outcomes()
                 .flatMap(outcome -> outcome.changingActs().stream())

@@ -13,6 +13,7 @@ import dev.rappel.engine.ledger.Interruption;
 import dev.rappel.engine.ledger.Ledger;
 import dev.rappel.engine.ledger.TaskIndex;
 import dev.rappel.engine.module.Handover;
+import dev.rappel.engine.module.MachineIdentity;
 import dev.rappel.engine.module.ServiceIdentity;
 import dev.rappel.engine.plan.AccessSettings;
 import dev.rappel.engine.plan.AdHocTask;
@@ -49,7 +50,8 @@ public final class PlanJson {
         declareRequest();
         declareFiles();
         SCHEMA.record(ServiceIdentity.class, unmasked("service"), unmasked("id"), "serving");
-        SCHEMA.record(HostIdentity.class, unmasked("host"), inline("identity"));
+        SCHEMA.record(MachineIdentity.class, unmasked("id"), unmasked("addresses"));
+        SCHEMA.record(HostIdentity.class, unmasked("host"), inline("identity"), "machine");
         Codec<List<PlayPlan>> plays = SCHEMA.codec(PlayPlan.class).list();
         SCHEMA.record(
                 Plan.class,

@@ -1,6 +1,7 @@
 package dev.rappel.modules.etcd.cluster;
 
 import dev.rappel.engine.module.HostAccess;
+import dev.rappel.engine.module.MachineIdentity;
 import dev.rappel.engine.module.ServiceClient;
 import dev.rappel.engine.module.ServiceIdentity;
 import dev.rappel.engine.text.Failure;
@@ -9,10 +10,12 @@ import dev.rappel.engine.value.DefaultValue;
 import dev.rappel.engine.value.Doc;
 import dev.rappel.engine.value.ExampleValue;
 import dev.rappel.engine.value.Value;
+import dev.rappel.modules.etcd.rpc.Endpoint;
 import dev.rappel.modules.etcd.rpc.EtcdCredentials;
 import dev.rappel.modules.etcd.rpc.MemberStatus;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * The settings for connecting to a member. Every module that talks to members takes these
@@ -109,5 +112,15 @@ public record MemberAccess(
     public ServiceIdentity identify(HostAccess host) throws Failure, InterruptedException {
         MemberStatus status = ClusterQuery.status(host, this);
         return new ServiceIdentity("etcd", MemberStatus.hex(status.cluster()), status.leader() != 0);
+    }
+
+    /** The endpoint counts as an address, because it may lead to another machine or to one of several members. */
+    @Override
+    public Optional<MachineIdentity> machine(HostAccess host) throws Failure, InterruptedException {
+        // The control machine says nothing about a member elsewhere, and may be another one in each run.
+        boolean elsewhere = endpoint.filter(url -> !Endpoint.isLocalUrl(url)).isPresent() && host.isLocal();
+        MachineIdentity machine = elsewhere ? new MachineIdentity("", Set.of()) : MachineIdentity.of(host);
+        return Optional.of(endpoint.map(url -> machine.withAddress(url.replaceAll("^.*//|/$", "")))
+                .orElse(machine));
     }
 }
