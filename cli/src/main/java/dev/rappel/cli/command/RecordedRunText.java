@@ -8,6 +8,7 @@ import dev.rappel.engine.event.NextCommand;
 import dev.rappel.engine.event.RecordedRun;
 import dev.rappel.engine.fleet.RecordedFleet;
 import dev.rappel.engine.report.FleetText;
+import dev.rappel.engine.report.LocalWriters;
 import dev.rappel.engine.report.OutputSanitizer;
 import dev.rappel.engine.report.RunSummaryText;
 import dev.rappel.engine.text.Failure;
@@ -53,9 +54,10 @@ record RecordedRunText(OutputSanitizer style, ZoneId zone) {
                 "  ",
                 style.line("started " + RecordedRun.time(run.began(), zone) + " by "
                         + run.start().by())));
+        RunSummaryText summary = new RunSummaryText(style, run.isUndo(), LocalWriters.of(run.events()));
         if (run.state() instanceof RecordedRun.State.Running) {
             lines.add("");
-            lines.addAll(new RunSummaryText(style, run.isUndo()).hosts(run.hosts()));
+            lines.addAll(summary.hosts(run.hosts()));
             lines.add("");
             run.unfinished().forEach(line -> lines.add(style.line("now: " + line)));
             lines.add(
@@ -67,7 +69,7 @@ record RecordedRunText(OutputSanitizer style, ZoneId zone) {
                             0, "  ", style.line("stays on " + ended.host() + ": " + String.join(", ", ended.kept()))));
                 }
             }
-            lines.addAll(new RunSummaryText(style, run.isUndo()).lines(run.summary(zone, next)));
+            lines.addAll(summary.lines(run.summary(zone, next)));
         }
         return lines;
     }

@@ -45,6 +45,7 @@ public final class EventText implements RunText {
     private final Map<String, String> longDescriptions = new HashMap<>();
 
     private final PrintedFailures reported = new PrintedFailures();
+    private final LocalWriters localWriters = new LocalWriters();
 
     /** Maps each host to the number of the first play that changed it. */
     private final Map<String, Integer> changed = new HashMap<>();
@@ -79,6 +80,7 @@ public final class EventText implements RunText {
 
     @Override
     public List<String> lines(Event event) {
+        localWriters.on(event);
         List<String> lines = render(event);
         if (event instanceof Event.PlayStarted started) {
             heading = verbose || !idlePlays.contains(started.play()) ? List.of() : lines;
@@ -138,7 +140,8 @@ public final class EventText implements RunText {
                         + "stopping: finishing the current step (Ctrl-C again stops at once)");
             case Event.HostLost(var _, String host, Failure failure) -> lost(host, failure);
             case Event.BackgroundEnded background -> backgroundEnded(background);
-            case Event.RunEnded ended -> new RunSummaryText(style, isUndo).lines(ended, reported::withoutRepeats);
+            case Event.RunEnded ended ->
+                new RunSummaryText(style, isUndo, localWriters).lines(ended, reported::withoutRepeats);
             case Event.TaskStarted started -> remember(started);
             case Event.Progress _,
                     Event.ChangeStarted _,

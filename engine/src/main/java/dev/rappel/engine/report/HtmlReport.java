@@ -120,10 +120,11 @@ public final class HtmlReport {
 
     private Page page(Optional<Failure> failure) {
         Map<String, TimeAxis.Row> rows = timeline.rows(allEvents());
+        LocalWriters localWriters = LocalWriters.of(run.events());
         return new Page(
                 checks(),
                 failure.map(FailurePanel::of).stream().toList(),
-                run.hosts().stream().map(host -> host(host, rows)).toList(),
+                run.hosts().stream().map(host -> host(host, rows, localWriters)).toList(),
                 timeline.ticks(),
                 rows.values().stream()
                         .flatMap(row -> row.bars().stream())
@@ -139,13 +140,13 @@ public final class HtmlReport {
         return Optional.of(list).filter(l -> !l.isEmpty());
     }
 
-    private HostRow host(HostSummary host, Map<String, TimeAxis.Row> rows) {
+    private HostRow host(HostSummary host, Map<String, TimeAxis.Row> rows, LocalWriters localWriters) {
         boolean ok = host.standing() == HostStatus.DONE || host.standing() == HostStatus.UNTOUCHED;
         return new HostRow(
                 host.host(),
                 RunSummaryText.statusLabel(host.standing(), run.isUndo()),
                 ok ? "" : "bad",
-                RunSummaryText.counts(host.changed(), host.same(), host.skipped()),
+                RunSummaryText.counts(host, localWriters),
                 Optional.ofNullable(rows.get(host.host())).stream().toList());
     }
 

@@ -15,12 +15,12 @@ import java.util.function.UnaryOperator;
  *
  * @param isUndo whether the run is an {@code undo}, whose hosts are "undone" instead of "rolled back"
  */
-public record RunSummaryText(OutputSanitizer style, boolean isUndo) {
+public record RunSummaryText(OutputSanitizer style, boolean isUndo, LocalWriters localWriters) {
     private static final int MAX_HOSTS_WIDTH = 40;
     private static final int MAX_UNGROUPED_HOSTS = 12;
 
     /** A result that several hosts can share. */
-    private record HostResult(HostStatus standing, int changed, int same, int skipped) {}
+    private record HostResult(HostStatus standing, String counts) {}
 
     private record Line(HostResult alike, List<String> hosts) {}
 
@@ -69,10 +69,10 @@ public record RunSummaryText(OutputSanitizer style, boolean isUndo) {
     /**
      * Gives each host its own line, or, for many hosts, merges adjacent hosts with the same result.
      */
-    private static List<Line> inLines(List<HostSummary> hosts) {
+    private List<Line> inLines(List<HostSummary> hosts) {
         List<Line> lines = new ArrayList<>();
         for (HostSummary host : hosts) {
-            HostResult alike = new HostResult(host.standing(), host.changed(), host.same(), host.skipped());
+            HostResult alike = new HostResult(host.standing(), counts(host, localWriters));
             if (hosts.size() <= MAX_UNGROUPED_HOSTS
                     || lines.isEmpty()
                     || !lines.getLast().alike().equals(alike)) {
@@ -84,17 +84,16 @@ public record RunSummaryText(OutputSanitizer style, boolean isUndo) {
     }
 
     private String what(HostResult alike) {
-        String counts =
-                alike.standing() == HostStatus.PUT_BACK ? "" : counts(alike.changed(), alike.same(), alike.skipped());
+        String counts = alike.standing() == HostStatus.PUT_BACK ? "" : alike.counts();
         return style.text(statusLabel(alike.standing(), isUndo) + (counts.isEmpty() ? "" : "   " + counts));
     }
 
     /** Formats task counts like {@code 3 changed, 4 unchanged}; empty if no task ran. */
-    static String counts(int changed, int same, int skipped) {
+    static String counts(HostSummary host, LocalWriters localWriters) {
         List<String> counts = new ArrayList<>();
-        count(changed, "changed", counts);
-        count(same, "unchanged", counts);
-        count(skipped, "skipped", counts);
+        count(host.changed(), localWriters.contains(host.host()) ? "saved locally" : "changed", counts);
+        count(host.same(), "unchanged", counts);
+        count(host.skipped(), "skipped", counts);
         return String.join(", ", counts);
     }
 
@@ -133,6 +132,7 @@ public record RunSummaryText(OutputSanitizer style, boolean isUndo) {
 
     private String last(Event.RunEnded ended) {
         long changed = ended.hosts().stream()
+                .filter(h -> !localWriters.contains(h.host()))
                 .filter(h -> ended.failure().isEmpty()
                         ? h.changed() > 0 || h.standing().isRolledBack()
                         : isLeftChanged(h))

@@ -222,7 +222,7 @@ public record ResultJudge(TaskEvaluation iteration) {
                 .help(
                         testsVersion(result)
                                 ? "if the project needs another version of Ansible, select its rules, such as with --ansible-version 2.18"
-                                : "")
+                                : text(result, "help"))
                 .evidence(lastLines(result, "assertion", "stdout", "stderr"));
     }
 

@@ -17,6 +17,7 @@ import dev.rappel.engine.ledger.PackageChange;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.ActDetails;
 import dev.rappel.engine.module.Approval;
+import dev.rappel.engine.module.ControlMachineWrite;
 import dev.rappel.engine.module.Disruption;
 import dev.rappel.engine.module.Effect;
 import dev.rappel.engine.module.FileContent;
@@ -182,6 +183,7 @@ public final class ActJson {
         if (act.replacesService()) {
             node.put("replaces_service", true);
         }
+        act.effects(ControlMachineWrite.class).forEach(_ -> node.put("control_machine", true));
         act.effects(HadProcesses.class).forEach(running -> append(node, "had_processes", running, to));
         act.effects(PackageChange.class).forEach(change -> append(node, "packages", change, to));
         act.effects(ResumePoint.class).forEach(point -> append(node, "resume_points", point, to));
@@ -232,6 +234,9 @@ public final class ActJson {
         }
         if (act.path("replaces_service").booleanValue()) {
             effects.add(new ServiceReplacement());
+        }
+        if (act.path("control_machine").booleanValue()) {
+            effects.add(new ControlMachineWrite());
         }
         effects.addAll(SCHEMA.codec(HadProcesses.class).list().read(act.path("had_processes")));
         effects.addAll(SCHEMA.codec(PackageChange.class).list().read(act.path("packages")));

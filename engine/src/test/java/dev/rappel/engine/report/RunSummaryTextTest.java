@@ -1,0 +1,46 @@
+package dev.rappel.engine.report;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.rappel.engine.event.Event;
+import dev.rappel.engine.ledger.Place;
+import dev.rappel.engine.module.Act;
+import dev.rappel.engine.module.ControlMachineWrite;
+import dev.rappel.engine.module.Undo;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+final class RunSummaryTextTest {
+    private static Event change(String host, Act act) {
+        return new Event.ChangeStarted(
+                Instant.EPOCH,
+                new Place(0, 0, 0, host, "task"),
+                host,
+                "module",
+                Optional.empty(),
+                List.of(act),
+                new Undo.Nothing());
+    }
+
+    @Test
+    void a_host_whose_tasks_wrote_only_on_the_control_machine_is_not_changed() {
+        Act edit = Act.quiet(Act.Kind.CREATE, "file", "");
+        Act save = edit.withAddedEffects(List.of(new ControlMachineWrite()));
+        LocalWriters writers = LocalWriters.of(List.of(change("h1", save), change("h2", edit), change("h2", save)));
+        Event.RunEnded ended = new Event.RunEnded(
+                Instant.EPOCH,
+                "run",
+                List.of(
+                        new Event.HostSummary("h1", Event.HostStatus.DONE, 1, 0, 0),
+                        new Event.HostSummary("h2", Event.HostStatus.DONE, 2, 0, 0)),
+                Optional.empty(),
+                List.of(),
+                Duration.ZERO);
+
+        assertThat(String.join("\n", new RunSummaryText(Samples.plain(), false, writers).lines(ended)))
+                .contains("h1  done   1 saved locally", "h2  done   2 changed", "2 hosts, 1 changed");
+    }
+}
