@@ -22,6 +22,7 @@
     etcd_backup_keep_daily: 0
     etcd_backup_keep_weekly: 0
     etcd_backup_remote: "" # REMOTE:PATH of rclone: also copy the snapshot there, and prune there
+    etcd_backup_prune_remote: true # false: delete nothing on the remote, such as a locked bucket
     etcd_backup_compare: true # false: do not hash the members' data first, which stalls a large member for seconds
     etcd_backup_test_restore: false # true: also restore the snapshot into a temporary directory on the follower's host
   tasks:
@@ -35,6 +36,7 @@
         keep_daily: "{{etcd_backup_keep_daily}}"
         keep_weekly: "{{etcd_backup_keep_weekly}}"
         remote: "{{etcd_backup_remote}}"
+        prune_remote: "{{etcd_backup_prune_remote}}"
         prefer_follower: true
         compare: "{{etcd_backup_compare}}"
         test_restore: "{{etcd_backup_test_restore}}"

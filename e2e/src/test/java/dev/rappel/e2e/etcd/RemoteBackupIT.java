@@ -27,6 +27,9 @@ import org.junit.jupiter.api.io.TempDir;
 final class RemoteBackupIT {
     private static final String REMOTE = "etcd_backup_remote=vault:prod";
 
+    /** Debian's rclone opens no S3 remote while this variable is set, not even one without TLS. */
+    private static final String CA_BUNDLE = "AWS_CA_BUNDLE";
+
     @TempDir
     private Path storage;
 
@@ -79,20 +82,61 @@ final class RemoteBackupIT {
     @Test
     void an_upload_that_is_refused_or_corrupted_is_no_backup_and_prunes_nothing() throws Exception {
         backUp(0);
-        String rclone =
-                LocalCommand.of("sh", "-c", "command -v rclone").expect().out().strip();
-        List<String> faults = List.of(
-                "exit 7", "kill -KILL $$", "for last do :; done; echo garbage | " + rclone + " rcat \"$last\"; exit");
+        List<String> faults =
+                List.of("exit 7", "kill -KILL $$", "for last do :; done; echo garbage | $rclone rcat \"$last\"; exit");
         for (String fault : faults) {
-            Path wrapper = Files.writeString(
-                    storage.resolve("rclone"),
-                    "#!/bin/sh\ncase $* in *copyto*) %s ;; esac\nexec %s \"$@\"\n".formatted(fault, rclone));
-            assertThat(wrapper.toFile().setExecutable(true)).isTrue();
+            replaceRclone("copyto", fault);
             assertThat(backUp(3)).contains("nothing was pruned").doesNotContain("rolled back");
             assertThat(metrics()).containsPattern("uploaded\\{.*} 0").containsPattern("rappel_run_success\\S* 0");
         }
         assertThat(BackupIT.files(roll, ".db")).hasSize(4);
         assertThat(snapshots()).hasSize(1);
+    }
+
+    @Test
+    void an_s3_key_needs_no_permission_to_create_buckets() throws Exception {
+        try (S3Server server = S3Server.start(storage)) {
+            useBucket(server, S3Server.LIMITED_KEY);
+            assertThat(backUp(3)).contains("nothing was pruned").containsPattern("NoSuchBucket|AccessDenied");
+            useBucket(server, S3Server.ADMIN_KEY);
+            backUp(0);
+            String first = snapshots().getFirst();
+
+            useBucket(server, S3Server.LIMITED_KEY);
+            assertThat(backUp(0)).contains("copied to vault:prod/").doesNotContain("1 changed");
+            assertThat(snapshots()).hasSize(1).doesNotContain(first);
+            rappel(0, "etcd-backup", "-e", "etcd_backup_remote=vault:new", "-e", "etcd_backups=new");
+        }
+    }
+
+    @Test
+    void a_refused_deletion_reports_the_upload_and_names_the_setting_that_avoids_it() throws Exception {
+        backUp(0);
+        replaceRclone("deletefile", "exit 1");
+
+        assertThat(backUp(3)).containsPattern("(?s)help:.*etcd_backup_prune_remote=false");
+        assertThat(metrics()).containsPattern("uploaded\\{.*} 1").containsPattern("rappel_run_success\\S* 0");
+        rappel(0, "etcd-backup", "-e", REMOTE, "-e", "etcd_backup_keep=1", "-e", "etcd_backup_prune_remote=false");
+        assertThat(snapshots()).hasSize(3);
+        assertThat(BackupIT.files(roll, ".db")).hasSize(1);
+    }
+
+    /** Makes Rappel's rclone run a script, in which {@code $rclone} is the real one, before a subcommand. */
+    private void replaceRclone(String subcommand, String script) throws Exception {
+        String rclone =
+                LocalCommand.of("sh", "-c", "command -v rclone").expect().out().strip();
+        Path wrapper = Files.writeString(
+                storage.resolve("rclone"),
+                "#!/bin/sh\nrclone=%s\ncase $* in *%s*) %s ;; esac\nexec $rclone \"$@\"\n"
+                        .formatted(rclone, subcommand, script));
+        assertThat(wrapper.toFile().setExecutable(true)).isTrue();
+    }
+
+    private void useBucket(S3Server server, String key) throws Exception {
+        Files.writeString(
+                storage.resolve("rclone.conf"),
+                "[s3]\n%s[vault]\ntype = crypt\nremote = s3:%s\npassword = %s"
+                        .formatted(server.rcloneOptions(key), S3Server.BUCKET, rclone("obscure", "test")));
     }
 
     @Test
@@ -138,6 +182,7 @@ final class RemoteBackupIT {
         return LocalCommand.of(
                         Stream.concat(Stream.of("rclone"), Stream.of(arguments)).toList())
                 .with("RCLONE_CONFIG", storage + "/rclone.conf")
+                .with(CA_BUNDLE, "")
                 .expect()
                 .out();
     }
@@ -147,6 +192,7 @@ final class RemoteBackupIT {
                 .of(Stream.concat(Stream.of("run", "-y", "-i", roll.inventory().toString()), Stream.of(arguments))
                         .toList())
                 .with("RCLONE_CONFIG", storage + "/rclone.conf")
+                .with(CA_BUNDLE, "")
                 .with("PATH", storage + ":" + System.getenv("PATH"))
                 .run();
         assertThat(result.status()).as(result.out() + result.err()).isEqualTo(status);

@@ -56,7 +56,7 @@ final class RestoreSafetyIT {
         roll.host("etcd2").exec("systemctl kill -s KILL etcd; systemctl stop etcd");
         assertThat(restore(roll, 0, "run", snapshot, "-y", "-l", "etcd1"))
                 .contains("etcd is not running", "running without a quorum", "following the clock");
-        assertThat(restore(roll, 4, "plan", snapshot, "-e", WHILE_SERVING)).contains("several clusters");
+        assertThat(restore(roll, 4, "plan", snapshot, "-e", WHILE_SERVING)).contains("split by a restore");
         assertThat(restore(roll, 4, "plan", snapshot, "-l", "etcd2,etcd3")).contains("two clusters");
     }
 

@@ -229,6 +229,7 @@ final class EtcdModulesIT {
                 "",
                 true,
                 true,
+                true,
                 false,
                 timeout,
                 timeout,

@@ -102,10 +102,7 @@ record PeerUrlChoice(
                 continue;
             }
             for (Endpoint.Url url : parse(urls)) {
-                if (others.stream()
-                                .anyMatch(
-                                        other -> other.own().stream().anyMatch(addresses.resolve(url.host())::contains))
-                        && !addresses.has(url.host())) {
+                if (leadsToOtherHost(url)) {
                     continue;
                 }
                 Answer answer = ownNetwork ? Answer.UNKNOWN : network.fromPeers(url);
@@ -133,17 +130,29 @@ record PeerUrlChoice(
         }
         for (Endpoint.Url url : parse(urls)) {
             Answer answer = network.fromPeers(url);
-            // A port that is open for its own host and closed for the others is behind a firewall. The peers are asked
-            // again because a member in a crash loop may have opened it in between.
-            if (answer == Answer.REFUSED
-                    ? network.fromItself(url) != Answer.ACCEPTED
-                            || network.fromPeers(url) != Answer.REFUSED
-                            || network.fromItself(url) != Answer.ACCEPTED
-                    : answer != Answer.UNREACHABLE) {
+            boolean closed = answer == Answer.UNREACHABLE || (answer == Answer.REFUSED && isFirewalled(url, network));
+            if (!closed) {
                 return true;
             }
         }
         return false;
+    }
+
+    /**
+     * Whether a port that has refused the peers is open for its own host. Both are asked twice, because a member in a
+     * crash loop opens and closes the port in between.
+     */
+    private static boolean isFirewalled(Endpoint.Url url, Network network) throws Failure, InterruptedException {
+        return network.fromItself(url) == Answer.ACCEPTED
+                && network.fromPeers(url) == Answer.REFUSED
+                && network.fromItself(url) == Answer.ACCEPTED;
+    }
+
+    private boolean leadsToOtherHost(Endpoint.Url url) {
+        return !addresses.has(url.host())
+                && others.stream()
+                        .flatMap(other -> other.own().stream())
+                        .anyMatch(addresses.resolve(url.host())::contains);
     }
 
     /** Returns the URLs of the member's listeners. One on all addresses gets the host of a URL that the member has had. */
@@ -201,9 +210,11 @@ record PeerUrlChoice(
     }
 
     private boolean leadsToMember(String written) {
-        return member.listenPeerUrls().contains(written)
-                        && parse(List.of(written)).stream().noneMatch(HostAddresses::isWildcard)
-                || parse(List.of(written)).stream()
+        List<Endpoint.Url> urls = parse(List.of(written));
+        boolean isListener =
+                member.listenPeerUrls().contains(written) && urls.stream().noneMatch(HostAddresses::isWildcard);
+        return isListener
+                || urls.stream()
                         .anyMatch(url -> listeners().stream().anyMatch(listener -> addresses.leadsTo(url, listener)));
     }
 

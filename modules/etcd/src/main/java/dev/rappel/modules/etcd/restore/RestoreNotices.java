@@ -29,10 +29,11 @@ final class RestoreNotices {
         this.snapshot = cluster.snapshot();
     }
 
-    static List<Act> of(RestoredCluster cluster, List<ExcludedMemberProbe> excluded) {
+    /** @param otherMachines whether the snapshot is known to be from none of the hosts' machines */
+    static List<Act> of(RestoredCluster cluster, List<ExcludedMemberProbe> excluded, boolean otherMachines) {
         RestoreNotices text = new RestoreNotices(cluster);
         text.outage();
-        text.origin();
+        text.origin(otherMachines);
         text.contents();
         text.revisions();
         text.excluded(excluded);
@@ -92,7 +93,7 @@ final class RestoreNotices {
                 .formatted(TIME.format(cluster.token().time()));
     }
 
-    private void origin() {
+    private void origin(boolean otherMachines) {
         String id = snapshot.cluster().map(known -> "cluster " + known).orElse("a cluster");
         List<ListedMember> members = snapshot.backend().members();
         String from = "the snapshot is from "
@@ -106,7 +107,11 @@ final class RestoreNotices {
         add(
                 "origin",
                 switch (new ClusterLineage(cluster.members()).originOf(snapshot)) {
-                    case OWN -> from + ": the hosts' cluster, or one that it was restored from";
+                    case OWN ->
+                        otherMachines
+                                ? "warning: " + from
+                                        + ", taken on other machines. The hosts' data has that ID or was restored from it, but separate clusters can have one ID"
+                                : from + ": the hosts' cluster, or one that it was restored from";
                     case FOREIGN -> "warning: " + from + ", not from the hosts' cluster";
                     case UNKNOWN -> "warning: " + from + "; it is unknown whether that was the hosts' cluster";
                 });

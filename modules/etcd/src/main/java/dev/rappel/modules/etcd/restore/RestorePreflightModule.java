@@ -2,6 +2,7 @@ package dev.rappel.modules.etcd.restore;
 
 import dev.rappel.engine.module.Change;
 import dev.rappel.engine.module.HostAccess;
+import dev.rappel.engine.module.MachineIdentity;
 import dev.rappel.engine.module.ModuleCall;
 import dev.rappel.engine.module.ModuleSpec;
 import dev.rappel.engine.module.ObservationMethod;
@@ -29,7 +30,6 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import net.schmizz.sshj.common.Message;
 
 /**
  * Checks that a snapshot can be restored on the hosts of a play, and reports the resulting cluster
@@ -43,12 +43,14 @@ public record RestorePreflightModule(MemberDiscovery discovery, SnapshotReader s
      * @param quorum the probes of the hosts' members
      * @param excluded the probes of the excluded members
      * @param startProblems why members would not start in the restored cluster
+     * @param otherMachines whether the snapshot is known to be from none of these machines
      */
     record State(
             RestoredCluster cluster,
             List<QuorumProbe> quorum,
             List<ExcludedMemberProbe> excluded,
-            List<ClusterProblem> startProblems) {
+            List<ClusterProblem> startProblems,
+            boolean otherMachines) {
         State {
             quorum = List.copyOf(quorum);
             excluded = List.copyOf(excluded);
@@ -143,7 +145,15 @@ public record RestorePreflightModule(MemberDiscovery discovery, SnapshotReader s
                 quorum,
                 new ExcludedHostCheck(discovery, members.getFirst(), connections, included, QuorumProbe.FULL_TIMEOUT)
                         .refine(probes, host, inventory),
-                RestoredStartCheck.of(host.partitionHosts(), restored));
+                RestoredStartCheck.of(host.partitionHosts(), restored),
+                isFromOtherMachines(snapshot, host.partitionHosts()));
+    }
+
+    private static boolean isFromOtherMachines(SnapshotSummary snapshot, List<HostAccess> hosts)
+            throws Failure, InterruptedException {
+        return !snapshot.machines().isEmpty()
+                && Parallel.all(hosts, MachineIdentity::of).stream()
+                        .noneMatch(machine -> snapshot.machines().stream().anyMatch(machine::mayBe));
     }
 
     @Override
@@ -153,8 +163,9 @@ public record RestorePreflightModule(MemberDiscovery discovery, SnapshotReader s
             return new Change.None<>();
         }
         List<ClusterProblem> problems = new ArrayList<>();
-        new ClusterLineage(cluster.members())
-                .problem(cluster.snapshot(), call.args().fromCluster())
+        ClusterLineage lineage = new ClusterLineage(cluster.members());
+        lineage.split(state.quorum)
+                .or(() -> lineage.problem(cluster.snapshot(), call.args().fromCluster()))
                 .ifPresent(problems::add);
         state.excluded.forEach(probe -> probe.problem(cluster.members()).ifPresent(problems::add));
         problems.addAll(cluster.problems());
@@ -185,7 +196,7 @@ public record RestorePreflightModule(MemberDiscovery discovery, SnapshotReader s
             return new Change.Blocked<>(
                     QuorumProbe.explain(inconclusive), "see etcd-health.yml; " + QuorumProbe.OVERRIDE_HELP);
         }
-        return new Change.Some<>(RestoreNotices.of(cluster, state.excluded), state, Set.of());
+        return new Change.Some<>(RestoreNotices.of(cluster, state.excluded, state.otherMachines), state, Set.of());
     }
 
     @Override

@@ -56,11 +56,22 @@ record Rclone(Duration timeout) {
         }
     }
 
+    /** Creates a directory and its bucket if that is permitted. Otherwise the upload shows whether they exist. */
+    void tryToCreate(RemotePath directory) throws Failure, InterruptedException {
+        var _ = run("mkdir", directory.toString());
+    }
+
     /** Copies a file to a remote, where it replaces nothing, and returns whether it reads back with the same content. */
     boolean upload(Path file, RemotePath target) throws Failure, InterruptedException {
-        output(
-                run("copyto", "--ignore-existing", file.toAbsolutePath().toString(), target.toString()),
-                "cannot upload to " + target);
+        // By default, rclone first creates the bucket, which a key that is limited to one must not do.
+        LocalCommand copy = command(
+                "copyto",
+                "--ignore-existing",
+                "--s3-no-check-bucket",
+                file.toAbsolutePath().toString(),
+                target.toString());
+        // Since 1.63 it renames a temporary file, which needs the permission to delete. Older versions lack the flag.
+        output(run(copy.with("RCLONE_INPLACE", "true")), "cannot upload to " + target);
         // The server's own checksum would not prove that the content can be read and decrypted.
         String sum =
                 output(run("hashsum", "sha256", "--download", target.toString()), "cannot read " + target + " back");

@@ -14,7 +14,7 @@ import java.util.Map;
  * has been read back.
  */
 record RemoteSnapshots(RemotePath directory, Rclone rclone) {
-    /** Returns the snapshots of a cluster, as the remote's own metadata describes them. Their paths are bare names. */
+    /** Returns the snapshots with a cluster ID, as the remote's own metadata describes them. Their paths are bare names. */
     List<StoredSnapshot> list(String cluster) throws Failure, InterruptedException {
         Map<String, Long> sizes = rclone.sizes(directory);
         List<Path> names = sizes.keySet().stream()
@@ -46,7 +46,11 @@ record RemoteSnapshots(RemotePath directory, Rclone rclone) {
         }
     }
 
-    void upload(StoredSnapshot snapshot) throws Failure, InterruptedException {
+    /** @param first whether the directory may not exist yet */
+    void upload(StoredSnapshot snapshot, boolean first) throws Failure, InterruptedException {
+        if (first) {
+            rclone.tryToCreate(directory);
+        }
         for (Path file : List.of(snapshot.file(), new SnapshotMetadataFile(snapshot.file()).file())) {
             RemotePath target = directory.resolve(String.valueOf(file.getFileName()));
             if (!rclone.upload(file, target)) {

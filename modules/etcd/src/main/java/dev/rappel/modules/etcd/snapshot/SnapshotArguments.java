@@ -35,7 +35,7 @@ public record SnapshotArguments(
         Duration maxAge,
 
         @Doc(
-                "Also keep the last snapshot of each of this many hours, whatever its age. If this or one of the next two is set, `keep: 0` no longer keeps all.")
+                "Also keep the last snapshot of each of this many hours, whatever its age. If this or one of the next two is set, `keep: 0` keeps only those and the ones within `max_age`.")
         @DefaultValue("0")
         @ExampleValue("24")
         int keepHourly,
@@ -53,6 +53,11 @@ public record SnapshotArguments(
         @DefaultValue("\"\"")
         @ExampleValue("vault:etcd/prod")
         String remote,
+
+        @Doc("Prune the remote too. Turn it off for one that forbids deletion, such as a locked bucket.")
+        @DefaultValue("true")
+        @ExampleValue("false")
+        boolean pruneRemote,
 
         @Doc("Take the snapshot from a healthy follower, and from the leader only if there is none.")
         @DefaultValue("false")
@@ -122,6 +127,7 @@ public record SnapshotArguments(
                 keepDaily,
                 keepWeekly,
                 "",
+                pruneRemote,
                 preferFollower,
                 compare,
                 testRestore,

@@ -43,9 +43,15 @@ final class SnapshotClaim implements AutoCloseable {
         this.lock = lock;
     }
 
-    /** Claims an unused name. A second snapshot of one revision within a second gets a suffix. */
-    static SnapshotClaim acquire(Path directory, String cluster, Instant time, long revision) throws IOException {
-        String stem = prefix(cluster) + STAMP.format(time) + "-" + revision;
+    /**
+     * Claims an unused name. A second snapshot of one revision within a second gets a suffix.
+     *
+     * @param tag keeps the name unique in a place that no claim covers
+     */
+    static SnapshotClaim acquire(Path directory, String cluster, Instant time, long revision, Optional<String> tag)
+            throws IOException {
+        String stem = prefix(cluster) + STAMP.format(time) + "-" + revision
+                + tag.map("-"::concat).orElse("");
         for (int number = 1; ; number++) {
             Optional<SnapshotClaim> claim =
                     tryAcquire(directory.resolve(stem + (number == 1 ? "" : "-" + number) + EXTENSION));

@@ -11,6 +11,7 @@ import dev.rappel.modules.etcd.cluster.MemberAccessByHost;
 import dev.rappel.modules.etcd.cluster.MemberConnector;
 import dev.rappel.modules.etcd.cluster.MemberReport;
 import dev.rappel.modules.etcd.consistency.DataComparator;
+import dev.rappel.modules.etcd.health.SplitCheck;
 import dev.rappel.modules.etcd.rpc.EtcdClient;
 import dev.rappel.modules.etcd.rpc.MemberStatus;
 import dev.rappel.modules.etcd.rpc.TimeLimitHelp;
@@ -30,6 +31,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** One run of a job: compares the members, saves and verifies a snapshot, tests and uploads it, and only then prunes older ones. */
 final class SnapshotJob {
@@ -44,15 +46,34 @@ final class SnapshotJob {
 
     private record Download(StoredSnapshot stored, SnapshotFile content) {}
 
+    /** The member to take the snapshot from, and the hosts of its cluster. */
+    private record Source(MemberReport.Answered member, List<SnapshotHost> hosts) {
+        String clusterId() {
+            return MemberStatus.hex(member.status().cluster());
+        }
+
+        SnapshotHost host() {
+            return hosts.stream()
+                    .filter(host -> host.name().equals(member.host()))
+                    .findFirst()
+                    .orElseThrow();
+        }
+    }
+
     /**
-     * The cluster's snapshots before the new one.
+     * The snapshots with the cluster's ID before the new one.
      *
      * @param remoteFailure why the remote could not be listed
      */
-    private record Earlier(List<StoredSnapshot> local, List<StoredSnapshot> remote, Optional<Failure> remoteFailure) {
-        int nextGeneration(long revision) {
-            return Math.max(
-                    StoredSnapshot.generationAfter(local, revision), StoredSnapshot.generationAfter(remote, revision));
+    private record Earlier(SnapshotHistory local, SnapshotHistory remote, Optional<Failure> remoteFailure) {
+        StoredSnapshot.Losses lossesBefore(long revision) {
+            return local.lossesBefore(revision).and(remote.lossesBefore(revision));
+        }
+
+        OtherSnapshots others(String job) {
+            return OtherSnapshots.of(Stream.concat(local.others().stream(), remote.others().stream())
+                    .filter(other -> other.job().equals(job))
+                    .toList());
         }
     }
 
@@ -68,30 +89,33 @@ final class SnapshotJob {
     }
 
     /** Describes what a run would do now, without writing anything. */
-    String preview(MemberReport.Answered source) throws InterruptedException {
+    String preview(ClusterState cluster) throws Failure, InterruptedException {
+        Source source = source(cluster);
         List<String> lines =
                 new ArrayList<>(List.of("a verified snapshot" + (name.isEmpty() ? "" : " for the job " + name)));
         if (args.testRestore()) {
             lines.add("test-restored in a temporary directory on a member's host");
         }
-        remote.ifPresent(copies -> lines.add("copied to " + copies.directory() + " and read back"));
+        remote.ifPresent(copies -> lines.add("copied to " + copies.directory() + " and read back"
+                + (args.pruneRemote() ? "" : "; nothing is deleted there")));
         retention.describe().ifPresent(limits -> lines.add("keeps, per job and cluster, " + limits));
         try {
             Earlier earlier = earlier(source);
-            long revision = source.status().revision();
-
+            long revision = source.member.status().revision();
             StoredSnapshot next = new StoredSnapshot(
                     directory,
                     name,
-                    clusterId(source),
-                    source.clusterVersion(),
-                    earlier.nextGeneration(revision),
+                    source.clusterId(),
+                    source.hosts,
+                    source.member.clusterVersion(),
+                    earlier.lossesBefore(revision),
                     revision,
                     Instant.now());
             earlier.remoteFailure.ifPresent(failure -> lines.add("warning: " + failure.getMessage()));
-            retention.expired(earlier.local, next).forEach(old -> lines.add("deletes " + old.name()));
-            remote.ifPresent(copies ->
-                    retention.expired(earlier.remote, next).forEach(old -> lines.add("deletes " + copies.locate(old))));
+            earlier.others(name).describe().ifPresent(others -> lines.add("keeps " + others));
+            retention.expired(earlier.local.own(), next).forEach(old -> lines.add("deletes " + old.name()));
+            expiredOnRemote(earlier, next)
+                    .forEach(old -> lines.add("deletes " + remote.orElseThrow().locate(old)));
         } catch (IOException reportedByRun) {
             // A directory that cannot be listed fails the run before anything is deleted.
         }
@@ -99,11 +123,20 @@ final class SnapshotJob {
     }
 
     SnapshotResult run(SharedSnapshots shared, TestRestore testRestore) throws Failure, InterruptedException {
-        ClusterState cluster = ClusterQuery.at(host, connections);
-        MemberReport.Answered source = SnapshotSource.choose(cluster, host.name(), args.preferFollower());
-        Object request =
-                List.of(directory, remote, name, retention, args.preferFollower(), args.compare(), args.testRestore());
-        SnapshotResult result = shared.take(clusterId(source), request, starting -> {
+        ClusterState cluster = SplitCheck.requireUnsplit(host, connections);
+        Source source = source(cluster);
+        // Clusters with one ID take turns, but only the hosts of one of them share a snapshot.
+        Object request = List.of(
+                source.hosts,
+                directory,
+                remote,
+                args.pruneRemote(),
+                name,
+                retention,
+                args.preferFollower(),
+                args.compare(),
+                args.testRestore());
+        SnapshotResult result = shared.take(source.clusterId(), request, starting -> {
             if (args.compare()) {
                 new DataComparator(host, connections)
                         .hashesOncePerRun(args.hashTimeout())
@@ -119,19 +152,33 @@ final class SnapshotJob {
         return result;
     }
 
-    private SnapshotResult take(MemberReport.Answered source, TestRestore testRestore)
-            throws Failure, InterruptedException {
+    /** Whether the job has a snapshot of this cluster with the revision, as after a later run has pruned this run's. */
+    boolean hasSnapshotSince(long revision) throws InterruptedException {
+        try {
+            return local(source(ClusterQuery.at(host, connections))).own().stream()
+                    .anyMatch(other -> other.job().equals(name) && other.revision() >= revision);
+        } catch (IOException | Failure unknown) {
+            return false;
+        }
+    }
+
+    private Source source(ClusterState cluster) throws Failure, InterruptedException {
+        MemberReport.Answered member = SnapshotSource.choose(cluster, host.name(), args.preferFollower());
+        return new Source(member, SnapshotHost.of(host, connections, cluster, member.host()));
+    }
+
+    private SnapshotResult take(Source source, TestRestore testRestore) throws Failure, InterruptedException {
         HostAccess member = host.partitionHosts().stream()
-                .filter(other -> other.name().equals(source.host()))
+                .filter(other -> other.name().equals(source.member.host()))
                 .findFirst()
                 .orElseThrow();
         Earlier earlier;
         Download download;
         try {
             Files.createDirectories(directory);
-            SnapshotClaim.deleteAbandoned(directory, clusterId(source), Instant.now());
+            SnapshotClaim.deleteAbandoned(directory, source.clusterId(), Instant.now());
             earlier = earlier(source);
-            download = download(member, clusterId(source), earlier);
+            download = download(member, source, earlier);
         } catch (IOException e) {
             throw Failure.of(Failure.Kind.FAILED, "cannot save the snapshot in " + directory)
                     .why(
@@ -144,38 +191,45 @@ final class SnapshotJob {
         if (args.testRestore()) {
             test(testRestore, member, download.content());
         }
-        Optional<Failure> uploadFailure = earlier.remoteFailure.isPresent() ? earlier.remoteFailure : upload(taken);
+        Optional<Failure> uploadFailure =
+                earlier.remoteFailure.isPresent() ? earlier.remoteFailure : upload(taken, earlier);
         List<String> preserved = new ArrayList<>();
-        SnapshotRetention.beforeDataLoss(earlier.local, taken)
+        earlier.local
+                .beforeDataLoss(taken)
                 .forEach(old -> preserved.add(old.file().toString()));
-        remote.ifPresent(copies -> SnapshotRetention.beforeDataLoss(earlier.remote, taken)
-                .forEach(old -> preserved.add(copies.locate(old))));
+        remote.ifPresent(
+                copies -> earlier.remote.beforeDataLoss(taken).forEach(old -> preserved.add(copies.locate(old))));
         return new SnapshotResult(
                 taken,
                 download.content(),
                 member.name(),
                 args.testRestore(),
                 remote.map(copies -> new SnapshotResult.RemoteCopy(copies.locate(taken), uploadFailure)),
-                uploadFailure.isPresent() ? List.of() : prune(earlier, taken),
-                preserved);
+                uploadFailure.isPresent() ? SnapshotResult.Pruning.NONE : prune(earlier, taken),
+                preserved,
+                earlier.others(name));
     }
 
     /** A remote that fails does not prevent the local snapshot. */
-    private Earlier earlier(MemberReport.Answered source) throws IOException, InterruptedException {
-        List<StoredSnapshot> local = StoredSnapshot.list(directory, clusterId(source));
+    private Earlier earlier(Source source) throws IOException, InterruptedException {
+        SnapshotHistory local = local(source);
         try {
-            return new Earlier(
-                    local, remote.isPresent() ? remote.get().list(clusterId(source)) : List.of(), Optional.empty());
+            List<StoredSnapshot> copies = remote.isPresent() ? remote.get().list(source.clusterId()) : List.of();
+            return new Earlier(local, SnapshotHistory.of(copies, source.hosts), Optional.empty());
         } catch (Failure failure) {
-            return new Earlier(local, List.of(), Optional.of(failure));
+            return new Earlier(local, SnapshotHistory.EMPTY, Optional.of(failure));
         }
     }
 
-    private Optional<Failure> upload(StoredSnapshot taken) throws InterruptedException {
+    private SnapshotHistory local(Source source) throws IOException {
+        return SnapshotHistory.of(StoredSnapshot.list(directory, source.clusterId()), source.hosts);
+    }
+
+    private Optional<Failure> upload(StoredSnapshot taken, Earlier earlier) throws InterruptedException {
         try {
             if (remote.isPresent()) {
                 host.reportProgress("copying the snapshot to " + remote.get().directory());
-                remote.get().upload(taken);
+                remote.get().upload(taken, earlier.remote.equals(SnapshotHistory.EMPTY));
             }
             return Optional.empty();
         } catch (Failure failure) {
@@ -183,12 +237,11 @@ final class SnapshotJob {
         }
     }
 
-    private static String clusterId(MemberReport.Answered member) {
-        return MemberStatus.hex(member.status().cluster());
-    }
-
-    private Download download(HostAccess member, String cluster, Earlier earlier)
+    private Download download(HostAccess member, Source source, Earlier earlier)
             throws Failure, InterruptedException, IOException {
+        String cluster = source.clusterId();
+        // Another cluster with this ID may upload the same revision in the same second, from another directory.
+        Optional<String> tag = remote.map(_ -> source.host().tag());
         try (EtcdClient rpc = MemberConnector.open(member, connections);
                 Parallel.Pending<String> version = Parallel.start(rpc::clusterVersion)) {
             // The snapshot contains every write that completed before this read.
@@ -202,11 +255,18 @@ final class SnapshotJob {
             }
             String clusterVersion = version.get();
             Instant now = Instant.now().truncatedTo(ChronoUnit.SECONDS);
-            try (SnapshotClaim claim = SnapshotClaim.acquire(directory, cluster, now, revision)) {
+            try (SnapshotClaim claim = SnapshotClaim.acquire(directory, cluster, now, revision, tag)) {
                 receive(rpc, claim.partialFile());
                 SnapshotFile content = SnapshotFile.verified(claim.partialFile());
                 StoredSnapshot stored = new StoredSnapshot(
-                        claim.file(), name, cluster, clusterVersion, earlier.nextGeneration(revision), revision, now);
+                        claim.file(),
+                        name,
+                        cluster,
+                        source.hosts,
+                        clusterVersion,
+                        earlier.lossesBefore(revision),
+                        revision,
+                        now);
                 new SnapshotMetadataFile(claim.file()).write(content, status, stored);
                 claim.publish();
                 return new Download(stored, new SnapshotFile(claim.file(), content.size(), content.sha256()));
@@ -243,26 +303,36 @@ final class SnapshotJob {
         }
     }
 
-    /** Returns the locations of the snapshots that it has deleted. */
-    private List<String> prune(Earlier earlier, StoredSnapshot taken) throws Failure, InterruptedException {
+    private List<StoredSnapshot> expiredOnRemote(Earlier earlier, StoredSnapshot taken) {
+        return args.pruneRemote() ? retention.expired(earlier.remote.own(), taken) : List.of();
+    }
+
+    private SnapshotResult.Pruning prune(Earlier earlier, StoredSnapshot taken) throws InterruptedException {
         List<String> deleted = new ArrayList<>();
         try {
-            for (StoredSnapshot old : retention.expired(earlier.local, taken)) {
+            for (StoredSnapshot old : retention.expired(earlier.local.own(), taken)) {
                 if (old.delete()) {
                     deleted.add(old.file().toString());
                 }
             }
-            for (StoredSnapshot old : retention.expired(earlier.remote, taken)) {
+            for (StoredSnapshot old : expiredOnRemote(earlier, taken)) {
                 if (remote.orElseThrow().delete(old)) {
                     deleted.add(remote.orElseThrow().locate(old));
                 }
             }
-        } catch (IOException | Failure e) {
-            throw Failure.of(Failure.Kind.FAILED, "cannot delete an old snapshot")
-                    .why(e.getMessage() + "; " + taken.file() + " was saved"
-                            + (deleted.isEmpty() ? "" : "; deleted " + SnapshotResult.names(deleted)))
-                    .help("check the permissions and attributes of that file, or delete it by hand");
+            return new SnapshotResult.Pruning(deleted, Optional.empty());
+        } catch (IOException e) {
+            return new SnapshotResult.Pruning(
+                    deleted,
+                    Optional.of(Failure.of(Failure.Kind.FAILED, "cannot delete an old snapshot")
+                            .why(String.valueOf(e.getMessage()))
+                            .help("check the permissions and attributes of that file, or delete it by hand")));
+        } catch (Failure failure) {
+            return new SnapshotResult.Pruning(
+                    deleted,
+                    Optional.of(failure.help("if the remote forbids deletion, leave it unpruned with"
+                            + " -e etcd_backup_prune_remote=false (the task's `prune_remote`); otherwise "
+                            + failure.help())));
         }
-        return deleted;
     }
 }

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.node.MissingNode;
+import dev.rappel.engine.module.MachineIdentity;
 import dev.rappel.modules.etcd.rpc.MemberStatus;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -14,8 +15,11 @@ import java.nio.file.attribute.BasicFileAttributes;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /**
  * The JSON file stored alongside a snapshot, which describes where the snapshot came from and how to restore it.
@@ -41,8 +45,12 @@ record SnapshotMetadataFile(Path snapshot) {
         tree.put("sha256", taken.sha256());
         tree.put("revision", stored.revision());
         tree.put("generation", stored.generation());
+        stored.losses().relatedUntil().ifPresent(time -> tree.put("data_lost_after", time.toString()));
         tree.put("cluster", MemberStatus.hex(status.cluster()));
         tree.put("member", MemberStatus.hex(status.id()));
+        tree.put(
+                "hosts",
+                stored.hosts().stream().map(SnapshotMetadataFile::write).toList());
         tree.put("server_version", status.version());
         tree.put("cluster_version", stored.clusterVersion());
         status.storage().ifPresent(s -> tree.put("storage_version", s));
@@ -67,6 +75,31 @@ record SnapshotMetadataFile(Path snapshot) {
                 StandardOpenOption.SYNC);
     }
 
+    private static Map<String, Object> write(SnapshotHost host) {
+        Map<String, Object> tree = new LinkedHashMap<>();
+        tree.put("name", host.name());
+        tree.put("unit", host.unit());
+        tree.put("machine_id", host.machine().id());
+        tree.put("addresses", new TreeSet<>(host.machine().addresses()));
+        return tree;
+    }
+
+    private static List<SnapshotHost> hosts(JsonNode json) {
+        return json.path("hosts").valueStream().map(SnapshotMetadataFile::host).toList();
+    }
+
+    private static SnapshotHost host(JsonNode json) {
+        return new SnapshotHost(
+                json.path("name").asText(),
+                json.path("unit").asText(),
+                new MachineIdentity(
+                        json.path("machine_id").asText(),
+                        json.path("addresses")
+                                .valueStream()
+                                .map(JsonNode::asText)
+                                .collect(Collectors.toSet())));
+    }
+
     /**
      * Returns the snapshot if the metadata is complete, names a job, and describes this very file. A renamed or
      * truncated snapshot, a symlink and a snapshot without a job give empty.
@@ -89,14 +122,15 @@ record SnapshotMetadataFile(Path snapshot) {
                 && json.path("size").asLong(-1) == size
                 && !job.isEmpty()
                 && json.path("revision").isIntegralNumber();
-        return time(json)
+        return time(json.path("time"))
                 .filter(_ -> complete)
                 .map(time -> new StoredSnapshot(
                         file,
                         job,
                         json.path("cluster").asText(),
+                        hosts(json),
                         json.path("cluster_version").asText(),
-                        json.path("generation").asInt(),
+                        new StoredSnapshot.Losses(json.path("generation").asInt(), time(json.path("data_lost_after"))),
                         json.path("revision").asLong(),
                         time));
     }
@@ -116,14 +150,19 @@ record SnapshotMetadataFile(Path snapshot) {
         return Optional.of(read().path("cluster").asText()).filter(id -> !id.isEmpty());
     }
 
-    /** Returns when the snapshot was taken; empty if unknown. */
-    Optional<Instant> time() {
-        return time(read());
+    /** Returns the machines of the cluster's members; empty if unknown. */
+    List<MachineIdentity> machines() {
+        return hosts(read()).stream().map(SnapshotHost::machine).toList();
     }
 
-    private static Optional<Instant> time(JsonNode json) {
+    /** Returns when the snapshot was taken; empty if unknown. */
+    Optional<Instant> time() {
+        return time(read().path("time"));
+    }
+
+    private static Optional<Instant> time(JsonNode field) {
         try {
-            return Optional.of(Instant.parse(json.path("time").asText()));
+            return Optional.of(Instant.parse(field.asText()));
         } catch (DateTimeParseException unknown) {
             return Optional.empty();
         }

@@ -2,6 +2,7 @@ package dev.rappel.modules.etcd.snapshot;
 
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.module.Change;
+import dev.rappel.engine.module.ControlMachineWrite;
 import dev.rappel.engine.module.Gauge;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.LocalFileWriter;
@@ -11,10 +12,9 @@ import dev.rappel.engine.module.ObservationMethod;
 import dev.rappel.engine.module.Undo;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
-import dev.rappel.modules.etcd.cluster.ClusterQuery;
 import dev.rappel.modules.etcd.cluster.ClusterState;
 import dev.rappel.modules.etcd.cluster.MemberAccessByHost;
-import java.io.IOException;
+import dev.rappel.modules.etcd.health.SplitCheck;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -37,7 +37,7 @@ public final class SnapshotModule implements LocalFileWriter<SnapshotArguments, 
                     Takes a snapshot from the member on the task's host, or from another voter if that member \
                     is a learner or does not serve, and saves it on the machine that runs rappel, readable only by the \
                     current user. Its hash and pages are verified, and a JSON file next to it records \
-                    its job, its origin and how to restore it. It can be copied to a remote with rclone. Only then are older snapshots of the same job and \
+                    its job, its cluster's ID and hosts, and how to restore it. It can be copied to a remote with rclone. Only then are older snapshots of the same job and \
                     cluster pruned. No snapshot is taken if the members' data differs. Hosts that run the task \
                     at the same time share one snapshot.\
                     """, """
@@ -82,34 +82,35 @@ public final class SnapshotModule implements LocalFileWriter<SnapshotArguments, 
     public ObservationMethod<State> observe(ModuleCall<SnapshotArguments> call) {
         Optional<Value.MapValue> taken =
                 call.done().filter(done -> !text(done, "path").isEmpty());
-        return new ObservationMethod.Direct<>(host -> taken.isPresent() ? verify(taken.get()) : inspect(host, call));
+        return new ObservationMethod.Direct<>(
+                host -> taken.isPresent() ? verify(host, call, taken.get()) : inspect(host, call));
     }
 
-    private static State inspect(HostAccess host, ModuleCall<SnapshotArguments> call)
-            throws Failure, InterruptedException {
-        SnapshotArguments args = call.args();
-        ClusterState cluster = ClusterQuery.at(host, MemberAccessByHost.of(call, SnapshotArguments::access));
-        long size = cluster.answered().stream()
-                .mapToLong(member -> member.status().dbSize())
-                .max()
-                .orElse(0);
-        Optional<String> noPlace = SnapshotDirectoryCheck.problem(args.folder(), size);
-        if (noPlace.isPresent()) {
-            return new Blocked(
-                    noPlace.get(),
-                    "set the task's `folder` to another directory; with the bundled playbooks, use -e etcd_backups=…",
-                    Change.Lifted.NEVER);
-        }
+    private static State inspect(HostAccess host, ModuleCall<SnapshotArguments> call) throws InterruptedException {
         try {
-            return new Pending(new SnapshotJob(host, call)
-                    .preview(SnapshotSource.choose(cluster, host.name(), args.preferFollower())));
+            ClusterState cluster =
+                    SplitCheck.requireUnsplit(host, MemberAccessByHost.of(call, SnapshotArguments::access));
+            long size = cluster.answered().stream()
+                    .mapToLong(member -> member.status().dbSize())
+                    .max()
+                    .orElse(0);
+            Optional<String> noPlace =
+                    SnapshotDirectoryCheck.problem(call.args().folder(), size);
+            if (noPlace.isPresent()) {
+                return new Blocked(
+                        noPlace.get(),
+                        "set the task's `folder` to another directory; with the bundled playbooks, use -e etcd_backups=…",
+                        Change.Lifted.NEVER);
+            }
+            return new Pending(new SnapshotJob(host, call).preview(cluster));
         } catch (Failure noSource) {
             // An earlier task may start the members.
             return new Blocked(noSource.getMessage(), noSource.help(), Change.Lifted.BY_ACTS);
         }
     }
 
-    private static State verify(Value.MapValue result) {
+    private static State verify(HostAccess host, ModuleCall<SnapshotArguments> call, Value.MapValue result)
+            throws InterruptedException {
         Path file = Path.of(text(result, "path"));
         String problem;
         try {
@@ -120,22 +121,11 @@ public final class SnapshotModule implements LocalFileWriter<SnapshotArguments, 
         } catch (Failure e) {
             problem = e.why();
         }
-        return isReplaced(file, result)
+        return Files.notExists(file)
+                        && result.fields().get("revision") instanceof Value.Int revision
+                        && new SnapshotJob(host, call).hasSnapshotSince(revision.number())
                 ? new Taken(result)
                 : new Blocked("the snapshot is corrupt: " + problem, "take another one", Change.Lifted.NEVER);
-    }
-
-    /** Whether a later run of the job has already pruned the snapshot in favour of its own. */
-    private static boolean isReplaced(Path file, Value.MapValue result) {
-        try {
-            return Files.notExists(file)
-                    && result.fields().get("revision") instanceof Value.Int revision
-                    && StoredSnapshot.list(file.resolveSibling(""), text(result, "cluster_id")).stream()
-                            .anyMatch(other ->
-                                    other.job().equals(text(result, "job")) && other.revision() >= revision.number());
-        } catch (IOException unknown) {
-            return false;
-        }
     }
 
     private static String text(Value.MapValue fields, String name) {
@@ -149,7 +139,8 @@ public final class SnapshotModule implements LocalFileWriter<SnapshotArguments, 
             case Blocked blocked -> new Change.Blocked<>(blocked.why(), blocked.help(), blocked.lifted());
             case Pending pending ->
                 new Change.Some<>(
-                        List.of(Act.quiet(Act.Kind.CREATE, call.args().folder() + "/", pending.description())),
+                        List.of(Act.quiet(Act.Kind.CREATE, call.args().folder() + "/", pending.description())
+                                .withAddedEffects(List.of(new ControlMachineWrite()))),
                         state,
                         SnapshotResult.placeholder().fields().keySet());
         };

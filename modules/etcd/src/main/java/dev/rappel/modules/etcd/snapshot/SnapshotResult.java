@@ -18,7 +18,6 @@ import java.util.stream.Collectors;
  * @param host the host of the member that the snapshot was taken from
  * @param tested whether it has passed a test restore
  * @param copy empty without a remote
- * @param pruned the locations of the snapshots that were deleted
  * @param beforeDataLoss the locations of the snapshots that are kept because the cluster has lost data since
  */
 record SnapshotResult(
@@ -27,13 +26,25 @@ record SnapshotResult(
         String host,
         boolean tested,
         Optional<RemoteCopy> copy,
-        List<String> pruned,
-        List<String> beforeDataLoss) {
+        Pruning pruning,
+        List<String> beforeDataLoss,
+        OtherSnapshots others) {
     /** @param failure why the snapshot is not at that location */
     record RemoteCopy(String location, Optional<Failure> failure) {}
 
+    /**
+     * @param deleted the locations of the snapshots that were deleted
+     * @param failure why the others were not
+     */
+    record Pruning(List<String> deleted, Optional<Failure> failure) {
+        static final Pruning NONE = new Pruning(List.of(), Optional.empty());
+
+        Pruning {
+            deleted = List.copyOf(deleted);
+        }
+    }
+
     SnapshotResult {
-        pruned = List.copyOf(pruned);
         beforeDataLoss = List.copyOf(beforeDataLoss);
     }
 
@@ -51,7 +62,10 @@ record SnapshotResult(
             Outputs.text("remote", "Its location on the remote; empty without one."),
             Outputs.bool("uploaded", "Whether the remote copy has been read back."),
             Outputs.texts(
-                    "before_data_loss", "The snapshots that are not pruned, because the revision has decreased since.")
+                    "before_data_loss", "The snapshots that are not pruned, because the revision has decreased since."),
+            Outputs.integer(
+                    "of_other_hosts",
+                    "The number of snapshots with this job and cluster ID that are not pruned, because they are from other hosts.")
         };
     }
 
@@ -59,17 +73,18 @@ record SnapshotResult(
     static Value.MapValue placeholder() {
         Path none = Path.of("");
         return new SnapshotResult(
-                        new StoredSnapshot(none, "", "", "", 0, 0, Instant.EPOCH),
+                        new StoredSnapshot(none, "", "", List.of(), "", StoredSnapshot.Losses.NONE, 0, Instant.EPOCH),
                         new SnapshotFile(none, 0, ""),
                         "",
                         false,
                         Optional.empty(),
+                        Pruning.NONE,
                         List.of(),
-                        List.of())
+                        OtherSnapshots.NONE)
                 .fields();
     }
 
-    /** A failed upload fails the task through its result, which still has the figures for the metrics. */
+    /** A failed upload or deletion fails the task through its result, which still has the figures for the metrics. */
     Value.MapValue fields() {
         ResultBuilder result = new ResultBuilder()
                 .put("path", stored.file().toString())
@@ -80,17 +95,21 @@ record SnapshotResult(
                 .put("cluster_id", stored.cluster())
                 .put("source", host)
                 .put("tested", tested)
-                .put("pruned", pruned)
+                .put("pruned", pruning.deleted)
                 .put("remote", copy.map(RemoteCopy::location).orElse(""))
                 .put("uploaded", isUploaded())
-                .put("before_data_loss", beforeDataLoss);
+                .put("before_data_loss", beforeDataLoss)
+                .put("of_other_hosts", others.count());
         copy.flatMap(RemoteCopy::failure)
-                .ifPresent(failure -> result.put("failed", true)
-                        .put(
-                                "msg",
-                                "%s; %s is kept, and nothing was pruned; %s"
-                                        .formatted(failure.getMessage(), stored.file(), failure.help())));
+                .ifPresent(failure -> fail(result, failure, stored.file() + " is kept, and nothing was pruned"));
+        pruning.failure.ifPresent(failure -> fail(result, failure, "saved " + describe()));
         return result.fields();
+    }
+
+    private static void fail(ResultBuilder result, Failure failure, String state) {
+        result.put("failed", true)
+                .put("msg", failure.getMessage() + "; " + state)
+                .put("help", failure.help());
     }
 
     private boolean isUploaded() {
@@ -102,7 +121,8 @@ record SnapshotResult(
                         .formatted(stored.file(), QuantityText.size(content.size()), stored.revision(), host)
                 + (tested ? "; test restore passed" : "")
                 + (isUploaded() ? "; copied to " + copy.orElseThrow().location : "")
-                + (pruned.isEmpty() ? "" : "; deleted " + names(pruned))
+                + (pruning.deleted.isEmpty() ? "" : "; deleted " + names(pruning.deleted))
+                + others.describe().map("; kept "::concat).orElse("")
                 + (beforeDataLoss.isEmpty()
                         ? ""
                         : "; warning: the cluster's revision has decreased, so it has lost data; kept until you delete it: "
@@ -110,7 +130,7 @@ record SnapshotResult(
     }
 
     /** Omits the local directory, which the line has named before. */
-    static String names(List<String> locations) {
+    private static String names(List<String> locations) {
         return locations.stream()
                 .map(location -> location.replaceFirst("^/.*/", ""))
                 .collect(Collectors.joining(", "));

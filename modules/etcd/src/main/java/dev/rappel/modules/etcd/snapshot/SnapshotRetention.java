@@ -22,8 +22,8 @@ import java.util.stream.Stream;
 /**
  * Decides which snapshots of a job a new one replaces.
  *
- * @param keep how many to keep, including the new one; 0 keeps all unless there are {@code periods}. It counts only
- *     those of the new one's cluster version, so that rerunning a downgrade cannot evict the snapshot taken before it
+ * @param keep how many to keep, including the new one; 0 keeps all within {@code maxAge}, or all unless there
+ *     are {@code periods}. It counts only those of the new one's cluster version, so that rerunning a downgrade cannot evict the snapshot taken before it
  * @param maxAge zero for no limit
  * @param periods for how many hours, days and weeks the last snapshot is kept besides, whatever its age
  */
@@ -77,7 +77,7 @@ record SnapshotRetention(int keep, Duration maxAge, Map<Period, Integer> periods
         List<StoredSnapshot> expired = new ArrayList<>();
         int kept = 1;
         for (StoredSnapshot snapshot : candidates) {
-            boolean counts = (keep > 0 || !periods.isEmpty())
+            boolean counts = (keep > 0 || (!periods.isEmpty() && maxAge.isZero()))
                     && snapshot.clusterVersion().equals(taken.clusterVersion());
             boolean tooOld =
                     maxAge.isPositive() && snapshot.time().isBefore(taken.time().minus(maxAge));
@@ -98,7 +98,8 @@ record SnapshotRetention(int keep, Duration maxAge, Map<Period, Integer> periods
                 .toList();
     }
 
-    private static Stream<StoredSnapshot> ofJob(List<StoredSnapshot> earlier, StoredSnapshot taken) {
+    /** Returns the snapshots of the new one's job, newest first. */
+    static Stream<StoredSnapshot> ofJob(List<StoredSnapshot> earlier, StoredSnapshot taken) {
         return earlier.stream().filter(old -> old.job().equals(taken.job())).sorted(NEWEST_FIRST);
     }
 
@@ -122,7 +123,9 @@ record SnapshotRetention(int keep, Duration maxAge, Map<Period, Integer> periods
         if (keep > 0) {
             limits.add("the newest " + keep + " of this version");
         }
-        if (maxAge.isPositive()) {
+        if (maxAge.isPositive() && keep == 0) {
+            limits.add("all of the last " + DurationText.print(maxAge));
+        } else if (maxAge.isPositive()) {
             limits.add("none older than " + DurationText.print(maxAge) + (periods.isEmpty() ? "" : " otherwise"));
         }
         periods.forEach((period, count) -> limits.addFirst(

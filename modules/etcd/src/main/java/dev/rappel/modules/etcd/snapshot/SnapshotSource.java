@@ -37,15 +37,12 @@ final class SnapshotSource {
      */
     static MemberReport.Answered choose(ClusterState cluster, String host, boolean preferFollower) throws Failure {
         if (!cluster.isOneCluster()) {
-            throw Failure.of(Failure.Kind.REFUSED, "the hosts belong to several clusters")
-                    .why(ClusterProblem.seen(cluster.answered().stream()
-                            .map(member -> new ClusterProblem(
-                                    member.host(),
-                                    "cluster "
-                                            + MemberStatus.hex(member.status().cluster()),
-                                    ""))
-                            .toList()))
-                    .help("select one cluster with -l, or take a snapshot of each with --each");
+            throw severalClusters(ClusterProblem.seen(cluster.answered().stream()
+                    .map(member -> new ClusterProblem(
+                            member.host(),
+                            "cluster " + MemberStatus.hex(member.status().cluster()),
+                            ""))
+                    .toList()));
         }
         return cluster.answered().stream()
                 .filter(member -> member.isHealthy() && !member.status().learner())
@@ -53,6 +50,12 @@ final class SnapshotSource {
                                 preferFollower && member.status().isLeader())
                         .thenComparing(member -> !member.host().equals(host)))
                 .orElseThrow(() -> noneServes(cluster));
+    }
+
+    static Failure severalClusters(String why) {
+        return Failure.of(Failure.Kind.REFUSED, "the hosts belong to several clusters")
+                .why(why)
+                .help("select one cluster with -l, or take a snapshot of each with --each");
     }
 
     private static Failure noneServes(ClusterState cluster) {

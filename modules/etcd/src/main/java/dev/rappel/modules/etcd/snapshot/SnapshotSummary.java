@@ -1,12 +1,14 @@
 package dev.rappel.modules.etcd.snapshot;
 
 import dev.rappel.engine.module.FileContent;
+import dev.rappel.engine.module.MachineIdentity;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.etcd.version.MinorVersion;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -20,6 +22,7 @@ import java.util.Optional;
  * @param modified the file's modification time, which is that of the copy if the file was copied
  * @param minor the version of the member that it was taken from; empty without a metadata file
  * @param cluster the ID of the cluster that it was taken from; empty without a metadata file
+ * @param machines those of its members' hosts; empty if they were not recorded
  */
 public record SnapshotSummary(
         FileContent.Local content,
@@ -30,6 +33,7 @@ public record SnapshotSummary(
         Instant modified,
         Optional<MinorVersion> minor,
         Optional<String> cluster,
+        List<MachineIdentity> machines,
         BackendSummary backend) {
     /**
      * Verifies and reads a snapshot.
@@ -57,6 +61,7 @@ public record SnapshotSummary(
                 Files.getLastModifiedTime(given).toInstant(),
                 MinorVersion.parse(metadata.serverVersion()),
                 metadata.cluster().filter(_ -> describesIt),
+                describesIt ? metadata.machines() : List.of(),
                 backend);
     }
 }

@@ -5,19 +5,46 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
  * A snapshot of a job, as its metadata describes it.
  *
  * @param cluster the cluster ID
- * @param generation how often the cluster's revision had been seen to decrease, which means that it lost data
+ * @param hosts the hosts of the members that answered; empty if an older version has taken it
  * @param revision the snapshot contains all writes up to this revision
  */
 record StoredSnapshot(
-        Path file, String job, String cluster, String clusterVersion, int generation, long revision, Instant time) {
-    /** Returns the snapshots of a cluster in a directory, which need not exist. */
+        Path file,
+        String job,
+        String cluster,
+        List<SnapshotHost> hosts,
+        String clusterVersion,
+        Losses losses,
+        long revision,
+        Instant time) {
+    /**
+     * The decreases of the cluster's revision, which mean that it lost data, up to a snapshot.
+     *
+     * @param generation how often it had been seen to decrease
+     * @param relatedUntil the time of the last {@linkplain SnapshotHistory#related related} snapshot that had been seen
+     *     to have a higher revision
+     */
+    record Losses(int generation, Optional<Instant> relatedUntil) {
+        static final Losses NONE = new Losses(0, Optional.empty());
+
+        Losses and(Losses other) {
+            return new Losses(
+                    Math.max(generation, other.generation),
+                    Stream.concat(relatedUntil.stream(), other.relatedUntil.stream())
+                            .max(Comparator.naturalOrder()));
+        }
+    }
+
+    /** Returns the snapshots with a cluster ID in a directory, which need not exist. */
     static List<StoredSnapshot> list(Path directory, String cluster) throws IOException {
         try (Stream<Path> files = Files.list(directory)) {
             return files.filter(file -> SnapshotClaim.isSnapshotOf(cluster, file))
@@ -29,12 +56,8 @@ record StoredSnapshot(
         }
     }
 
-    /** Returns the generation of a snapshot at this revision that is taken after these, whatever their jobs. */
-    static int generationAfter(List<StoredSnapshot> earlier, long revision) {
-        return earlier.stream()
-                .mapToInt(old -> old.generation + (old.revision > revision ? 1 : 0))
-                .max()
-                .orElse(0);
+    int generation() {
+        return losses.generation;
     }
 
     String name() {

@@ -32,6 +32,7 @@ final class RestoreFixtures {
                 NOW,
                 minor,
                 cluster,
+                List.of(),
                 new BackendSummary(7, 7, storage, List.of(), List.of(), false, Optional.empty()));
     }
 

@@ -28,14 +28,14 @@ final class RestoreNoticesTest {
         RestorePreflightArguments args = new RestorePreflightArguments(
                 "s.db", false, Optional.empty(), Optional.empty(), false, Duration.ZERO, MemberAccess.DEFAULTS);
 
-        assertThat(RestoreNotices.of(cluster, List.of()))
+        assertThat(RestoreNotices.of(cluster, List.of(), false))
                 .filteredOn(act -> act.subject().equals("data loss"))
                 .singleElement()
                 .extracting(Act::line)
                 .asString()
                 .contains("since revision 7", "time is unknown");
         assertThat(module.message(
-                                new RestorePreflightModule.State(cluster, List.of(), List.of(), List.of()),
+                                new RestorePreflightModule.State(cluster, List.of(), List.of(), List.of(), false),
                                 ModuleCall.of(args))
                         .orElseThrow()
                         .toString())
@@ -63,7 +63,7 @@ final class RestoreNoticesTest {
 
     private static String revisions(StoredData data, Optional<Long> bump) {
         RestoredCluster cluster = RestoredCluster.of(snapshotOf("c1"), List.of(host("a", data)), false, false, NOW);
-        return RestoreNotices.of(cluster.withRequestedBump(bump), List.of()).stream()
+        return RestoreNotices.of(cluster.withRequestedBump(bump), List.of(), false).stream()
                 .filter(act -> act.subject().equals("revisions"))
                 .findFirst()
                 .orElseThrow()

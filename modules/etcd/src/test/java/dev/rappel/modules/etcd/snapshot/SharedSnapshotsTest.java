@@ -16,13 +16,14 @@ final class SharedSnapshotsTest {
         starting.run();
         Path file = Path.of(host);
         return new SnapshotResult(
-                new StoredSnapshot(file, "job", "9", "3.6.0", 0, 1, Instant.EPOCH),
+                new StoredSnapshot(file, "job", "9", List.of(), "3.6.0", StoredSnapshot.Losses.NONE, 1, Instant.EPOCH),
                 new SnapshotFile(file, 0, ""),
                 host,
                 false,
                 Optional.empty(),
+                SnapshotResult.Pruning.NONE,
                 List.of(),
-                List.of());
+                OtherSnapshots.NONE);
     }
 
     /** Returns the source of the snapshot that a second host gets if it asks while the first is at work. */

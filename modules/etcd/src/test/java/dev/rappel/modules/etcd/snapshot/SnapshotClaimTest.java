@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -19,7 +20,7 @@ final class SnapshotClaimTest {
     Path directory;
 
     private SnapshotClaim claim() throws IOException {
-        SnapshotClaim claim = SnapshotClaim.acquire(directory, "9", now, 7);
+        SnapshotClaim claim = SnapshotClaim.acquire(directory, "9", now, 7, Optional.empty());
         Files.createFile(claim.partialFile());
         return claim;
     }

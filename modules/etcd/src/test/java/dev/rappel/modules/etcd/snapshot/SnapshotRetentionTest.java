@@ -50,7 +50,14 @@ final class SnapshotRetentionTest {
     private List<Path> expired(SnapshotRetention retention) throws IOException {
         List<StoredSnapshot> earlier = StoredSnapshot.list(directory, "9");
         StoredSnapshot taken = new StoredSnapshot(
-                directory, "hourly", "9", "3.6.0", StoredSnapshot.generationAfter(earlier, 300), 300, NOW);
+                directory,
+                "hourly",
+                "9",
+                List.of(),
+                "3.6.0",
+                SnapshotHistory.of(earlier, List.of()).lossesBefore(300),
+                300,
+                NOW);
         return retention.expired(earlier, taken).stream()
                 .map(StoredSnapshot::file)
                 .toList();
@@ -91,6 +98,19 @@ final class SnapshotRetentionTest {
                 .containsExactly(lastYear, saturday, mondayEarlier, monday);
         assertThat(expired(new SnapshotRetention(3, Duration.ZERO, Map.of(Period.HOUR, 2))))
                 .containsExactly(lastYear, lastMonth, saturday, sunday);
+    }
+
+    @Test
+    void periods_without_a_count_also_keep_everything_within_the_age() throws Exception {
+        snapshot(0, 210);
+        snapshot(1, 200);
+        snapshot(1, 190);
+        snapshot(3, 180);
+        Path earlierThatDay = snapshot(3, 170);
+        SnapshotRetention retention = new SnapshotRetention(0, Duration.ofDays(2), Map.of(Period.DAY, 7));
+
+        assertThat(expired(retention)).containsExactly(earlierThatDay);
+        assertThat(retention.describe()).contains("the last of each of 7 days, and all of the last 2d");
     }
 
     @Test

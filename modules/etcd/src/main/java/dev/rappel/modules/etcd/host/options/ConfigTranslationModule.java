@@ -36,7 +36,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import net.schmizz.sshj.common.Message;
 
 /** Translates a member's configuration for an adjacent minor version. */
 public final class ConfigTranslationModule implements Module<ConfigTranslationArguments, DiscoveredMember> {
