@@ -227,7 +227,10 @@ adopt_container() {
     fi
     container=$(cat "$note") noted_name=$(container_field name) noted_engine=$(container_field engine)
     find_container "$1" "$noted_name" && return
-    container=$(describe_container "$noted_engine" "$noted_name") && return
+    container=$(describe_container "$noted_engine" "$noted_name") || continue
+    # A unit may have taken the container over since, and be about to start its process.
+    only_container_unit " $noted_name " || :
+    return
   done
   container=
   [ "$1" = etcd.service ] || { adopt_stopped_container "${1%.service}"; return; }
