@@ -12,8 +12,8 @@ import dev.rappel.testkit.LabName;
 import dev.rappel.testkit.LabTest;
 import java.nio.file.Path;
 import java.util.List;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -25,15 +25,16 @@ final class JoinPlanIT {
     private static final Path REPLACE = Command.PLAYBOOKS.resolve("etcd-replace-member.yml");
     private static final int REFUSED = 4;
 
-    private static TestSite site;
+    private TestSite site;
 
-    @BeforeAll
-    static void up() throws Exception {
+    /** Each test has new hosts, because a reset keeps a dynamic user's directories and the links to them. */
+    @BeforeEach
+    void up() throws Exception {
         site = TestSite.up(LabName.of("joinplan"), 3, HostOptions.standard());
     }
 
-    @AfterAll
-    static void down() throws Exception {
+    @AfterEach
+    void down() throws Exception {
         site.down();
     }
 
