@@ -59,7 +59,7 @@ final class RestoreSplitIT {
         HostFaults.inject(roll.host("etcd3"), noSsh);
         try {
             LocalCommand.Result unreachable = roll.rappel("run", playbook("health"), "-y");
-            assertThat(unreachable.out()).contains(SPLIT);
+            assertThat(unreachable.out() + unreachable.err()).contains(SPLIT);
         } finally {
             HostFaults.undo(roll.host("etcd3"), noSsh);
         }
