@@ -113,7 +113,7 @@ final class JoinPlanIT {
                 "free at /var/lib/etcd",
                 "umount /var/lib/etcd");
         assertBlocked(roll, "systemctl mask etcd", "etcd.service is masked", "systemctl unmask etcd");
-        String rule = "to " + peer + " ipproto tcp dport 2380 prohibit";
+        String rule = "to " + peer + " ipproto 6 dport 2380 prohibit";
         assertBlocked(roll, "ip rule add " + rule, "etcd2 cannot connect to etcd1", "ip rule del " + rule);
     }
 

@@ -121,19 +121,22 @@ public final class MemberRestartModule implements DisruptingModule<MemberRestart
     }
 
     /** Returns why the guards would deny the restart, apart from the quorum, which the plan asks them about. */
-    private static Optional<HostProblem> denial(
+    private static Optional<RestartNeed.Denial> denial(
             HostAccess host, DiscoveredMember member, MemberAccessByHost connections)
             throws Failure, InterruptedException {
         ClusterState cluster = ClusterQuery.at(host, connections);
         Optional<HostProblem> storage = RestartGuard.newerStorage(cluster, host.name(), member.installedMinor());
         if (storage.isPresent() || !cluster.hasQuorum()) {
-            return storage;
+            // An earlier task may enable the downgrade, on any host.
+            return storage.map(problem -> new RestartNeed.Denial(problem, Change.Lifted.BY_ACTS));
         }
         List<ClusterProblem> isolated =
                 PeerConnections.working(host, connections, cluster).isolatedPeers(host);
         return isolated.isEmpty()
                 ? Optional.empty()
-                : Optional.of(new HostProblem(ClusterProblem.seen(isolated), ClusterProblem.help(isolated)));
+                : Optional.of(new RestartNeed.Denial(
+                        new HostProblem(ClusterProblem.seen(isolated), ClusterProblem.help(isolated)),
+                        Change.Lifted.BY_PROGRAMS));
     }
 
     /** Returns what would block the restart of a member whose new configuration is not written yet. */
@@ -145,7 +148,9 @@ public final class MemberRestartModule implements DisruptingModule<MemberRestart
             return Optional.empty();
         }
         Optional<HostProblem> found = blocker(host, member, connections);
-        return found.isPresent() || member.process().isEmpty() ? found : denial(host, member, connections);
+        return found.isPresent() || member.process().isEmpty()
+                ? found
+                : denial(host, member, connections).map(RestartNeed.Denial::problem);
     }
 
     /** Returns whether the member needs a restart, and what would block it. Changes nothing. */
@@ -249,7 +254,7 @@ public final class MemberRestartModule implements DisruptingModule<MemberRestart
                 (observed.oldConfig() && !restarted) || (config && runs),
                 blocker,
                 restarted,
-                observed.denial());
+                observed.denial().map(denial -> denial.after(earlier)));
     }
 
     /**
@@ -282,9 +287,9 @@ public final class MemberRestartModule implements DisruptingModule<MemberRestart
             return state.blocker().get().blocked();
         }
         if (state.denial().isPresent()) {
-            // An earlier task may enable the downgrade or repair the peer, on any host.
-            HostProblem denial = state.denial().get();
-            return new Change.Blocked<>(denial.what(), denial.help(), Change.Lifted.BY_ACTS);
+            RestartNeed.Denial denial = state.denial().get();
+            return new Change.Blocked<>(
+                    denial.problem().what(), denial.problem().help(), denial.lifted());
         }
         boolean runs = state.started() || member.process().isPresent();
         if (!runs && member.property("ActiveState").equals("active")) {

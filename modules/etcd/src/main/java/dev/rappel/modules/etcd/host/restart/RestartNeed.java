@@ -1,8 +1,12 @@
 package dev.rappel.modules.etcd.host.restart;
 
+import dev.rappel.engine.module.Act;
+import dev.rappel.engine.module.Change;
 import dev.rappel.modules.etcd.host.member.DiscoveredMember;
 import dev.rappel.modules.etcd.host.member.HostProblem;
 import dev.rappel.modules.etcd.host.member.RestartBlockers;
+import dev.rappel.modules.etcd.host.options.KeepsStartConditions;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -22,7 +26,16 @@ public record RestartNeed(
         boolean oldConfig,
         Optional<HostProblem> blocker,
         boolean started,
-        Optional<HostProblem> denial) {
+        Optional<Denial> denial) {
+
+    /** Why the guards would deny the restart, and which earlier changes may remove the cause. */
+    record Denial(HostProblem problem, Change.Lifted lifted) {
+        /** Returns the denial after these acts on the member's own host, which may for example renew a certificate. */
+        Denial after(List<Act> earlier) {
+            return KeepsStartConditions.holdAfter(earlier) ? this : new Denial(problem, Change.Lifted.BY_ACTS);
+        }
+    }
+
     RestartNeed(DiscoveredMember member, boolean oldBinary, boolean oldConfig, Optional<HostProblem> blocker) {
         this(member, oldBinary, oldConfig, blocker, false, Optional.empty());
     }
@@ -36,7 +49,7 @@ public record RestartNeed(
         return new RestartNeed(member, oldBinary, oldConfig, blocker.or(() -> found), started, denial);
     }
 
-    RestartNeed withDenial(Optional<HostProblem> found) {
+    RestartNeed withDenial(Optional<Denial> found) {
         return new RestartNeed(member, oldBinary, oldConfig, blocker, started, found);
     }
 

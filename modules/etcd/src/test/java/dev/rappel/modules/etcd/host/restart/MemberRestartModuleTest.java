@@ -247,10 +247,25 @@ final class MemberRestartModuleTest {
     }
 
     @Test
+    void an_isolated_peer_blocks_the_plan_unless_a_file_of_this_member_changes_first() throws Exception {
+        MemberRestartModule module = new MemberRestartModule(BinaryVersionCache.none());
+        RestartNeed observed = new RestartNeed(member("active", running()), true, false, Optional.empty())
+                .withDenial(Optional.of(
+                        new RestartNeed.Denial(new HostProblem("isolated", ""), Change.Lifted.BY_PROGRAMS)));
+        Act renewal = Act.quiet(Act.Kind.CREATE, "/peer.pem", "");
+
+        assertThat(module.diff(module.predict(observed, CALL, List.of()), CALL))
+                .isEqualTo(new Change.Blocked<>("isolated", "", Change.Lifted.BY_PROGRAMS));
+        assertThat(module.diff(module.predict(observed, CALL, List.of(renewal)), CALL))
+                .isEqualTo(new Change.Blocked<>("isolated", "", Change.Lifted.BY_ACTS));
+    }
+
+    @Test
     void storage_that_is_too_new_blocks_the_plan_unless_something_changes_first() throws Exception {
         MemberRestartModule module = new MemberRestartModule(BinaryVersionCache.none());
         RestartNeed observed = new RestartNeed(member("active", running()), true, false, Optional.empty())
-                .withDenial(Optional.of(new HostProblem("storage version 3.7", "")));
+                .withDenial(Optional.of(
+                        new RestartNeed.Denial(new HostProblem("storage version 3.7", ""), Change.Lifted.BY_ACTS)));
 
         assertThat(module.diff(module.predict(observed, CALL, List.of()), CALL))
                 .isEqualTo(new Change.Blocked<>("storage version 3.7", "", Change.Lifted.BY_ACTS));
