@@ -46,7 +46,7 @@ public record OptionValueCheck(MemberConfig config, MinorVersion minor) {
                 require(
                         "log-level",
                         (oldest ? "" : "(?i)") + "debug|info|warn|error|d?panic|fatal"
-                                + (minor.compareTo(TRANSITIONAL) < 0 ? "" : "|warning"),
+                                + (minor.compareTo(TRANSITIONAL) <= 0 ? "" : "|warning"),
                         "the supported values are debug, info, warn, error, panic and fatal"));
         if (oldest && !config.value("logger").orElse("").equals("zap")) {
             boolean stream = outputs.size() <= 1

@@ -18,7 +18,7 @@ final class OptionValueCheckTest {
                 "4 | --log-outputs=/tmp/etcd.log | log-outputs",
                 "4 | --log-level=verbose | log-level",
                 "5 | --logger=capnslog | logger",
-                "5 | --log-level=warning | log-level",
+                "6 | --log-level=warning | log-level",
                 "5 | --experimental-enable-lease-checkpoint-persist | experimental-enable-lease-checkpoint-persist",
                 "5 | --experimental-compact-hash-check-time=0s | experimental-compact-hash-check-time",
                 "6 | --log-format=text | log-format",
