@@ -52,6 +52,7 @@ final class RestoreNotices {
         add("data loss", dataLoss());
         add("new cluster", join(cluster.members().stream().map(MemberToRestore::host)));
         cluster.members().forEach(this::peerUrls);
+        cluster.members().forEach(this::disabledUnit);
         add(
                 "restore tool",
                 join(cluster.members().stream().map(MemberToRestore::tool).distinct()));
@@ -69,6 +70,16 @@ final class RestoreNotices {
                     "peer URL",
                     "%s gets %s; its initial-advertise-peer-urls, %s, is outdated"
                             .formatted(member.host(), member.peerUrls(), configured));
+        }
+    }
+
+    /** The removal of a member leaves its unit so. It is not enabled here, as something else may be meant to start it. */
+    private void disabledUnit(MemberToRestore restored) {
+        if (restored.member().property("UnitFileState").equals("disabled")) {
+            add(
+                    "unit",
+                    "warning: %1$s is disabled on %2$s, so its member stays down after a reboot; run `systemctl enable %1$s` there"
+                            .formatted(restored.member().unit(), restored.host()));
         }
     }
 

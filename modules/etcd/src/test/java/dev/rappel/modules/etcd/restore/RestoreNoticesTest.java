@@ -56,6 +56,32 @@ final class RestoreNoticesTest {
     }
 
     @Test
+    void the_plan_warns_about_a_unit_that_would_not_start_at_boot() {
+        MemberToRestore enabled = host("a", StoredData.NONE);
+        MemberToRestore disabled = new MemberToRestore(
+                "a",
+                TestMember.of(
+                        TestMember.unit("[Service]\nExecStart=/usr/bin/etcd --name a --data-dir /data\n"),
+                        "show UnitFileState=disabled",
+                        "program etcdutl 00 3.6.14 - /usr/bin/etcdutl",
+                        "program etcd 00 3.6.14 - /usr/bin/etcd"),
+                enabled.state(),
+                StoredData.NONE);
+
+        assertThat(unitNotices(enabled)).isEmpty();
+        assertThat(unitNotices(disabled)).singleElement().asString().contains("systemctl enable etcd.service");
+    }
+
+    private static List<String> unitNotices(MemberToRestore member) {
+        return RestoreNotices.of(
+                        RestoredCluster.of(snapshotOf("c1"), List.of(member), false, false, NOW), List.of(), false)
+                .stream()
+                .filter(act -> act.subject().equals("unit"))
+                .map(Act::line)
+                .toList();
+    }
+
+    @Test
     void the_plan_warns_about_revisions_that_lua_clients_round() {
         assertThat(revisions(data("c1", Set.of(), RevisionBump.LUA_LIMIT), Optional.empty()))
                 .contains("more than 14 digits");
