@@ -55,6 +55,12 @@ public final class ClusterHealthCheck {
             return Optional.empty();
         } else if (state.answered().isEmpty()) {
             return Optional.of(new ClusterProblem(CLUSTER, "state unknown: no member could be queried", ""));
+        } else if (!state.hasQuorum()
+                && voters > 0
+                && healthy == state.reports().size()) {
+            // All that were asked are well. The others may be too, as with -l.
+            return Optional.of(new ClusterProblem(
+                    CLUSTER, "only " + healthy + " of its " + voters + " voters are on the hosts of this run", ""));
         }
         String summary;
         String help = "";
