@@ -155,6 +155,7 @@ final class TuneIT {
     void options_with_which_a_member_would_not_restart_block_the_plan() throws Exception {
         Map<String, String> causes = Map.of(
                 "listen-metrics-urls: 'http://0.0.0.0:22'", "port 22, where sshd is already listening",
+                "listen-client-urls: 'http://127.0.0.1:2379'", "which it advertises",
                 "wal-dir: /var/lib/etcd/other", "the member's WAL is in /var/lib/etcd/member/wal",
                 "log-outputs: /var/log/missing/etcd.log", "/var/log/missing/etcd.log cannot be written",
                 "quota-backend-bytes: 4096", "would reject writes with the new quota",
@@ -190,6 +191,15 @@ final class TuneIT {
             assertThat(plan.status()).as(plan.out() + plan.err()).isEqualTo(4);
             assertThat(plan.out().replaceAll("\\s+", " ")).contains("new peer connections fail");
         }
+    }
+
+    @Test
+    @Tag("slow")
+    void members_that_a_limit_leaves_out_are_not_taken_for_a_lost_quorum() throws Exception {
+        LocalCommand.Result plan = tune("plan", "-l", "etcd1", "-e", "etcd_heartbeat=150");
+
+        assertThat(plan.status()).as(plan.out() + plan.err()).isEqualTo(4);
+        assertThat(plan.out()).contains("only 1 of its 3 voters").doesNotContain("no quorum");
     }
 
     private String on(String host, String script) throws Failure, InterruptedException {

@@ -201,7 +201,8 @@ public final class OptionsModule implements ResultlessModule<OptionsArguments, O
                 .flatMap(listed -> PeerUrlCheck.problem(
                         listed,
                         PeerUrlCheck.listenUrls(member.config(minor.get())),
-                        PeerUrlCheck.listenUrls(predicted.config(minor.get()))));
+                        PeerUrlCheck.listenUrls(predicted.config(minor.get()))))
+                .or(() -> ClientUrlCheck.problem(member.config(minor.get()), predicted.config(minor.get())));
         if (moved.isPresent()) {
             return moved.get().blocked();
         }
