@@ -86,12 +86,20 @@ public record HostPattern(String text, List<Part> parts) {
      * match some host, and an error otherwise.
      */
     public List<Host> select(Inventory inventory, DiagnosticCollector problems) {
-        return new HostSelector(inventory, problems).select(this, Optional.empty());
+        return new HostSelector(inventory, problems, false).select(this, Optional.empty());
+    }
+
+    /** Like {@link #select}, for a play that may have no hosts. A name that matches nothing is a warning of one line. */
+    public List<Host> selectAny(Inventory inventory, DiagnosticCollector problems) {
+        DiagnosticCollector found = new DiagnosticCollector();
+        List<Host> hosts = new HostSelector(inventory, found, true).select(this, Optional.empty());
+        found.sorted().forEach(problem -> problems.add(problem.asWarning()));
+        return hosts;
     }
 
     /** Returns the hosts that match both this pattern and the limit. */
     public List<Host> select(Inventory inventory, HostLimit limit, DiagnosticCollector problems) {
-        return new HostSelector(inventory, problems).select(this, Optional.of(limit.pattern()));
+        return new HostSelector(inventory, problems, false).select(this, Optional.of(limit.pattern()));
     }
 
     @Override

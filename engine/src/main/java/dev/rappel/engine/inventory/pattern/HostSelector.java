@@ -31,9 +31,12 @@ final class HostSelector {
     private final DiagnosticCollector problems;
     private final NameSuggestions suggestions = new NameSuggestions();
     private final List<Diagnostic> unknown = new ArrayList<>();
+    private final boolean mayBeEmpty;
     private boolean failed;
 
-    HostSelector(Inventory inventory, DiagnosticCollector problems) {
+    /** @param mayBeEmpty whether absent and empty groups are usual, as in a project with optional components */
+    HostSelector(Inventory inventory, DiagnosticCollector problems, boolean mayBeEmpty) {
+        this.mayBeEmpty = mayBeEmpty;
         this.inventory = inventory;
         this.problems = problems;
     }
@@ -44,7 +47,7 @@ final class HostSelector {
         if (limit.isPresent()) {
             selected.retainAll(hosts(limit.get()));
         }
-        if (selected.isEmpty() && unknown.isEmpty() && !failed) {
+        if (selected.isEmpty() && unknown.isEmpty() && !failed && !mayBeEmpty) {
             problems.add(
                     matchedBeforeLimit
                             ? Diagnostic.error(
@@ -186,24 +189,31 @@ final class HostSelector {
     }
 
     private Diagnostic unknown(Part part) {
-        Diagnostic diagnostic = Diagnostic.warning(
-                InventoryErrorCode.UNKNOWN_NAME,
-                part.names() instanceof Names.Exactly
-                        ? "unknown host or group `" + part.text() + "`"
-                        : "no host or group matches `" + part.text() + "`",
-                part.span());
-        if (!(part.names() instanceof Names.Exactly(String name))) {
-            return diagnostic;
+        boolean isExact = part.names() instanceof Names.Exactly;
+        String title = (isExact ? "unknown host or group `" : "no host or group matches `") + part.text() + "`";
+        List<String> questions = isExact
+                ? nearMisses(part.text()).stream()
+                        .map(name -> "did you mean `" + name + "`?")
+                        .toList()
+                : List.of();
+        if (mayBeEmpty) {
+            // Without a position, all plays for the same group share the line.
+            return Diagnostic.warning(
+                    InventoryErrorCode.UNKNOWN_NAME, questions.isEmpty() ? title : title + "; " + questions.getFirst());
         }
+        Diagnostic diagnostic = Diagnostic.warning(InventoryErrorCode.UNKNOWN_NAME, title, part.span());
+        for (String question : questions) {
+            diagnostic = diagnostic.help(question);
+        }
+        return isExact && questions.isEmpty() ? withGroups(diagnostic, part.text()) : diagnostic;
+    }
+
+    private List<String> nearMisses(String name) {
         List<String> known = new ArrayList<>(inventory.groupNames());
         known.addAll(inventory.hostNames());
-        List<String> close = suggestions.closest(name, known).stream()
+        return suggestions.closest(name, known).stream()
                 .filter(suggestion -> !isNumbered(name, suggestion))
                 .toList();
-        for (String suggestion : close) {
-            diagnostic = diagnostic.help("did you mean `" + suggestion + "`?");
-        }
-        return close.isEmpty() ? withGroups(diagnostic, name) : diagnostic;
     }
 
     /**
