@@ -75,10 +75,12 @@ final class RolledOutageCheck {
         }
     }
 
-    /** Whether the member is stopped for more than to leave it down. */
+    /** Whether the member is stopped for more than to leave it down. A stop on a branch that may not be taken does not count. */
     private boolean stopsForWork(Downtime downtime) {
         PlannedStep stop = downtime.begin();
         return downtime.kind() == Downtime.Kind.STOP
+                && stop.onPath()
+                && !stop.evaluation().isUndecided()
                 && (downtime.end() != Downtime.OPEN
                         || steps.apply(stop.on()).getLast().number() > stop.number());
     }
