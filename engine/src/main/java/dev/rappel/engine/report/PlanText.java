@@ -198,7 +198,7 @@ public final class PlanText {
                 .mapToLong(outcome -> outcome.changingActs().size())
                 .sum();
         irreversible += later.stream()
-                .filter(task -> task.isThroughAnsible() && !task.onFailure())
+                .filter(task -> task.isThroughAnsible() && !task.readOnly() && !task.onFailure())
                 .flatMap(TaskPlan::outcomes)
                 .filter(PlannedOutcome.Later.class::isInstance)
                 .count();

@@ -80,13 +80,14 @@ record PlannedOutcomeText(OutputSanitizer style, boolean verbose) {
             case PlannedOutcome.Skipped(String because) ->
                 verbose ? List.of("  " + style.paint(TextStyle.FAINT, "skipped: " + oneLine(because))) : List.of();
             case PlannedOutcome.Later(String because) ->
-                style.wrap(
-                        margin,
-                        style.paint(TextStyle.UNKNOWN, "?") + " ",
-                        known(because) + (task.isThroughAnsible() ? "; through Ansible, cannot be rolled back" : ""));
+                style.wrap(margin, style.paint(TextStyle.UNKNOWN, "?") + " ", known(because) + throughAnsible(task));
             case PlannedOutcome.Blocked _ -> List.of(style.paint(TextStyle.ERROR, "x") + " blocked, see below");
             case PlannedOutcome.Acts acts -> acts(acts, margin);
         };
+    }
+
+    private static String throughAnsible(TaskPlan task) {
+        return task.isThroughAnsible() ? "; through Ansible" + (task.readOnly() ? "" : ", cannot be rolled back") : "";
     }
 
     private String known(String because) {
