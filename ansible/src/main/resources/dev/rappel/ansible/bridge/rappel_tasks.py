@@ -16,6 +16,7 @@ import ansible.plugins.action  # noqa: F401 (loaded once, for all workers)
 import rappel_synchronize
 from ansible.errors import AnsibleError
 from ansible.parsing.dataloader import DataLoader
+from ansible.playbook.block import Block
 from ansible.playbook.play import Play
 from ansible.playbook.play_context import PlayContext
 from ansible.playbook.task import Task
@@ -76,7 +77,8 @@ def run(
         def get_search_path(self) -> list[str]:
             return list(variables.get("ansible_search_path", []))
 
-    task = ResolvedTask()
+    # The actions `package` and `service` read the action groups of the play through the parent.
+    task = ResolvedTask(block=Block(play=Play()))
     task.action = name
     task.args = untemplated(arguments)
     task.collections = _search_list(collections)
