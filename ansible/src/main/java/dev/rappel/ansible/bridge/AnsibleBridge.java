@@ -2,6 +2,7 @@ package dev.rappel.ansible.bridge;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.rappel.engine.inventory.config.AnsibleConfig;
 import dev.rappel.engine.playbook.read.AnsibleCoreUse;
 import dev.rappel.engine.playbook.read.AnsibleSettings;
 import dev.rappel.engine.text.Failure;
@@ -37,6 +38,10 @@ public final class AnsibleBridge {
 
     public AnsibleBridge(AnsibleSettings settings) {
         this.settings = settings;
+    }
+
+    public AnsibleConfig config() {
+        return settings.config();
     }
 
     /** Adds the plugins and the collections next to a playbook. */

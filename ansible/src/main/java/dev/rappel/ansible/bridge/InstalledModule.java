@@ -7,8 +7,10 @@ import dev.rappel.engine.text.Failure;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /** A module name as ansible-core resolves it. Ansible is asked only once a host may reach a task with that name. */
 public final class InstalledModule {
@@ -27,6 +29,16 @@ public final class InstalledModule {
             "community.crypto.openssl_privatekey",
             "community.crypto.x509_certificate",
             "community.general.timezone");
+
+    private static final String BUILTIN = "ansible.builtin.";
+
+    /** The facts that ansible-core's own modules set, apart from {@code setup}. Others mention facts only to read them. */
+    private static final Map<String, Pattern> BUILTIN_FACTS = Map.of(
+            BUILTIN + "getent", Pattern.compile("getent_.*"),
+            BUILTIN + "hostname", Pattern.compile("ansible_(hostname|nodename|fqdn|domain)"),
+            BUILTIN + "mount_facts", Pattern.compile("mount_points|aggregate_mounts"),
+            BUILTIN + "package_facts", Pattern.compile("packages"),
+            BUILTIN + "service_facts", Pattern.compile("services"));
 
     private final AnsibleBridge bridge;
     private final String name;
@@ -98,9 +110,19 @@ public final class InstalledModule {
         return resolution.get();
     }
 
-    /** Whether the module may set facts. Goes by its name rather than start Ansible. */
-    public boolean maySetFacts() {
-        return resolution.orElse(null) instanceof Found found ? found.setsFacts() : name.endsWith("_facts");
+    /** Whether the module may set a fact. Goes by its name rather than start Ansible. */
+    public boolean maySet(String fact) {
+        if (!(resolution.orElse(null) instanceof Found found)) {
+            return name.endsWith("_facts");
+        }
+        return found.qualifiedName().startsWith(BUILTIN) ? isKnownToSet(fact) : found.setsFacts();
+    }
+
+    /** Whether this is one of ansible-core's own modules, and sets this fact. */
+    public boolean isKnownToSet(String fact) {
+        Pattern facts =
+                resolution.orElse(null) instanceof Found found ? BUILTIN_FACTS.get(found.qualifiedName()) : null;
+        return facts != null && facts.matcher(fact).matches();
     }
 
     private static Resolution read(JsonNode reply) {

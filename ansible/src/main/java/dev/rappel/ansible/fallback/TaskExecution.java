@@ -9,6 +9,7 @@ import dev.rappel.ansible.jinja.runtime.Binding;
 import dev.rappel.ansible.plugin.VariableAnswers;
 import dev.rappel.ansible.vars.HostScope;
 import dev.rappel.engine.host.LocalFileDigest;
+import dev.rappel.engine.inventory.config.AnsibleSetting;
 import dev.rappel.engine.module.FileContent;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.HostLocale;
@@ -89,6 +90,13 @@ record TaskExecution(InstalledModule module, HostAccess host, ModuleCall<Fallbac
         if (configured instanceof Binding.Failed(var error)) {
             throw Failure.of(Failure.Kind.FAILED, "cannot evaluate `ansible_python_interpreter`")
                     .why(error.title());
+        }
+        if (configured instanceof Binding.Undefined) {
+            configured = module.bridge()
+                    .config()
+                    .text(AnsibleSetting.INTERPRETER_PYTHON)
+                    .<Binding>map(path -> new Binding.Known(new Value.Text(path)))
+                    .orElse(configured);
         }
         return configured instanceof Binding.Known(Value value)
                         && SecretTexts.reveal(value) instanceof Value.Text(String path)

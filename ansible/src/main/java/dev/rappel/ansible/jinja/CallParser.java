@@ -168,14 +168,13 @@ final class CallParser {
         if (own.isEmpty()) {
             references.useExternal(plugin);
         }
-        String name = Plugins.shortName(plugin.name());
         return new Expr(
                 plugin.span(),
                 scope -> scope.evaluation()
                         .context()
                         .rules()
                         .ofFilter(
-                                name,
+                                plugin.name(),
                                 own.orElseGet(() -> Plugins.require(plugin, scope.evaluation()))
                                         .apply(input.select(scope), arguments.apply(scope))));
     }

@@ -27,6 +27,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** A compiled template, expression or condition with the semantics of ansible-core; see {@link TemplateRules}. It is thread-safe. */
@@ -43,7 +44,7 @@ public final class JinjaTemplate implements TemplateLoader.Template {
         FILE
     }
 
-    private static final Pattern VARIABLE = Pattern.compile("\\{\\{\\s*(?![Nn]one\\b|\\d)\\w+\\s*}}\\n?");
+    private static final Pattern VARIABLE = Pattern.compile("\\{\\{\\s*(?![Nn]one\\b|\\d)(\\w+)\\s*}}\\n?");
 
     private final Kind kind;
     private final SourceSpan span;
@@ -52,7 +53,7 @@ public final class JinjaTemplate implements TemplateLoader.Template {
     private final Statement body;
     private final String newline;
     private final int trailingNewlines;
-    private final boolean isVariable;
+    private final Optional<String> variable;
     private final boolean isEnclosed;
 
     /** @param included whether another template includes or imports this one */
@@ -60,7 +61,7 @@ public final class JinjaTemplate implements TemplateLoader.Template {
         this.kind = kind;
         span = position.span(0, text.length());
         newline = syntax.newline();
-        isVariable = VARIABLE.matcher(text).matches();
+        variable = Optional.of(VARIABLE.matcher(text)).filter(Matcher::matches).map(whole -> whole.group(1));
         isEnclosed = kind == Kind.CONDITION && syntax.isEnclosed(text.strip());
         if (included && text.startsWith(Syntax.HEADER)) {
             throw JinjaException.unsupported("a `#jinja2:` header in an included template")
@@ -138,7 +139,7 @@ public final class JinjaTemplate implements TemplateLoader.Template {
     public Object value(Evaluation evaluation) {
         Object result = evaluation.reveal(Output.ofTemplate(this, topScope(evaluation)));
         return switch (kind == Kind.STRING
-                ? evaluation.context().rules().ofString(result, isVariable, evaluation)
+                ? evaluation.context().rules().ofString(result, variable, evaluation)
                 : result) {
             case String text -> restoreNewlines(text);
             case Value.Text text -> restoreNewlines(text.text());

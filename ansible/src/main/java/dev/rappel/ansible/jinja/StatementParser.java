@@ -93,6 +93,7 @@ final class StatementParser {
             case "for" -> loop();
             case "set" -> assignment();
             case "macro" -> macro();
+            case "do" -> discarded();
             case "with" -> with();
             case "filter" -> filterBlock(span);
             case "block" -> namedBlock();
@@ -100,7 +101,7 @@ final class StatementParser {
             case "import" -> includes.importModule();
             case "from" -> includes.importNames();
             case "call", "autoescape", "trans" -> unsupported(name, span, true);
-            case "extends", "do", "break", "continue", "print", "debug" -> unsupported(name, span, false);
+            case "extends", "break", "continue", "print", "debug" -> unsupported(name, span, false);
             default ->
                 throw JinjaException.syntax("unexpected `{% " + name + " %}`").at(span);
         };
@@ -124,6 +125,11 @@ final class StatementParser {
         Statement body = body(locals, end);
         tokens.expect(end);
         return body;
+    }
+
+    private Statement discarded() {
+        Expr value = expressions.tuple(true);
+        return (scope, _) -> value.select(scope);
     }
 
     private Statement with() {

@@ -54,10 +54,22 @@ final class AnsiblePlayReader {
     /** @param imports the enclosing {@code import_playbook} entries, outermost first */
     AnsiblePlayReader(PlaybookState playbook, YamlNode.Mapping node, Path file, List<YamlNode.Mapping> imports) {
         this.playbook = playbook;
-        this.node = node;
+        this.node = withCurrentSpelling(node);
         this.file = file;
         this.imports = imports;
         this.span = Nodes.start(node);
+    }
+
+    /** Ansible still accepts {@code user} for {@code remote_user}. */
+    private static YamlNode.Mapping withCurrentSpelling(YamlNode.Mapping play) {
+        return new YamlNode.Mapping(
+                play.entries().stream()
+                        .map(entry -> entry.key().text().equals("user")
+                                ? new YamlNode.Entry(
+                                        Nodes.string("remote_user", entry.key().span()), entry.value())
+                                : entry)
+                        .toList(),
+                play.span());
     }
 
     /** Returns empty if the inventory has no host for the play. */
@@ -67,6 +79,7 @@ final class AnsiblePlayReader {
         PlaybookContext context = playbook.context();
         Path directory = YamlFiles.directoryOf(file);
         playbook.variables().bridge().addPlaybookDirectory(directory);
+        playbook.variables().factMentions().addHome(directory);
         Optional<Inventory> inventory = context.inventory()
                 .map(all -> playbook.withPlaybookVars(all, directory))
                 .map(this::withLocalConnection);
@@ -104,7 +117,7 @@ final class AnsiblePlayReader {
                 MagicVariables.ofPlay(name.orElse(pattern.text()), hosts, selection, strategy, roles, expander.meta()));
         if (settings.flag("gather_facts", context.ansible().config().gathersByDefault())
                 && (Nodes.get(node, "tags").isEmpty() || expander.isSelected(place))) {
-            expander.gatherFacts(place, span);
+            expander.gatherFacts(place, node);
         }
         expandTasks(expander, roles, place);
         List<RoleUse> named = Stream.concat(roles.stream(), expander.roles().imported().stream())
@@ -174,10 +187,6 @@ final class AnsiblePlayReader {
     }
 
     private void rejectUnsupported() throws Refusal {
-        Optional<YamlNode> factPath = Nodes.get(node, "fact_path");
-        if (factPath.isPresent()) {
-            throw Refusal.unsupported("`fact_path`", factPath.get().span());
-        }
         for (YamlNode prompt : Nodes.elements(node, "vars_prompt")) {
             String name = Nodes.get(Nodes.mapping(prompt, "a prompt"), "name")
                     .map(String::valueOf)
@@ -192,12 +201,13 @@ final class AnsiblePlayReader {
 
     /** Returns the keywords that tasks inherit. The play's variables and login apply to its connections instead. */
     private Keywords keywords() {
+        Keywords configured = ConfiguredKeywords.of(playbook.context().ansible().config(), span);
         // As in Ansible, a playbook's own collection is searched first.
         Keywords keywords = RoleFinder.collectionOf(
                         YamlFiles.directoryOf(file), playbook.context().ansible())
                 .map(name -> new YamlNode.Entry(Nodes.string("collections", span), Nodes.string(name, span)))
-                .map(entry -> Keywords.NONE.with(new YamlNode.Mapping(List.of(entry), span)))
-                .orElse(Keywords.NONE);
+                .map(entry -> configured.with(new YamlNode.Mapping(List.of(entry), span)))
+                .orElse(configured);
         for (YamlNode.Mapping source : sources()) {
             keywords = keywords.with(Nodes.only(
                     source,
@@ -254,9 +264,7 @@ final class AnsiblePlayReader {
 
     /** As in Ansible, a pattern that matches nothing is only a warning. */
     private List<Host> select(HostPattern pattern, Inventory inventory) {
-        DiagnosticCollector found = new DiagnosticCollector();
-        List<Host> all = pattern.select(inventory, found);
-        found.sorted().forEach(problem -> playbook.problems().add(problem.asWarning()));
+        List<Host> all = pattern.selectAny(inventory, playbook.problems());
         return playbook.context()
                 .limit()
                 .map(limit -> pattern.select(inventory, limit, new DiagnosticCollector()))

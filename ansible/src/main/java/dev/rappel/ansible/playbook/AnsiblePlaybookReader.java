@@ -30,8 +30,12 @@ import java.util.stream.Stream;
 
 /** The entry point for Ansible's language. */
 public final class AnsiblePlaybookReader implements AnsibleFrontEnd {
-    private static final Set<String> IMPORT_KEYWORDS = Keywords.words(
-            "name tags vars when import_playbook ansible.builtin.import_playbook ansible.legacy.import_playbook");
+    private static final Set<String> IMPORT_KEYWORDS = Keywords.union(
+            Keywords.COMMON,
+            Keywords.words("when import_playbook ansible.builtin.import_playbook ansible.legacy.import_playbook"));
+
+    /** The keywords that an import passes on to its plays. Ansible accepts the others, and ignores them. */
+    private static final Set<String> PASSED_ON = Keywords.words("tags vars when");
 
     private final Map<String, Integer> keys = new HashMap<>();
     private final RuntimeGroups groups = new RuntimeGroups();
@@ -83,8 +87,12 @@ public final class AnsiblePlaybookReader implements AnsibleFrontEnd {
                             .ifPresent(plays::add);
                 } else {
                     Keywords.check(node, IMPORT_KEYWORDS, "`import_playbook`");
-                    List<YamlNode.Mapping> inner =
-                            Stream.concat(imports.stream(), Stream.of(node)).toList();
+                    List<YamlNode.Mapping> inner = Stream.concat(
+                                    imports.stream(),
+                                    Stream.of(Nodes.only(
+                                            node,
+                                            one -> PASSED_ON.contains(one.key().text()))))
+                            .toList();
                     Path file = importedFile(imported.get().value(), files, inner, playbook);
                     read(
                             playbook.files().list(file, "plays"),
@@ -109,6 +117,8 @@ public final class AnsiblePlaybookReader implements AnsibleFrontEnd {
         }
         String text = new StaticValues(List.of(), Set.of()).text(name, VariableStack.of(variables));
         Path file = YamlFiles.find(List.of(directory), text)
+                .or(() -> RoleFinder.playbookOfCollection(
+                        text, directory, playbook.context().ansible()))
                 .orElseThrow(() -> new Refusal(YamlFiles.missing(text, name.span())));
         if (files.contains(file)) {
             throw new Refusal(

@@ -111,7 +111,9 @@ final class HandlerDefinitions {
     }
 
     private Definition define(YamlNode.Mapping node, ExpansionPoint place) {
-        Optional<String> name = Nodes.get(node, "name").flatMap(written -> name(written, place));
+        // If the name cannot be evaluated, the handler can be notified only through `listen`.
+        Optional<String> name =
+                Nodes.get(node, "name").flatMap(written -> expander.statics().constantText(written, place.variables()));
         Set<String> topics = new HashSet<>();
         Nodes.elements(node, "listen").forEach(topic -> topics.add(topic.toString()));
         name.ifPresent(topics::add);
@@ -121,15 +123,6 @@ final class HandlerDefinitions {
             }
         });
         return new Definition(node, name, topics, place);
-    }
-
-    /** Returns empty if the name cannot be evaluated; the handler can then be notified only through {@code listen}. */
-    private Optional<String> name(YamlNode written, ExpansionPoint place) {
-        try {
-            return Optional.of(expander.statics().text(written, place.variables()));
-        } catch (Refusal unknown) {
-            return Optional.empty();
-        }
     }
 
     /** Stops these names from notifying the handlers so far, because the native play defines handlers with them. */

@@ -1,16 +1,20 @@
 package dev.rappel.ansible.playbook;
 
+import dev.rappel.ansible.jinja.runtime.Binding;
 import dev.rappel.ansible.task.Action;
 import dev.rappel.ansible.task.Conditions;
 import dev.rappel.ansible.task.Keywords;
 import dev.rappel.ansible.task.Loop;
 import dev.rappel.ansible.task.Nodes;
 import dev.rappel.ansible.task.Refusal;
+import dev.rappel.ansible.vars.Evaluable;
 import dev.rappel.ansible.vars.JinjaExpression;
 import dev.rappel.ansible.vars.Layer;
 import dev.rappel.ansible.vars.VariableStack;
 import dev.rappel.engine.value.YamlNode;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -47,6 +51,15 @@ record Invocation(
         } catch (Refusal refusal) {
             throw refusal.help("put it under `apply`, or on an enclosing block");
         }
+    }
+
+    /** Returns what is known of a name in one of its arguments, whatever the loop's item is. */
+    PartialName partialName(YamlNode.Scalar name, StaticValues statics) {
+        Map<String, Evaluable> unknown = new HashMap<>();
+        loop.stream()
+                .flatMap(items -> items.names().stream())
+                .forEach(variable -> unknown.put(variable, _ -> new Binding.Unknown(variable)));
+        return PartialName.of(name, statics, place.variables().withMagic(Layer.ofEvaluables(unknown)));
     }
 
     void rejectLoop() throws Refusal {

@@ -70,7 +70,7 @@ final class NativePlayRoles {
         if (Nodes.get(play.node(), "gather_facts")
                 .filter(flag -> Nodes.is(flag, false))
                 .isEmpty()) {
-            expander.gatherFacts(place, span);
+            expander.gatherFacts(place, play.node());
         }
         roles.forEach(role -> expander.roles().addHandlers(role, place));
         roles.forEach(role -> expander.roles().expand(role, place));

@@ -1,13 +1,14 @@
 package dev.rappel.ansible.playbook;
 
-import dev.rappel.ansible.task.Action;
 import dev.rappel.ansible.task.Coercion;
 import dev.rappel.ansible.task.Nodes;
 import dev.rappel.ansible.task.Refusal;
 import dev.rappel.ansible.vars.VariableStack;
 import dev.rappel.engine.inventory.Host;
+import dev.rappel.engine.inventory.HostNameAndPort;
 import dev.rappel.engine.inventory.Inventory;
 import dev.rappel.engine.inventory.InventoryVariable;
+import dev.rappel.engine.inventory.config.AnsibleConfig;
 import dev.rappel.engine.inventory.pattern.HostPattern;
 import dev.rappel.engine.playbook.model.PlaybookErrorCode;
 import dev.rappel.engine.playbook.model.Strategy;
@@ -20,10 +21,11 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.UnaryOperator;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** Reads the keywords of a play that select and order its hosts. */
 record PlaySettings(YamlNode.Mapping node, StaticValues statics, VariableStack variables) {
@@ -31,6 +33,8 @@ record PlaySettings(YamlNode.Mapping node, StaticValues statics, VariableStack v
     /** The keywords that set a connection variable for the whole play. */
     static final Map<String, String> CONNECTION = Map.of("remote_user", "ansible_user", "port", "ansible_port");
 
+    private static final Pattern WHITESPACE = Pattern.compile("\\s");
+    private static final Pattern PART = Pattern.compile("(?:[^\\s:\\[\\]]|\\[[^]]*])++");
     private static final Pattern BATCH = Pattern.compile("(\\d{1,9})(%?)");
 
     HostPattern pattern(DiagnosticCollector problems) throws Refusal {
@@ -38,16 +42,32 @@ record PlaySettings(YamlNode.Mapping node, StaticValues statics, VariableStack v
                 .orElseThrow(() -> new Refusal(Diagnostic.error(
                                 PlaybookErrorCode.PLAY_WITHOUT_HOSTS, "this play has no `hosts`", Nodes.start(node))
                         .help("add `hosts: PATTERN`, or `hosts: all`")));
-        String text = String.join(",", statics.texts(hosts, variables));
+        List<String> written = statics.texts(hosts, variables);
+        String text =
+                written.stream().map(one -> withCommas(one, written.size() > 1)).collect(Collectors.joining(","));
         return HostPattern.parse(text, (_, _) -> Nodes.start(hosts), problems)
                 .orElseThrow(() -> Refusal.malformed("invalid host pattern", Nodes.start(hosts)));
+    }
+
+    /**
+     * In a pattern without commas, Ansible also takes whitespace for a separator.
+     *
+     * @param inList whether the pattern is joined with others, so that its colons must become commas too
+     */
+    private static String withCommas(String pattern, boolean inList) {
+        boolean hasSeparators =
+                WHITESPACE.matcher(pattern.strip()).find() || (inList && !HostNameAndPort.isIpv6(pattern));
+        return pattern.contains(",") || !hasSeparators
+                ? pattern
+                : PART.matcher(pattern).results().map(MatchResult::group).collect(Collectors.joining(","));
     }
 
     UnaryOperator<List<Host>> order() throws Refusal {
         Optional<YamlNode> order = Nodes.get(node, "order");
         Comparator<Host> byName = Comparator.comparing(Host::name);
         return switch (order.isPresent() ? statics.text(order.get(), variables) : "inventory") {
-            case "inventory" -> UnaryOperator.identity();
+            // Any order is one that a shuffle may give, and a plan must know it.
+            case "inventory", "shuffle" -> UnaryOperator.identity();
             case "reverse_inventory" -> List::reversed;
             case "sorted" -> hosts -> hosts.stream().sorted(byName).toList();
             case "reverse_sorted" ->
@@ -59,10 +79,7 @@ record PlaySettings(YamlNode.Mapping node, StaticValues statics, VariableStack v
 
     Strategy strategy() throws Refusal {
         Optional<YamlNode> plugin = Nodes.get(node, "strategy");
-        // Lockstep is one of the orders that `free` allows.
-        if (plugin.isPresent()
-                && !Set.of("linear", "free", "host_pinned")
-                        .contains(Action.shortName(statics.text(plugin.get(), variables)))) {
+        if (plugin.isPresent() && !statics.text(plugin.get(), variables).matches(AnsibleConfig.STRATEGIES)) {
             throw Refusal.unsupported("this `strategy`", plugin.get().span());
         }
         List<Strategy.Batch> batches = new ArrayList<>();

@@ -12,6 +12,8 @@ import dev.rappel.ansible.vars.Evaluable;
 import dev.rappel.ansible.vars.JinjaExpression;
 import dev.rappel.ansible.vars.Layer;
 import dev.rappel.ansible.vars.Templates;
+import dev.rappel.ansible.vars.VariableStack;
+import dev.rappel.engine.inventory.config.AnsibleSetting;
 import dev.rappel.engine.playbook.model.ConditionalInclude;
 import dev.rappel.engine.text.SourceSpan;
 import dev.rappel.engine.value.Value;
@@ -62,19 +64,30 @@ final class RoleExpander {
         return imported;
     }
 
-    /** Loads a play's {@code roles} and makes their variables visible to the whole play. */
+    /** Loads a play's {@code roles}, and makes the variables of public ones visible to the whole play. */
     List<RoleUse> load(List<YamlNode> entries, ExpansionPoint play) {
         List<RoleUse> uses = new ArrayList<>();
         for (YamlNode entry : entries) {
             try {
                 RoleUse use = loader.load(entry, play);
-                play.variables().play().export(use.exportedDefaults(), use.exportedVars());
+                if (isPublicByDefault(true)) {
+                    play.variables().play().export(use.exportedDefaults(), use.exportedVars());
+                }
                 uses.add(use);
             } catch (Refusal refusal) {
                 expander.playbook().problems().add(refusal.diagnostic());
             }
         }
         return uses;
+    }
+
+    /** Once {@code private_role_vars} is set, it decides for static and dynamic uses alike. */
+    private boolean isPublicByDefault(boolean isStatic) {
+        return !expander.playbook()
+                .variables()
+                .config()
+                .flag(AnsibleSetting.PRIVATE_ROLE_VARS)
+                .orElse(!isStatic);
     }
 
     /** Expands one of a play's {@code roles}, or a dependency. */
@@ -90,7 +103,7 @@ final class RoleExpander {
         String target = expander.statics().importedName(target(task), task.node(), place.variables());
         RoleUse use = load(target, task, name);
         imported.add(use);
-        if (flag(task, "public", true)) {
+        if (flag(task, "public", isPublicByDefault(true))) {
             place.variables().play().export(use.exportedDefaults(), use.exportedVars());
         }
         expand(use, place, task);
@@ -101,15 +114,17 @@ final class RoleExpander {
         task.action().allowOnly(Keywords.union(ARGUMENTS, Set.of("apply")));
         YamlNode name = name(task);
         Selection selection = expander.select(task, target(task));
-        Selection.Choices choices =
-                selection.choices(expander.statics(), task.place().variables(), List::of, true);
+        Selection.Choices choices = selection.choices(
+                expander.statics(), task.place().variables(), () -> guesses(selection, name, task), true);
         expander.store(selection, selection.expandedEntries(), task);
+        expander.register(selection, task, (_, _) -> Map.of());
         selection.expand(choices, expander.playbook(), choice -> {
-            ExpansionPoint place = withParentParams(task.included(selection, choice));
+            ExpansionPoint place = withParentParams(task.included(selection, choice))
+                    .guessed(choices.guessed().contains(choice));
 
             expander.attempt(place, name.span(), () -> {
                 RoleUse use = load(choice.target(), task, name);
-                if (flag(task, "public", false)) {
+                if (flag(task, "public", isPublicByDefault(false))) {
                     Evaluable included = selection.isChosen(choice).toEvaluable();
                     UnaryOperator<List<Layer>> once = layers ->
                             layers.stream().map(layer -> layer.onlyIf(included)).toList();
@@ -118,6 +133,33 @@ final class RoleExpander {
                 expand(use, place, task);
             });
         });
+    }
+
+    /** Returns the targets to expand for an include whose own is not known yet. */
+    private List<String> guesses(Selection selection, YamlNode name, Invocation task) {
+        StaticValues statics = expander.statics();
+        VariableStack variables = task.place().variables();
+        Optional<List<String>> afterJoining = selection.targetsIn(statics.scopesAfterJoining(variables));
+        if (afterJoining.isPresent()) {
+            return afterJoining.get();
+        }
+        YamlNode main = Nodes.string(RoleUse.EntryFiles.MAIN, name.span());
+        List<String> otherFiles = FROM.stream()
+                .skip(1)
+                .flatMap(argument ->
+                        statics.constantText(task.action().argument(argument).orElse(main), variables).stream())
+                .toList();
+        if (selection.hasRoom()
+                || otherFiles.size() < FROM.size() - 1
+                || !(name instanceof YamlNode.Scalar role)
+                || !(task.action().argument(FROM.getFirst()).orElse(main) instanceof YamlNode.Scalar tasks)) {
+            return List.of();
+        }
+        return new RoleGuesses(statics, loader.finder(), task)
+                .matching(role, tasks).stream()
+                        .map(guess ->
+                                String.join(SEPARATOR, guess.role(), guess.tasks(), String.join(SEPARATOR, otherFiles)))
+                        .toList();
     }
 
     /** As in Ansible, the parameters of the including role override the {@code vars} of {@code include_role}. */

@@ -25,9 +25,7 @@ record RoleFinder(AnsibleSettings settings, Path playbookDirectory, YamlFiles fi
      * @param collections the collections that a short name may be in
      */
     Role find(String name, Optional<Role> user, List<String> collections, SourceSpan span) throws Refusal {
-        List<Path> directories = new ArrayList<>(List.of(playbookDirectory.resolve("roles")));
-        directories.addAll(settings.rolesPath());
-        user.ifPresent(role -> directories.add(YamlFiles.directoryOf(role.path())));
+        List<Path> directories = new ArrayList<>(roleDirectories(user));
         directories.addAll(List.of(playbookDirectory, Path.of("").toAbsolutePath()));
         try {
             Stream<String> prefixes = Stream.concat(user.flatMap(Role::collection).stream(), collections.stream());
@@ -49,6 +47,14 @@ record RoleFinder(AnsibleSettings settings, Path playbookDirectory, YamlFiles fi
         }
     }
 
+    /** Returns the directories that hold nothing but roles. */
+    List<Path> roleDirectories(Optional<Role> user) {
+        List<Path> directories = new ArrayList<>(List.of(playbookDirectory.resolve("roles")));
+        directories.addAll(settings.rolesPath());
+        user.ifPresent(role -> directories.add(YamlFiles.directoryOf(role.path())));
+        return directories;
+    }
+
     /** Returns the name of the installed collection that contains a directory. */
     static Optional<String> collectionOf(Path directory, AnsibleSettings settings) {
         Path absolute = directory.toAbsolutePath().normalize();
@@ -59,6 +65,29 @@ record RoleFinder(AnsibleSettings settings, Path playbookDirectory, YamlFiles fi
                 .filter(relative -> relative.getNameCount() >= 2)
                 .map(relative -> relative.getName(0) + "." + relative.getName(1))
                 .findFirst();
+    }
+
+    /** Finds a playbook by a name such as {@code acme.tools.site}. */
+    static Optional<Path> playbookOfCollection(String qualified, Path playbookDirectory, AnsibleSettings settings) {
+        if (!qualified.matches("\\w+(\\.[\\w-]+){2,}")) {
+            return Optional.empty();
+        }
+        String[] parts = qualified.replaceFirst("\\.ya?ml$", "").split("\\.", 3);
+        List<Path> directories = installed(parts[0], parts[1], playbookDirectory, settings)
+                .map(collection -> collection.resolve("playbooks"))
+                .toList();
+        return YamlFiles.EXTENSIONS.stream()
+                .filter(_ -> parts.length == 3)
+                .flatMap(extension -> YamlFiles.find(directories, parts[2].replace('.', '/') + extension).stream())
+                .findFirst();
+    }
+
+    /** Returns the places where a collection may be installed. */
+    private static Stream<Path> installed(
+            String namespace, String name, Path playbookDirectory, AnsibleSettings settings) {
+        return Stream.concat(Stream.of(playbookDirectory.resolve("collections")), settings.collectionsPath().stream())
+                .map(RoleFinder::namespaces)
+                .map(root -> root.resolve(namespace).resolve(name));
     }
 
     private static Path namespaces(Path root) {
@@ -77,10 +106,7 @@ record RoleFinder(AnsibleSettings settings, Path playbookDirectory, YamlFiles fi
         if (parts.length < 3 || qualified.contains("/")) {
             return Optional.empty();
         }
-        Stream<Path> installed = Stream.concat(
-                        Stream.of(playbookDirectory.resolve("collections")), settings.collectionsPath().stream())
-                .map(RoleFinder::namespaces)
-                .map(root -> root.resolve(parts[0]).resolve(parts[1]));
+        Stream<Path> installed = installed(parts[0], parts[1], playbookDirectory, settings);
         Stream<Path> checkedOut = user.stream()
                 .map(role -> role.path().resolve("../..").normalize())
                 .filter(root -> isCheckoutOf(root, parts[0], parts[1]));

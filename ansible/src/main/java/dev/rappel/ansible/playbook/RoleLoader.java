@@ -79,6 +79,7 @@ record RoleLoader(RoleFinder finder, PlaybookState playbook, StaticValues static
             ExpansionPoint place,
             List<Path> dependents)
             throws Refusal {
+        playbook.variables().factMentions().addHome(role.path());
         if (role.collection().isEmpty()) {
             playbook.variables().bridge().addRoleDirectory(role.path());
         }

@@ -157,6 +157,35 @@ final class Selection {
                 guessed);
     }
 
+    /** Returns the targets that the include has in these scopes, whatever its conditions; empty if one is not known. */
+    Optional<List<String>> targetsIn(List<HostScope> scopes) {
+        List<Binding> targets = new ArrayList<>();
+        for (HostScope scope : scopes) {
+            if (loop.isEmpty()) {
+                targets.add(target.evaluate(scope));
+            } else if (loop.get().items().evaluate(scope) instanceof Binding.Known(Value.ListValue(var items))) {
+                IntStream.range(0, items.size())
+                        .forEach(index -> targets.add(
+                                target.evaluate(scope.with(loop.get().variables(items, index)))));
+            } else {
+                targets.add(target.evaluate(scope.withUnknown(loop.get().names())));
+            }
+        }
+        return targets.stream().anyMatch(Binding.Unknown.class::isInstance)
+                ? Optional.empty()
+                : Optional.of(targets.stream()
+                        .flatMap(one -> one instanceof Binding.Known(Value.Text(String text))
+                                ? Stream.of(text)
+                                : Stream.empty())
+                        .distinct()
+                        .toList());
+    }
+
+    /** Whether {@link #choices} has found a list that is known later, for which it expands each target many times. */
+    boolean hasRoom() {
+        return room > 0;
+    }
+
     private int minRoom(HostScope scope) throws Refusal {
         String count = scope.find(MIN_ROOM) instanceof NameBindings.Known(Value.Scalar value) ? value.written() : "0";
         if (!count.matches("[0-9]{1,5}")) {
@@ -283,6 +312,23 @@ final class Selection {
     private static Binding list(List<Binding> entries) {
         return new Binding.Sequence(
                 entries.stream().<Supplier<Binding>>map(entry -> () -> entry).toList());
+    }
+
+    /**
+     * What an include has chosen for one item of its loop.
+     *
+     * @param target empty if the item was skipped
+     */
+    record Item(Optional<String> target, Map<String, Value> variables) {}
+
+    static List<Item> items(Value stored) {
+        return entriesOf(stored).stream()
+                .map(entry -> new Item(
+                        targetOf(entry),
+                        field(entry, VARIABLES).orElse(null) instanceof Value.MapValue(var variables)
+                                ? variables
+                                : Map.of()))
+                .toList();
     }
 
     /** Returns the targets in a stored value, in order. */

@@ -6,6 +6,7 @@ import dev.rappel.ansible.task.TaskCompiler;
 import dev.rappel.ansible.vars.Evaluable;
 import dev.rappel.ansible.vars.HostScope;
 import dev.rappel.ansible.vars.JinjaExpression;
+import dev.rappel.ansible.vars.RuntimeGroups;
 import dev.rappel.ansible.vars.Templates;
 import dev.rappel.ansible.vars.VariableStack;
 import dev.rappel.engine.inventory.Host;
@@ -56,11 +57,27 @@ final class StaticValues implements TaskCompiler.Constants {
         return hosts.stream().map(host -> scope(variables, host)).toList();
     }
 
+    /** Like {@link #scopes}, once as if the hosts had joined no group so far, and once as if they had joined all that they may. */
+    List<HostScope> scopesAfterJoining(VariableStack variables) {
+        RuntimeGroups groups = variables.play().playbook().groups();
+        return Stream.of(false, true)
+                .map(groups::assumed)
+                .flatMap(assumed -> hosts.stream().map(host -> scope(variables, host, assumed)))
+                .toList();
+    }
+
     private HostScope scope(VariableStack variables, Optional<Host> host) {
+        return scope(variables, host, Map.of());
+    }
+
+    /** @param assumed values that tasks store on all hosts */
+    private HostScope scope(VariableStack variables, Optional<Host> host, Map<String, Value> assumed) {
         Map<String, Value> known = predicted.computeIfAbsent(host, _ -> new HashMap<>());
         NameBindings learned = name -> {
-            Value value =
-                    NameBindings.Qualified.parse(name).name().equals(READING) ? new Value.Bool(true) : known.get(name);
+            Value value = NameBindings.Qualified.parse(name).name().equals(READING)
+                    ? new Value.Bool(true)
+                    : known.getOrDefault(
+                            name, assumed.get(NameBindings.Qualified.parse(name).name()));
             if (value != null) {
                 return new NameBindings.Known(value);
             }
@@ -114,6 +131,15 @@ final class StaticValues implements TaskCompiler.Constants {
 
     String text(YamlNode node, VariableStack variables) throws Refusal {
         return text(evaluate(node, variables), node);
+    }
+
+    /** Returns the text of a template if it is known, and the same on all hosts. */
+    Optional<String> constantText(YamlNode node, VariableStack variables) {
+        try {
+            return Optional.of(text(node, variables));
+        } catch (Refusal notConstant) {
+            return Optional.empty();
+        }
     }
 
     private static String text(Value value, YamlNode node) throws Refusal {

@@ -11,6 +11,7 @@ import dev.rappel.ansible.task.TaskCompiler;
 import dev.rappel.ansible.task.TaskContext;
 import dev.rappel.ansible.vars.AnsibleErrorCode;
 import dev.rappel.ansible.vars.Evaluable;
+import dev.rappel.ansible.vars.HostScope;
 import dev.rappel.ansible.vars.JinjaExpression;
 import dev.rappel.engine.playbook.model.BlockSection;
 import dev.rappel.engine.playbook.model.TagSelection;
@@ -27,8 +28,10 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -139,7 +142,8 @@ final class TaskExpander {
             attempt(place, Nodes.start(node), () -> expandBlock(node, place));
             return;
         }
-        Action action = Action.of(node);
+        Action action = TaskIncludes.withCurrentName(
+                Action.of(node), node, playbook.variables().config());
         Invocation task = new Invocation(node, action, Loop.of(node, action.name()), outer, place);
         attempt(place, action.span(), () -> {
             switch (action.name()) {
@@ -210,7 +214,7 @@ final class TaskExpander {
                 throw Refusal.unsupported(
                                 "`include`, which ansible-core has removed,",
                                 task.action().span())
-                        .help("use `include_tasks` or `import_tasks`");
+                        .help("use `include_tasks` or `import_tasks`, or pass `--ansible-version 2.15`");
             default -> {
                 firstContact.add(task);
                 for (ExpansionPoint place : new LateRunOnce(this).places(task)) {
@@ -224,14 +228,19 @@ final class TaskExpander {
     }
 
     /** Adds the task that gathers facts at the start of a play. */
-    void gatherFacts(ExpansionPoint place, SourceSpan span) {
+    void gatherFacts(ExpansionPoint place, YamlNode.Mapping play) {
+        SourceSpan span = Nodes.start(play);
+        YamlNode.Mapping arguments = Nodes.only(
+                play,
+                entry -> Set.of("fact_path", "gather_timeout")
+                        .contains(entry.key().text()));
         firstContact.addFactGathering();
         YamlNode.Mapping node = new YamlNode.Mapping(
                 List.of(new YamlNode.Entry(Nodes.string("name", span), Nodes.string("Gather facts", span))), span);
         add(
                 place,
-                context ->
-                        compiler.compile(node, Action.implicit("setup", span), Optional.empty(), context, List.of()));
+                context -> compiler.compile(
+                        node, Action.implicit("setup", arguments, span), Optional.empty(), context, List.of()));
     }
 
     /** Whether the tags select a task. They do not apply to handlers. */
@@ -258,17 +267,29 @@ final class TaskExpander {
 
     /** Adds the task of a dynamic include. */
     void store(Selection selection, Evaluable entries, Invocation task) throws Refusal {
-        Optional<YamlNode> register = Nodes.get(task.node(), "register");
-        if (register.isPresent()) {
-            throw Refusal.unsupported(
-                    "`register` on `" + task.action().name() + "`",
-                    register.get().span());
-        }
         store(
                 new TaskCompiler.Assignment(selection.key(), entries, TaskCompiler.title(task.node(), task.action())),
                 selection.taskConditions(),
                 isTrue("run_once", task.place()) && loadsVariables(task),
                 task.place());
+    }
+
+    /** Adds the task that stores the result of a dynamic include, if that has {@code register}. */
+    void register(
+            Selection selection, Invocation task, BiFunction<Optional<String>, HostScope, Map<String, Value>> fields)
+            throws Refusal {
+        Optional<YamlNode> name = Nodes.get(task.node(), "register");
+        if (name.isPresent()) {
+            Evaluable result = new IncludeResult(selection.key(), task.loop().isPresent(), fields);
+            store(
+                    new TaskCompiler.Assignment(
+                            Nodes.text(name.get(), "`register`"),
+                            result,
+                            TaskCompiler.title(task.node(), task.action())),
+                    List.of(),
+                    false,
+                    task.place());
+        }
     }
 
     /** @param target evaluates to a string that identifies what the task includes */

@@ -14,6 +14,7 @@ import dev.rappel.ansible.vars.JinjaExpression;
 import dev.rappel.ansible.vars.Layer;
 import dev.rappel.ansible.vars.PlaybookVariables;
 import dev.rappel.ansible.vars.Templates;
+import dev.rappel.engine.inventory.InventoryVariable;
 import dev.rappel.engine.inventory.VariableFile;
 import dev.rappel.engine.playbook.model.EnabledGuards;
 import dev.rappel.engine.text.Diagnostic;
@@ -26,12 +27,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -52,6 +56,14 @@ record VariableIncludes(TaskExpander expander) {
         if (expander.isTrue("delegate_facts", task.place())) {
             throw Refusal.unsupported("`delegate_facts` on `include_vars`", action.span());
         }
+        Optional<YamlNode> changedWhen =
+                Nodes.get(task.node(), "changed_when").filter(value -> !Nodes.is(value, false));
+        if (changedWhen.isPresent()
+                && task.place().context().keywords().get("notify").isPresent()) {
+            throw Refusal.unsupported(
+                            "`notify` on `include_vars`", changedWhen.get().span())
+                    .help("notify the handler from a task of its own");
+        }
         YamlNode name = directory.isPresent() ? directory.get() : task.required("file");
         Optional<YamlNode> written = action.argument("name");
         Optional<String> namespace = written.isPresent()
@@ -68,6 +80,7 @@ record VariableIncludes(TaskExpander expander) {
         List<String> possible = possibleTargets(
                 selection,
                 name,
+                one -> task.partialName(one, expander.statics()),
                 namespace.isEmpty(),
                 task.place(),
                 task.conditions().isEmpty() && task.place().context().includes().isEmpty());
@@ -79,6 +92,43 @@ record VariableIncludes(TaskExpander expander) {
         variables.addIncluded(generated.pending(
                 selection.key(),
                 possible.stream().flatMap(String::lines).map(Path::of).toList()));
+        boolean reportsFailure = Nodes.get(task.node(), "failed_when").isEmpty();
+        expander.register(
+                selection,
+                task,
+                (loaded, scope) ->
+                        result(loaded.filter(one -> !one.equals(NO_FILE)), namespace, reportsFailure, scope));
+    }
+
+    /** Returns the fields of the registered result. A value that cannot be evaluated yet stays as it is written. */
+    private Map<String, Value> result(
+            Optional<String> target, Optional<String> namespace, boolean reportsFailure, HostScope scope) {
+        List<String> versions = target.stream().flatMap(String::lines).toList();
+        SequencedMap<String, Value> loaded = new LinkedHashMap<>();
+        for (String version : versions) {
+            try {
+                List<InventoryVariable> definitions =
+                        expander.playbook().files().definitionsOf(version);
+                Layer layer = Layer.of(definitions);
+                definitions.forEach(variable -> loaded.put(
+                        variable.name(),
+                        layer.find(variable.name(), scope).orElseThrow().force() instanceof Binding.Known(Value value)
+                                ? value
+                                : variable.value()));
+            } catch (Refusal unreadable) {
+                throw new IllegalStateException("the include has loaded " + version, unreadable);
+            }
+        }
+        Value facts = new Value.MapValue(loaded);
+        return Map.of(
+                "failed", new Value.Bool(target.isEmpty() && reportsFailure),
+                "ansible_included_var_files",
+                        MagicVariables.texts(
+                                versions.stream().map(YamlFiles::fileOf).toList()),
+                "ansible_facts",
+                        namespace
+                                .<Value>map(name -> new Value.MapValue(new LinkedHashMap<>(Map.of(name, facts))))
+                                .orElse(facts));
     }
 
     /** Reports every file that the task may choose to a search, if the choice is known later. */
@@ -135,7 +185,8 @@ record VariableIncludes(TaskExpander expander) {
                 Set.of(),
                 List.of(),
                 target(name, place.searchPath(), Optional.empty(), Optional.empty()));
-        List<String> possible = possibleTargets(selection, name, true, place, true);
+        List<String> possible = possibleTargets(
+                selection, name, one -> PartialName.of(one, expander.statics(), place.variables()), true, place, true);
         expander.store(
                 new TaskCompiler.Assignment(
                         selection.key(), selection.entries(), TaskExpander.title("vars_files", name.span())),
@@ -229,7 +280,12 @@ record VariableIncludes(TaskExpander expander) {
     }
 
     private List<String> possibleTargets(
-            Selection selection, YamlNode name, boolean checksSpelling, ExpansionPoint place, boolean unconditional)
+            Selection selection,
+            YamlNode name,
+            Function<YamlNode.Scalar, PartialName> partialName,
+            boolean checksSpelling,
+            ExpansionPoint place,
+            boolean unconditional)
             throws Refusal {
         List<Path> directories = place.role().isPresent()
                 ? List.of(
@@ -237,12 +293,15 @@ record VariableIncludes(TaskExpander expander) {
                         place.role().get().role().path())
                 : List.of(place.playbookDirectory().resolve("vars"), place.playbookDirectory());
         Supplier<List<String>> guesses = () -> YamlNodes.scalars(name)
-                .flatMap(one -> FileGuesses.matching(
-                        one.text(),
-                        FileGuesses.matchesAnyFile(one.text()) && !one.text().contains("/")
-                                ? directories.subList(0, 1)
-                                : directories)
-                        .stream())
+                .flatMap(one -> {
+                    PartialName partial = partialName.apply(one);
+                    return partial
+                            .filesIn(
+                                    partial.matchesAnyFile() && !one.text().contains("/")
+                                            ? directories.subList(0, 1)
+                                            : directories)
+                            .stream();
+                })
                 .map(Path::toString)
                 .toList();
         List<String> possible =

@@ -23,6 +23,7 @@ import java.nio.file.FileVisitOption;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -155,8 +156,12 @@ final class YamlFiles {
     /** A version that another process has loaded stands for the file as it is now. */
     private Variables version(String version) throws Refusal {
         Loaded<Variables> later = rewritten.get(version);
+        return later != null ? later.get() : variableFile(fileOf(version));
+    }
+
+    static Path fileOf(String version) {
         int end = version.lastIndexOf(REWRITTEN);
-        return later != null ? later.get() : variableFile(Path.of(end < 0 ? version : version.substring(0, end)));
+        return Path.of(end < 0 ? version : version.substring(0, end));
     }
 
     /** Returns empty text for a file that is unreadable, special or too large to load. */
@@ -192,8 +197,12 @@ final class YamlFiles {
     }
 
     static List<InventoryVariable> definitions(YamlNode.Mapping owner) throws Refusal {
-        Optional<YamlNode> vars = Nodes.get(owner, "vars");
-        return vars.isEmpty() ? List.of() : definitionsIn(Nodes.mapping(vars.get(), "`vars`"));
+        List<InventoryVariable> definitions = new ArrayList<>();
+        // Up to ansible-core 2.17, it may be a list of mappings.
+        for (YamlNode vars : Nodes.elements(owner, "vars")) {
+            definitions.addAll(definitionsIn(Nodes.mapping(vars, "`vars`")));
+        }
+        return definitions;
     }
 
     static List<InventoryVariable> definitionsIn(YamlNode.Mapping variables) throws Refusal {

@@ -31,8 +31,10 @@ public record Action(
     }
 
     /** Creates an action that the playbook implies. */
-    public static Action implicit(String name, SourceSpan span) {
-        return new Action(name, span, new LinkedHashMap<>(), Optional.empty(), false);
+    public static Action implicit(String name, YamlNode.Mapping arguments, SourceSpan span) {
+        SequencedMap<String, YamlNode.Entry> byName = new LinkedHashMap<>();
+        arguments.entries().forEach(argument -> byName.put(argument.key().text(), argument));
+        return new Action(name, span, byName, Optional.empty(), false);
     }
 
     public static Action of(YamlNode.Mapping task) throws Refusal {
@@ -108,6 +110,10 @@ public record Action(
                     .help("check the spelling and the indentation");
         }
         return found.getFirst();
+    }
+
+    public Action renamed(String other) {
+        return new Action(other, span, arguments, freeForm, isLocal);
     }
 
     public Optional<YamlNode> argument(String argument) {

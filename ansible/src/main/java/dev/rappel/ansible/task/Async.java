@@ -25,7 +25,10 @@ record Async(long seconds, boolean polls, SourceSpan span) {
     private static final Set<String> SYNCHRONOUS =
             Keywords.words("async_status copy fetch raw reboot script template unarchive wait_for_connection");
 
-    static Optional<Async> of(YamlNode.Mapping task, TaskContext context, TaskCompiler.Constants constants)
+    private static final Set<String> DETACHABLE = Set.of("command", "shell");
+
+    static Optional<Async> of(
+            YamlNode.Mapping task, Action action, TaskContext context, TaskCompiler.Constants constants)
             throws Refusal {
         Optional<YamlNode> limit = Nodes.get(task, "async").filter(value -> !Nodes.is(value, false));
         long seconds = limit.isPresent() ? number(limit.get(), context, constants) : 0;
@@ -33,19 +36,17 @@ record Async(long seconds, boolean polls, SourceSpan span) {
             return Optional.empty();
         }
         Optional<YamlNode> poll = Nodes.get(task, "poll");
-        Async async = new Async(
-                seconds,
-                poll.isEmpty() || number(poll.get(), context, constants) > 0,
-                limit.orElseThrow().span());
-        if (async.polls
-                && context.keywords()
-                        .get("timeout")
-                        .filter(value -> !Nodes.is(value, false))
-                        .isPresent()) {
-            throw Refusal.unsupported("`async` together with `timeout`", async.span)
-                    .help("remove the larger limit");
-        }
-        return Optional.of(async);
+        // Only a command can be left running. For another module, waiting does no harm unless a task asks for its job.
+        boolean runsInForeground = !DETACHABLE.contains(action.name())
+                && Nodes.get(task, "register").isEmpty();
+        boolean polls = runsInForeground || poll.isEmpty() || number(poll.get(), context, constants) > 0;
+        Optional<YamlNode> timeout =
+                context.keywords().get("timeout").filter(value -> polls && !Nodes.is(value, false));
+        long other = timeout.isPresent() ? number(timeout.get(), context, constants) : 0;
+        return Optional.of(new Async(
+                other > 0 ? Math.min(seconds, other) : seconds,
+                polls,
+                limit.orElseThrow().span()));
     }
 
     private static long number(YamlNode node, TaskContext context, TaskCompiler.Constants constants) throws Refusal {
@@ -65,10 +66,6 @@ record Async(long seconds, boolean polls, SourceSpan span) {
 
     /** Returns the module to call in place of the given one. */
     ModuleSpec<?> apply(ModuleSpec<?> spec, Modules modules) throws Refusal {
-        if (spec.isThroughAnsible()) {
-            throw Refusal.unsupported("`async` for a task that runs through Ansible", span)
-                    .help("remove `async` and `poll`, and set `timeout`");
-        }
         String name = spec.name().substring(spec.name().lastIndexOf('.') + 1);
         if (SYNCHRONOUS.contains(name) || spec.argument("deadline").isEmpty()) {
             throw Refusal.unsupported("`async` for this module", span).help("remove `async` and `poll`");
@@ -77,8 +74,8 @@ record Async(long seconds, boolean polls, SourceSpan span) {
             return spec;
         }
         if (!(modules.module(spec) instanceof Detachable module)) {
-            throw Refusal.unsupported("`poll: 0` for this module", span)
-                    .help("remove `poll`, or use `command` or `shell`");
+            throw Refusal.unsupported("`poll: 0` with `register` for this module", span)
+                    .help("remove one of them, or use `command` or `shell`");
         }
         Module<?, ?> detached = module.detached(Duration.ofSeconds(seconds));
         return spec.implementedBy(spec.name(), () -> detached);

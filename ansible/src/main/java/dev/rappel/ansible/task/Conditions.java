@@ -65,7 +65,10 @@ public final class Conditions {
             return revealed(Evaluable.of(value), node);
         }
         return revealed(
-                Templates.compile(JinjaTemplate.Kind.CONDITION, scalar.text(), EmbeddedPosition.of(scalar)), node);
+                BuiltCondition.of(
+                        scalar,
+                        Templates.compile(JinjaTemplate.Kind.CONDITION, scalar.text(), EmbeddedPosition.of(scalar))),
+                node);
     }
 
     /** Requires a boolean, which is not secret even if it depends on a secret. */

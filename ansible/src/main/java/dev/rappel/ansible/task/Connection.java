@@ -10,6 +10,7 @@ import dev.rappel.ansible.vars.Layer;
 import dev.rappel.ansible.vars.Templates;
 import dev.rappel.engine.inventory.ConnectionVariables;
 import dev.rappel.engine.inventory.VariableOrigin;
+import dev.rappel.engine.inventory.config.AnsibleConfig;
 import dev.rappel.engine.text.Diagnostic;
 import dev.rappel.engine.text.SourceSpan;
 import dev.rappel.engine.value.Value;
@@ -29,6 +30,14 @@ public final class Connection {
     private static final String DELEGATED_VARIABLES = "ansible_delegated_vars";
     private static final Set<String> SSH = Set.of("ssh", "smart", "paramiko", "paramiko_ssh");
     private static final Set<String> PER_TASK = Set.of("ansible_become", "ansible_become_user");
+
+    /** The keywords about the login and sudo, each with the values that mean what Rappel does. */
+    private static final List<Map.Entry<String, String>> LOGIN_KEYWORDS = List.of(
+            Map.entry("become_exe", "(/usr/bin/)?sudo"),
+            Map.entry("become_flags", AnsibleConfig.SUDO_FLAGS),
+            Map.entry("become_method", "sudo"),
+            Map.entry("remote_user", "\\{\\{ *ansible_(ssh_)?user *}}"),
+            Map.entry("port", "\\{\\{ *ansible_(ssh_)?port *}}"));
 
     private Connection() {}
 
@@ -152,12 +161,12 @@ public final class Connection {
      */
     static JinjaExpression user(
             Keywords keywords, Optional<JinjaExpression> delegate, boolean byDefault, SourceSpan span) throws Refusal {
-        for (String keyword : List.of("become_exe", "become_flags", "become_method", "remote_user", "port")) {
-            Optional<YamlNode> value = keywords.get(keyword);
+        for (Map.Entry<String, String> keyword : LOGIN_KEYWORDS) {
+            Optional<YamlNode> value = keywords.get(keyword.getKey());
+            String name = "`" + keyword.getKey() + "`";
             if (value.isPresent()
-                    && !Action.shortName(Nodes.text(value.get(), "`" + keyword + "`"))
-                            .equals("sudo")) {
-                throw Refusal.unsupported("this `" + keyword + "`", value.get().span())
+                    && !Action.shortName(Nodes.text(value.get(), name)).matches(keyword.getValue())) {
+                throw Refusal.unsupported("this " + name, value.get().span())
                         .help("a run uses one login on each host, and sudo to change the user");
             }
         }

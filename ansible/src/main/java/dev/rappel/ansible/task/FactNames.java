@@ -58,6 +58,9 @@ final class FactNames {
         for (YamlNode.Entry entry : action.arguments().values()) {
             YamlNode.Scalar name = Templates.containsTemplate(entry.key()) ? plain(entry.key()) : entry.key();
             arguments.put(name.text(), new YamlNode.Entry(name, entry.value()));
+            if (entry.value() instanceof YamlNode.Scalar value && !Templates.containsTemplate(value)) {
+                playbook.literalFacts().add(value.text());
+            }
         }
         return new Action(action.name(), action.span(), arguments, action.freeForm(), action.isLocal());
     }
@@ -90,7 +93,8 @@ final class FactNames {
             playbook.addPendingFacts(new PendingVariables(
                     possibleNames(name), scope -> scope.learned(key).isPresent()));
         });
-        return new ModuleArguments.Compiled(compiled.spec(), arguments, parts, compiled.unimplemented());
+        return new ModuleArguments.Compiled(
+                compiled.spec(), arguments, parts, compiled.unimplemented(), compiled.requirements());
     }
 
     private static TemplatedValue asFact(TemplatedValue argument) {

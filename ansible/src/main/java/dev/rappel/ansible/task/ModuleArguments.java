@@ -63,12 +63,37 @@ final class ModuleArguments {
     /**
      * @param parts what the task evaluates, and a check of the decoded arguments
      * @param unimplemented the arguments that the module does not have, or not with their value; they are left out
+     * @param requirements conditions that are true, or fail the task
      */
     record Compiled(
             ModuleSpec<?> spec,
             SequencedMap<String, TemplatedValue> arguments,
             List<Evaluable> parts,
-            List<YamlNode.Entry> unimplemented) {}
+            List<YamlNode.Entry> unimplemented,
+            List<JinjaExpression> requirements) {
+        Compiled(
+                ModuleSpec<?> spec,
+                SequencedMap<String, TemplatedValue> arguments,
+                List<Evaluable> parts,
+                List<YamlNode.Entry> unimplemented) {
+            this(spec, arguments, parts, unimplemented, List.of());
+        }
+
+        /** Returns the call without the unimplemented arguments, which is refused where one of them is not {@code omit}. */
+        Compiled whileOmitted(AnsibleModule module, Action action) {
+            List<JinjaExpression> conditions = new ArrayList<>();
+            for (YamlNode.Entry argument : unimplemented) {
+                Binding refused =
+                        new Binding.Failed(refusal(module, action, argument).diagnostic());
+                Evaluable isOmitted = ValueGaps.omitted(argument.value());
+                conditions.add(JinjaExpression.of(
+                        isOmitted.then(
+                                (omitted, _) -> ((Value.Bool) omitted).truth() ? new Binding.Known(omitted) : refused),
+                        argument.value()));
+            }
+            return new Compiled(spec, arguments, parts, List.of(), conditions);
+        }
+    }
 
     private ModuleArguments(AnsibleModule module, Action action, Keywords keywords) {
         this.module = module;

@@ -1,5 +1,6 @@
 package dev.rappel.ansible.task;
 
+import dev.rappel.ansible.fallback.CompletedSetup;
 import dev.rappel.ansible.vars.AnsibleTaskScope;
 import dev.rappel.ansible.vars.Evaluable;
 import dev.rappel.ansible.vars.JinjaExpression;
@@ -27,10 +28,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Builds the engine's tasks. */
 public record TaskCompiler(Modules modules, boolean becomeByDefault, Constants constants) {
+
+    private static final Pattern OPTIONAL = Pattern.compile("\\bomit\\b");
 
     /** Evaluates a keyword whose value must be known when the playbook is read. */
     @FunctionalInterface
@@ -59,7 +63,7 @@ public record TaskCompiler(Modules modules, boolean becomeByDefault, Constants c
             YamlNode.Mapping node, Action action, Optional<Loop> loop, TaskContext context, List<String> collections)
             throws Refusal {
         Keywords keywords = context.keywords();
-        Optional<Async> async = Async.of(node, context, constants);
+        Optional<Async> async = Async.of(node, action, context, constants);
         boolean checkMode = isTrue("check_mode", context);
         if (checkMode && async.isPresent()) {
             throw Refusal.unsupported(
@@ -74,10 +78,13 @@ public record TaskCompiler(Modules modules, boolean becomeByDefault, Constants c
                 collections,
                 checkMode));
         ModuleSpec<?> module = async.isPresent() ? async.get().apply(arguments.spec(), modules) : arguments.spec();
+        module =
+                CompletedSetup.apply(module, modules, context.variables().play().playbook());
         Optional<JinjaExpression> delegate = Connection.delegate(action, keywords);
         JinjaExpression user = Connection.user(keywords, delegate, becomeByDefault, action.span());
         Optional<String> register = register(node);
         List<JinjaExpression> when = new ArrayList<>(Conditions.of(keywords.all("when")));
+        when.addAll(arguments.requirements());
         if (loop.isPresent() && !loop.get().breakWhen().isEmpty()) {
             register = Optional.of(register.orElse(LoopBreak.PREVIOUS_RESULT));
             when.addFirst(new LoopBreak(loop.get(), register.get()).notReached());
@@ -142,12 +149,24 @@ public record TaskCompiler(Modules modules, boolean becomeByDefault, Constants c
         if (found.isEmpty()) {
             return new FallbackTask(modules, action, context, collections, checkMode).ofUnknownModule(becomeByDefault);
         }
-        ModuleArguments.Compiled own =
-                ModuleArguments.compile(found.get(), action, context, new ValueGaps(constants, context, loop));
-        return own.unimplemented().isEmpty()
-                ? own
-                : new FallbackTask(modules, action, context, collections, checkMode)
-                        .ofUnknownArgument(found.get(), own);
+        ValueGaps gaps = new ValueGaps(constants, context, loop);
+        ModuleArguments.Compiled own = ModuleArguments.compile(found.get(), action, context, gaps);
+        if (own.unimplemented().stream().allMatch(argument -> gaps.isOmitted(argument.value()))) {
+            return own.whileOmitted(found.get(), action);
+        }
+        try {
+            return new FallbackTask(modules, action, context, collections, checkMode)
+                    .ofUnknownArgument(found.get(), own);
+        } catch (Refusal noFallback) {
+            // An optional argument may depend on facts, or differ between hosts, and still be omitted wherever it
+            // matters.
+            if (own.unimplemented().stream()
+                    .allMatch(argument ->
+                            OPTIONAL.matcher(argument.value().span().text()).find())) {
+                return own.whileOmitted(found.get(), action);
+            }
+            throw noFallback;
+        }
     }
 
     /** Returns a task that fails with this error on the hosts that reach it. */

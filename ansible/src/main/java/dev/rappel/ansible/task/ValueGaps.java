@@ -12,7 +12,7 @@ import dev.rappel.engine.value.YamlNode;
 import java.util.List;
 import java.util.Optional;
 
-/** Finds the arguments of a task that have one of their {@link UnimplementedValues}, when the playbook is read. */
+/** Finds the arguments of a task that have one of their {@link UnimplementedValues} or none at all, when the playbook is read. */
 record ValueGaps(TaskCompiler.Constants constants, TaskContext context, Optional<Loop> loop) {
     private static final Value TRUE = new Value.Bool(true);
 
@@ -40,7 +40,25 @@ record ValueGaps(TaskCompiler.Constants constants, TaskContext context, Optional
         if (declared(spec, argument).isEmpty()) {
             return false;
         }
-        Evaluable once = matches(spec, argument, node);
+        return holdsAlways(matches(spec, argument, node), node);
+    }
+
+    /** Whether a value is known to be {@code omit} for every host and loop item. */
+    boolean isOmitted(YamlNode node) {
+        return Templates.containsTemplate(node) && holdsAlways(omitted(node), node);
+    }
+
+    /** Returns whether a value is {@code omit}. */
+    static Evaluable omitted(YamlNode node) {
+        Evaluable value = Templates.of(node);
+        return scope -> switch (value.evaluate(scope).force()) {
+            case Binding.Omitted _ -> new Binding.Known(TRUE);
+            case Binding.Known _ -> new Binding.Known(new Value.Bool(false));
+            case Binding other -> other;
+        };
+    }
+
+    private boolean holdsAlways(Evaluable once, YamlNode node) {
         Evaluable always = loop.filter(_ -> Templates.containsTemplate(node))
                 .map(one ->
                         one.items().then((items, scope) -> forAll(one, ((Value.ListValue) items).items(), once, scope)))

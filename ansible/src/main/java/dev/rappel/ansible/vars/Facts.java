@@ -1,6 +1,5 @@
 package dev.rappel.ansible.vars;
 
-import dev.rappel.ansible.bridge.InstalledModule;
 import dev.rappel.ansible.jinja.runtime.Binding;
 import dev.rappel.engine.inventory.ConnectionVariables;
 import dev.rappel.engine.module.ModuleSpec;
@@ -58,7 +57,7 @@ public final class Facts {
     static final Layer PENDING = new Layer() {
         @Override
         public Optional<Binding> find(String name, HostScope scope) {
-            return pending(scope);
+            return pending(name, scope);
         }
 
         @Override
@@ -69,10 +68,19 @@ public final class Facts {
 
     private Facts() {}
 
-    private static Optional<Binding> pending(HostScope scope) {
+    private static Optional<Binding> pending(String fact, HostScope scope) {
         return scope.play().playbook().bridge().modules().stream()
-                .filter(InstalledModule::maySetFacts)
+                .filter(module -> module.maySet(fact))
                 .flatMap(module -> scope.learned(OF_MODULE + module.specName()).stream())
+                .findFirst();
+    }
+
+    /** Returns an unknown value if a module that is known to set this fact has yet to run, as {@code hostname} may. */
+    private static Optional<Binding> replaced(String fact, HostScope scope) {
+        return scope.play().playbook().bridge().modules().stream()
+                .filter(module -> module.isKnownToSet(fact))
+                .flatMap(module -> scope.learned(OF_MODULE + module.specName()).stream())
+                .filter(Binding.Unknown.class::isInstance)
                 .findFirst();
     }
 
@@ -113,7 +121,8 @@ public final class Facts {
                                 : scope.learned(STORED + key)
                                         .or(() -> scope.learned(STORED + PREFIX + key))
                                         .or(() -> gathered(key.equals("ansible_local") ? "local" : key, scope)))
-                        .or(() -> pending(scope))
+                        .or(() -> pending(key, scope))
+                        .or(() -> pending(PREFIX + key, scope))
                         .orElseGet(() -> new Binding.Undefined("ansible_facts." + key)),
                 () -> keys(scope));
     }
@@ -139,13 +148,18 @@ public final class Facts {
     }
 
     private static Optional<Binding> gathered(String name, HostScope scope) {
-        Optional<Binding> setup = scope.learned(SETUP);
+        Optional<Binding> setup = replaced(PREFIX + name, scope).or(() -> scope.learned(SETUP));
         if (!(setup.orElse(null) instanceof Binding.Known(Value.MapValue result))) {
             return setup;
         }
         if (lists(result, "unsupported_facts", name)) {
-            return Optional.of(new Binding.Failed(Diagnostic.error(
-                    AnsibleErrorCode.UNSUPPORTED, "the fact `" + PREFIX + name + "` is not supported")));
+            return Optional.of(
+                    new Binding.Failed(
+                            Diagnostic.error(
+                                            AnsibleErrorCode.UNSUPPORTED,
+                                            "the fact `" + PREFIX + name + "` is not supported")
+                                    .help(
+                                            "it comes through ansible-core, if that is installed, the host has Python, and a file spells out the fact's name")));
         }
         return (lists(result, "volatile_facts", name) ? scope.learned(CLOCK) : Optional.<Binding>empty())
                 .or(() ->

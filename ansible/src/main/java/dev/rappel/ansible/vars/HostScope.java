@@ -153,6 +153,12 @@ public final class HostScope implements NameBindings {
                         stack, layers, host, learned, new Shared(shared.learned, shared.mask, Optional.empty()));
     }
 
+    /** Returns a scope without the facts, results and lookups of the run, in which all text comes from the user's files. */
+    public HostScope withoutResults() {
+        NameBindings nothing = _ -> new Absent();
+        return new HostScope(stack, layers, host, nothing, new Shared(nothing, shared.mask, Optional.empty()));
+    }
+
     Optional<DeferredLookups> deferredLookups() {
         return shared.lookups;
     }
@@ -230,7 +236,7 @@ public final class HostScope implements NameBindings {
     public Optional<Binding> learned(String name) {
         return switch (learned.find(name)) {
             case Known(Value value) -> {
-                rules().noteStored(value);
+                rules().noteStored(value, play().playbook().literalFacts());
                 yield Optional.of(new Binding.Known(value));
             }
             case Unknown _ -> Optional.of(new Binding.Unknown(name));
@@ -279,7 +285,8 @@ public final class HostScope implements NameBindings {
     }
 
     /** Notes that a value is a template's. Definitions are merged before they are templated, so it is never merged. */
-    Binding templated(Binding value) {
+    Binding templated(Binding result) {
+        Binding value = rules().ofTemplate(result);
         if (!play().playbook().config().mergesMappings()) {
             return value;
         }

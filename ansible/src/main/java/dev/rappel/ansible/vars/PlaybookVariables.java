@@ -35,6 +35,8 @@ public final class PlaybookVariables {
     private final Set<String> usedBySettings = ConcurrentHashMap.newKeySet();
     private final Set<String> assigned = new LinkedHashSet<>();
     private final Set<String> sources = ConcurrentHashMap.newKeySet();
+    private final FactMentions factMentions = new FactMentions(this::sources);
+    private final Set<String> literalFacts = ConcurrentHashMap.newKeySet();
 
     /** @param extra the {@code -e} variables */
     public PlaybookVariables(
@@ -70,6 +72,15 @@ public final class PlaybookVariables {
 
     public AnsibleBridge bridge() {
         return bridge;
+    }
+
+    public FactMentions factMentions() {
+        return factMentions;
+    }
+
+    /** Returns the modifiable set of the texts that {@code set_fact} tasks have as literal values. */
+    public Set<String> literalFacts() {
+        return literalFacts;
     }
 
     InstalledPlugins plugins() {

@@ -48,6 +48,14 @@ public final class RuntimeGroups {
         return changes.stream().map(GroupChange::key).collect(Collectors.toSet());
     }
 
+    /** Returns what those tasks store, by run-time name, if they add all the memberships that they name, or none. */
+    public Map<String, Value> assumed(boolean allJoined) {
+        return changes.stream()
+                .collect(Collectors.toMap(
+                        GroupChange::key,
+                        change -> Membership.write(allJoined ? List.copyOf(change.named()) : List.of())));
+    }
+
     /** Returns a group whose variables the host would gain or lose in any play. */
     public Optional<String> groupWithVariables(Membership membership) {
         return inventories.values().stream()

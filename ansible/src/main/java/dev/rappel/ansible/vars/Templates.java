@@ -89,7 +89,10 @@ public final class Templates {
                 fields.forEach((key, field) -> entries.put(key, of(field, span)));
                 yield mapping(entries);
             }
-            case Value.Scalar text -> compile(JinjaTemplate.Kind.STRING, text.written(), (_, _) -> span);
+            case Value.Scalar text -> {
+                Evaluable template = compile(JinjaTemplate.Kind.STRING, text.written(), (_, _) -> span);
+                yield scope -> scope.rules().ofTemplate(template.evaluate(scope));
+            }
             default -> constant(value);
         };
     }

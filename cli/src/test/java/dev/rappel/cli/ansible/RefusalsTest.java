@@ -38,8 +38,8 @@ final class RefusalsTest {
         {block: [{debug: {}}], rescue: [{debug: {msg: "{{ ansible_failed_task | frobnicate }}"}}]} # frobnicate
         {raw: "true", async: 5}                                       # `async` for this module
         {debug: {}, async: 5}                                         # `async` for this module
-        {ping: {}, async: 5, poll: 0}                                 # `poll: 0` for this module
-        {command: "true", async: 5, timeout: 9}                       # `async` together with `timeout`
+        {ping: {}, async: 5, poll: 0, register: job}                  # `poll: 0` with `register`
+        {reboot: {reboot_command: "{{ 'halt' | default(omit) }}"}}    # the argument `reboot_command`
         {command: "true", async: -1}                                  # a number of seconds
         {command: "true", async: "{{ later.rc }}"}                    # known only after
         {async_status: {jid: ../x}}                                   # not the ID of a job

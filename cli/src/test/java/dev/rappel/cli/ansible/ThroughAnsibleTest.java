@@ -182,7 +182,6 @@ final class ThroughAnsibleTest {
         REHEARSAL | synchronize: {src: a, dest: b, rsync_opts: [-ve ssh]}           | `--rsh` or `-e`
         REHEARSAL | synchronize: {src: a, dest: b, rsync_opts: [-v]}, no_log: true  | a secret
         REHEARSAL | synchronize: {src: a, dest: b}, delegate_to: localhost          | the control machine
-        REHEARSAL | db_tune: {}, async: 5                        | `async` for a task that runs through Ansible
         """)
     void a_task_is_refused(AnsibleCoreUse.Mode mode, String task, String message) throws Exception {
         cluster.ansibleCore = mode;

@@ -16,6 +16,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Renders template files with the variables and include paths of the {@code template} module and lookup. */
@@ -27,19 +28,15 @@ public final class TemplateFiles {
             "comment_end_string",
             "trim_blocks");
 
-    /** Variables that depend on the controller or the clock. */
-    private static final List<String> UNSUPPORTED_VARIABLES = List.of(
-            "template_host",
-            "template_uid",
-            "template_mtime",
-            "template_run_date",
-            "template_path",
-            "template_destpath");
+    /** Dates, and the variables that only some uses of a template have. */
+    private static final List<String> UNSUPPORTED_VARIABLES =
+            List.of("template_mtime", "template_run_date", "template_path", "template_destpath");
 
     private TemplateFiles() {}
 
     public static Object renderForModule(Path file, Map<String, Value> options, Evaluation evaluation) {
-        Map<String, Object> variables = variables(file, evaluation);
+        Object src = evaluation.read(options.getOrDefault("src", new Value.Text(file.toString())));
+        Map<String, Object> variables = variables(new TemplateOrigin(file, Py.string(src)), evaluation);
         Map<String, Object> overrides = new LinkedHashMap<>();
         options.forEach((name, option) -> {
             Object value = evaluation.read(option);
@@ -71,7 +68,7 @@ public final class TemplateFiles {
         Syntax syntax = Syntax.DEFAULT.with(overrides);
         return Py.list(terms.stream().map(term -> {
             Path file = FileLookups.require("templates", term, evaluation);
-            Map<String, Object> variables = variables(file, evaluation);
+            Map<String, Object> variables = variables(new TemplateOrigin(file, Py.string(term)), evaluation);
             variables.put("template_path", term);
             variables.put("template_destpath", Py.Constant.NONE);
             extra.forEach((name, value) -> variables.put(Py.string(name), value));
@@ -81,21 +78,23 @@ public final class TemplateFiles {
                     .toList();
             Object output = evaluation.inFile(variables, includePath, () -> template.value(evaluation));
             TemplateRules rules = evaluation.context().rules();
-            return converts ? rules.ofString(output, false, evaluation) : rules.ofFilter("string", output);
+            return converts ? rules.ofString(output, Optional.empty(), evaluation) : rules.ofFilter("string", output);
         }));
     }
 
-    private static Map<String, Object> variables(Path file, Evaluation evaluation) {
+    private static Map<String, Object> variables(TemplateOrigin origin, Evaluation evaluation) {
         Map<String, Object> variables = new HashMap<>();
         UNSUPPORTED_VARIABLES.forEach(name -> variables.put(name, new Evaluation.Pending(() -> {
             throw JinjaException.unsupported("the variable `" + name + "`");
         })));
-        variables.put("template_fullpath", file.toAbsolutePath().toString());
+        variables.put("template_fullpath", origin.file().toAbsolutePath().toString());
+        variables.put("template_host", new Evaluation.Pending(() -> new Binding.Known(new Value.Text(origin.host()))));
+        variables.put("template_uid", new Evaluation.Pending(() -> new Binding.Known(new Value.Text(origin.owner()))));
         variables.put("ansible_managed", new Evaluation.Pending(() -> {
             Binding given = evaluation.context().variables().apply("ansible_managed");
             return given instanceof Binding.Undefined
-                    ? new Binding.Known(
-                            new Value.Text(evaluation.context().files().managedText()))
+                    ? new Binding.Known(new Value.Text(
+                            origin.managedText(evaluation.context().files().managedText())))
                     : given;
         }));
         return variables;

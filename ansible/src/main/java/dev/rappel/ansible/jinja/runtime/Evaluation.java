@@ -145,6 +145,11 @@ public final class Evaluation {
                 .orElseGet(() -> searchPath().reversed().stream().limit(1).toList());
     }
 
+    /** Whether a template file is being rendered, and not a string of a playbook. */
+    boolean isInFile() {
+        return frame.includePath().isPresent();
+    }
+
     /** Runs a template file with additional variables. */
     public Object inFile(Map<String, Object> variables, List<Path> includePath, Supplier<Object> body) {
         Frame outer = frame;

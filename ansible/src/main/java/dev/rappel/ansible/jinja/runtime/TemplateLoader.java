@@ -17,7 +17,7 @@ public interface TemplateLoader {
         void searchFiles(FileSearch search, Evaluation evaluation);
     }
 
-    /** Returns the value of {@code ansible_managed} in a template file, unless a variable overrides it. */
+    /** Returns the format of {@code ansible_managed} in a template file, unless a variable overrides it. */
     String managedText();
 
     /** Returns the search that the files are reported to, if the evaluation serves one. */

@@ -7,6 +7,7 @@ import dev.rappel.engine.value.Value;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.IdentityHashMap;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -14,7 +15,7 @@ import java.util.Set;
  * text, and text that looked like a list, a dictionary or a boolean was parsed as a Python literal. Not thread-safe.
  */
 public final class TemplateRules {
-    public static final TemplateRules CURRENT = new TemplateRules(false, true);
+    public static final TemplateRules CURRENT = new TemplateRules(false, true, false);
 
     /** Every supported minor version has two digits, so versions sort as text. */
     private static final String FIRST_CURRENT = "2.19";
@@ -24,22 +25,28 @@ public final class TemplateRules {
 
     private final boolean earlier;
     private final boolean keepsTypes;
+    private final boolean acceptsAnyCondition;
 
     /** The very strings that are not parsed, where Ansible has a subclass of {@code str} for them. */
     private final Set<String> texts = Collections.newSetFromMap(new IdentityHashMap<>());
 
-    private TemplateRules(boolean earlier, boolean keepsTypes) {
+    /** The very values of variables that are templates. Only a literal number or null was passed on without rendering it. */
+    private final Set<Value> computed = Collections.newSetFromMap(new IdentityHashMap<>());
+
+    private TemplateRules(boolean earlier, boolean keepsTypes, boolean acceptsAnyCondition) {
+        this.acceptsAnyCondition = acceptsAnyCondition;
         this.earlier = earlier;
         this.keepsTypes = keepsTypes;
     }
 
     /** Returns the rules for one evaluation, with the variables that it reads. */
     public static TemplateRules of(AnsibleConfig config) {
-        return config.text(AnsibleSetting.ANSIBLE_VERSION)
-                        .filter(version -> version.compareTo(FIRST_CURRENT) < 0)
-                        .isEmpty()
-                ? CURRENT
-                : new TemplateRules(true, config.isTrue(AnsibleSetting.JINJA2_NATIVE));
+        if (config.text(AnsibleSetting.ANSIBLE_VERSION)
+                .filter(version -> version.compareTo(FIRST_CURRENT) < 0)
+                .isPresent()) {
+            return new TemplateRules(true, config.isTrue(AnsibleSetting.JINJA2_NATIVE), true);
+        }
+        return config.isTrue(AnsibleSetting.ALLOW_BROKEN_CONDITIONALS) ? new TemplateRules(false, true, true) : CURRENT;
     }
 
     /** Whether a macro that changes its argument changes the caller's list or dictionary. */
@@ -49,13 +56,18 @@ public final class TemplateRules {
 
     /** Returns the value of a macro or a {@code set} block with this output. */
     Object ofBlock(Object output, Evaluation evaluation) {
+        Object text = printed(output, evaluation);
+        return keepsTypes || evaluation.isInFile() ? text : parsed(text, evaluation);
+    }
+
+    private Object printed(Object output, Evaluation evaluation) {
         if (keepsTypes || output == Py.Constant.OMIT) {
             return output;
         }
         return output == Py.Constant.NONE || output == Py.Constant.NO_ELSE ? "" : Output.print(output, evaluation);
     }
 
-    /** Returns the result of a filter, which for some stays text whatever it looks like. */
+    /** Returns the result of a filter, which for some stays text whatever it looks like, unless their name is qualified. */
     public Object ofFilter(String name, Object result) {
         if (earlier && result instanceof String text && (TEXT_FILTERS.contains(name) || name.equals("trim"))) {
             String copy = String.valueOf(text.toCharArray());
@@ -68,34 +80,65 @@ public final class TemplateRules {
         return result;
     }
 
-    /** Notes a value that a task has stored. If it is text, its template has already left it as that. */
-    public void noteStored(Value value) {
-        if (earlier && value instanceof Value.Text(String text)) {
+    /** Notes a value that a task has stored. If it is text and no literal, its template has already left it as that. */
+    public void noteStored(Value value, Set<String> literals) {
+        if (earlier && value instanceof Value.Text(String text) && !literals.contains(text)) {
             texts.add(text);
         }
+    }
+
+    /** Notes that a value is the result of a template. */
+    public Binding ofTemplate(Binding result) {
+        if (keepsTypes || !(result instanceof Binding.Known(Value value))) {
+            return result;
+        }
+        // A copy, because the template may have passed on the literal value of another variable.
+        Value copy = switch (value) {
+            case Value.Int(long number, String written) -> new Value.Int(number, written);
+            case Value.Decimal(double number, String written) -> new Value.Decimal(number, written);
+            case Value.Nothing _ -> new Value.Nothing();
+            default -> value;
+        };
+        computed.add(copy);
+        return new Binding.Known(copy);
     }
 
     /**
      * Returns the value of a string in a playbook with this output.
      *
-     * @param isVariable whether the string is nothing but the name of a variable in braces
+     * @param variable present if the string is nothing but this variable's name in braces
      */
-    public Object ofString(Object output, boolean isVariable, Evaluation evaluation) {
+    public Object ofString(Object output, Optional<String> variable, Evaluation evaluation) {
         if (!earlier) {
             return output;
         }
+        boolean isPassedOn = variable.map(evaluation.context().variables())
+                .filter(found -> !(found instanceof Binding.Known(Value value) && computed.contains(value)))
+                .isPresent();
         return switch (evaluation.read(output)) {
-            case String text
-            when text.matches("(?s)[\\[{].*|True|False") && !texts.contains(text) ->
-                PythonLiteral.literalOrJson(text)
-                        .map(value -> evaluation.select(new Binding.Known(value)))
-                        .orElse(output);
+            case String _ -> parsed(output, evaluation);
             case Py.Range range -> new ArrayList<>(range);
-            case Number _ when !isVariable -> ofBlock(output, evaluation);
+            case Number _ when !isPassedOn -> printed(output, evaluation);
             case Py.Constant constant
-            when !isVariable || constant == Py.Constant.NO_ELSE -> ofBlock(constant, evaluation);
+            when !isPassedOn || constant == Py.Constant.NO_ELSE -> printed(constant, evaluation);
             default -> output;
         };
+    }
+
+    /** Returns the value that text looks like. With {@code jinja2_native}, that is any Python literal but a string. */
+    private Object parsed(Object output, Evaluation evaluation) {
+        if (!(evaluation.read(output) instanceof String text) || texts.contains(text)) {
+            return output;
+        }
+        Optional<Value> literal = keepsTypes
+                ? Optional.of(text)
+                        .filter(all -> all.matches("(?s)\\S.*"))
+                        .flatMap(all -> PythonLiteral.literal(all.stripTrailing()))
+                        .filter(value -> !(value instanceof Value.Text))
+                : Optional.of(text)
+                        .filter(all -> all.matches("(?s)[\\[{].*|True|False"))
+                        .flatMap(PythonLiteral::literalOrJson);
+        return literal.map(value -> evaluation.select(new Binding.Known(value))).orElse(output);
     }
 
     /** Returns the value that {@code set_fact} stores. */
@@ -108,6 +151,11 @@ public final class TemplateRules {
 
     /** Whether a condition may have any value, and not only a boolean. */
     public boolean acceptsAnyCondition() {
+        return acceptsAnyCondition;
+    }
+
+    /** Whether a condition is rendered as a template before it is evaluated. */
+    public boolean buildsConditions() {
         return earlier;
     }
 

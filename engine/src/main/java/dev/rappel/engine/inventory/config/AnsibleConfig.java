@@ -26,6 +26,12 @@ public record AnsibleConfig(Optional<String> file, Map<String, List<String>> val
 
     public static final String VERSIONS = "a version of ansible-core from 2.14 on, such as 2.18";
 
+    /** Matches the strategies that lockstep satisfies. Mitogen's only change the transport, and `debug` adds a debugger. */
+    public static final String STRATEGIES = "(ansible\\.(builtin|legacy)\\.|mitogen_)?(linear|free|host_pinned|debug)";
+
+    /** Matches the options of sudo that change nothing about the way in which Rappel calls it. */
+    public static final String SUDO_FLAGS = "(-[HSn]+ *)*";
+
     public AnsibleConfig {
         values = Collections.unmodifiableMap(new TreeMap<>(values));
     }
@@ -67,6 +73,11 @@ public record AnsibleConfig(Optional<String> file, Map<String, List<String>> val
         return list(setting).contains("true");
     }
 
+    /** Returns empty if a boolean setting is not set. */
+    public Optional<Boolean> flag(AnsibleSetting setting) {
+        return text(setting).map(Boolean::valueOf);
+    }
+
     /** Whether a play without {@code gather_facts} gathers facts. */
     public boolean gathersByDefault() {
         return text(AnsibleSetting.GATHERING)
@@ -74,7 +85,7 @@ public record AnsibleConfig(Optional<String> file, Map<String, List<String>> val
                 .isEmpty();
     }
 
-    /** Returns the value of {@code ansible_managed} in templates, unless a variable overrides it. */
+    /** Returns the format of {@code ansible_managed} in templates, unless a variable overrides it. */
     public String managedText() {
         return text(AnsibleSetting.ANSIBLE_MANAGED).orElse("Ansible managed");
     }

@@ -29,17 +29,23 @@ final class UnsupportedAnsibleSettings {
             refuse("defaults.hash_behaviour ANSIBLE_HASH_BEHAVIOUR", "replace|merge", "use `replace` or `merge`"),
             refuse(
                     "defaults.ansible_managed",
-                    "[^{}%]*",
-                    "remove its placeholders, or set the variable `ansible_managed` in group_vars/all instead"),
-            refuse("defaults.jinja2_extensions ANSIBLE_JINJA2_EXTENSIONS", NOTHING, REMOVE),
+                    "(\\{(file|host|uid)}|[^{}])*",
+                    "remove its braces, or set the variable `ansible_managed` in group_vars/all instead"),
+            // Their statements work, or are refused where a template uses them.
+            refuse(
+                    "defaults.jinja2_extensions ANSIBLE_JINJA2_EXTENSIONS",
+                    "(jinja2\\.ext\\.\\w+|[], '\"\\[])*",
+                    REMOVE),
             refuse(
                     "defaults.error_on_undefined_vars ANSIBLE_ERROR_ON_UNDEFINED_VARS",
                     "y|yes|on|1|1\\.0|true|t",
                     "use the `default` filter"),
-            refuse("defaults.private_role_vars ANSIBLE_PRIVATE_ROLE_VARS", OFF, REMOVE),
             refuse("defaults.allow_unsafe_lookups", OFF, REMOVE),
             refuse("defaults.null_representation ANSIBLE_NULL_REPRESENTATION", NOTHING, REMOVE),
-            refuse("defaults.precedence ANSIBLE_PRECEDENCE", NOTHING, REMOVE),
+            refuse(
+                    "defaults.precedence ANSIBLE_PRECEDENCE",
+                    "all_inventory, *groups_inventory, *all_plugins_inventory, *all_plugins_play, *groups_plugins_inventory, *groups_plugins_play",
+                    REMOVE),
             refuse("defaults.playbook_vars_root ANSIBLE_PLAYBOOK_VARS_ROOT", "top", REMOVE),
             refuse("defaults.playbook_dir ANSIBLE_PLAYBOOK_DIR", NOTHING, REMOVE),
             refuse(
@@ -60,18 +66,10 @@ final class UnsupportedAnsibleSettings {
                     "defaults.gathering ANSIBLE_GATHERING",
                     "implicit|explicit|smart",
                     "use `implicit`, `explicit` or `smart`"),
-            refuse("defaults.strategy ANSIBLE_STRATEGY", "(ansible\\.builtin\\.|mitogen_)?linear", REMOVE),
-            refuse(
-                    "defaults.force_handlers ANSIBLE_FORCE_HANDLERS",
-                    OFF,
-                    "remove the setting: `rappel resume` runs the pending handlers"),
-            refuse("defaults.no_log ANSIBLE_NO_LOG", OFF, "set `no_log: true` on the plays"),
-            refuse("defaults.task_timeout ANSIBLE_TASK_TIMEOUT", "0", "set `timeout` on the tasks"),
-            refuse("defaults.executable ANSIBLE_EXECUTABLE", "/bin/sh", "set `executable` on the `shell` tasks"),
+            refuse("defaults.strategy ANSIBLE_STRATEGY", AnsibleConfig.STRATEGIES, REMOVE),
+            refuse("defaults.task_timeout ANSIBLE_TASK_TIMEOUT", "[0-9]{1,9}", "give it in seconds"),
             refuse("defaults.module_name", "command", "pass the module with `-m`"),
             refuse("defaults.module_args ANSIBLE_MODULE_ARGS", NOTHING, "pass the arguments with `-a`"),
-            refuse("tags.run ANSIBLE_RUN_TAGS", "all", "pass the tags with `--tags`"),
-            refuse("tags.skip ANSIBLE_SKIP_TAGS", NOTHING, "pass the tags with `--skip-tags`"),
             refuse(
                     "defaults.transport ANSIBLE_TRANSPORT",
                     "ssh|smart|paramiko(_ssh)?",
@@ -90,7 +88,7 @@ final class UnsupportedAnsibleSettings {
                     REMOVE),
             refuse(
                     "privilege_escalation.become_flags sudo_become_plugin.flags ANSIBLE_BECOME_FLAGS ANSIBLE_SUDO_FLAGS",
-                    "(-[HSn]+ *)*",
+                    AnsibleConfig.SUDO_FLAGS,
                     REMOVE),
             refuse("sudo_become_plugin.chdir ANSIBLE_SUDO_CHDIR", NOTHING, "set `chdir` on the tasks"),
             warn(

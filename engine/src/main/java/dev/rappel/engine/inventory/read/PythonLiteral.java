@@ -44,7 +44,7 @@ public final class PythonLiteral {
     }
 
     /** Returns the value, or empty if the input is not a literal. */
-    static Optional<Value> literal(String text) {
+    public static Optional<Value> literal(String text) {
         return parse(text, false);
     }
 

@@ -9,6 +9,7 @@ import dev.rappel.engine.playbook.model.Play;
 import dev.rappel.engine.playbook.model.Playbook;
 import dev.rappel.engine.playbook.model.Task;
 import dev.rappel.engine.playbook.model.TemplatedValue;
+import dev.rappel.engine.text.Diagnostic;
 import dev.rappel.engine.text.DiagnosticCollector;
 import dev.rappel.engine.text.SourceSpan;
 import dev.rappel.engine.value.EvaluationResult;
@@ -87,8 +88,7 @@ public record DelegatedHosts(SequencedMap<String, Play> hosts, Optional<Play> op
                     .isPresent();
             boolean complete = true;
             for (Host host : HostPartitions.executors(play, task, inventory)) {
-                List<EvaluationResult> names =
-                        new TaskEvaluation(play, task, host, assigned.on(host.name())).delegates();
+                List<EvaluationResult> names = on(host).delegates();
                 for (EvaluationResult to : names) {
                     if (!(to instanceof EvaluationResult.Known(Value.Scalar name))) {
                         complete = false;
@@ -103,9 +103,19 @@ public record DelegatedHosts(SequencedMap<String, Play> hosts, Optional<Play> op
                 }
             }
             SourceSpan place = task.delegateTo().map(TemplatedValue::span).orElse(task.span());
-            unknown.forEach((name, host) -> problems.add(UnknownDelegateDiagnostic.named(name, place, inventory)
-                    .note("evaluated for host `" + host.name() + "`")));
+            unknown.forEach((name, host) -> {
+                Diagnostic error = UnknownDelegateDiagnostic.named(name, place, inventory)
+                        .note("evaluated for host `" + host.name() + "`");
+                problems.add(
+                        on(host).mayNeverRaise(error)
+                                ? error.asWarning().note("the task fails if a host reaches it")
+                                : error);
+            });
             return complete;
+        }
+
+        private TaskEvaluation on(Host host) {
+            return new TaskEvaluation(play, task, host, assigned.on(host.name()));
         }
     }
 }

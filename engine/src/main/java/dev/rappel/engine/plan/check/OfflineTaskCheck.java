@@ -134,16 +134,17 @@ public final class OfflineTaskCheck {
                         .with(PlannedFiles.UNKNOWN_PATHS, new Value.Bool(true))
                         .with(PlannedFiles.ANY_PATH, new Value.Bool(true))
                 : assigned.on(host.name());
+        TaskEvaluation evaluation = new TaskEvaluation(play, task, host, seen);
         return calls.iterations(play, task, host, seen).stream()
                 .map(iteration -> iteration.prepare(seen))
                 .filter(CallResolution.Invalid.class::isInstance)
                 .map(invalid -> ((CallResolution.Invalid) invalid).diagnostic())
                 .filter(diagnostic -> diagnostic.code() != ModuleUseErrorCode.LOCAL_FILE)
+                .filter(diagnostic -> !evaluation.mayNeverRaise(diagnostic))
                 .filter(diagnostic -> !diagnostic.code().isRescuable()
                         || (!task.isRescue() && play.rescuingBlock(task).isEmpty()))
-                .filter(diagnostic -> new ResultJudge(new TaskEvaluation(play, task, host, seen))
-                        .ignored(diagnostic)
-                        .isEmpty())
+                .filter(diagnostic ->
+                        new ResultJudge(evaluation).ignored(diagnostic).isEmpty())
                 // A diagnostic may quote only part of a secret; the plan reports this one instead.
                 .filter(d -> !secrets.occurIn(d.title()))
                 .findFirst()
@@ -151,13 +152,17 @@ public final class OfflineTaskCheck {
     }
 
     private Diagnostic on(Task task, Host host, Diagnostic invalid) {
+        Diagnostic noted = invalid.note("on `" + host.name() + "`");
+        // Jinja names the undefined variable itself, and the names of its expressions are only approximate.
+        if (task.isAnsible()) {
+            return noted;
+        }
         NameBindings names = task.scope().bindings(host, assigned.on(host.name()));
         Set<String> used = new TreeSet<>();
         task.conditions().forEach(condition -> used.addAll(condition.names()));
         task.arguments().values().stream()
                 .filter(input -> !(input instanceof TemplatedValue.Fallback))
                 .forEach(input -> used.addAll(TemplatedValueEvaluator.names(input)));
-        Diagnostic noted = invalid.note("on `" + host.name() + "`");
         for (String name : used) {
             if (names.find(name) instanceof NameBindings.Absent && !name.equals("item")) {
                 String hint =

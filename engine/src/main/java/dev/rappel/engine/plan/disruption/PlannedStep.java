@@ -15,7 +15,6 @@ import dev.rappel.engine.plan.resolve.CallResolution;
 import dev.rappel.engine.plan.resolve.CallResolver;
 import dev.rappel.engine.plan.resolve.ResultJudge;
 import dev.rappel.engine.plan.resolve.TaskEvaluation;
-import dev.rappel.engine.playbook.model.ResultRules;
 import dev.rappel.engine.playbook.model.Task;
 import dev.rappel.engine.playbook.model.TemplatedValueEvaluator;
 import dev.rappel.engine.value.EvaluationResult;
@@ -107,7 +106,7 @@ public record PlannedStep(
     }
 
     public boolean isAnsible() {
-        return !task().results().equals(ResultRules.NATIVE);
+        return task().isAnsible();
     }
 
     String title() {

@@ -596,7 +596,7 @@ public final class Planner {
     /** As in Ansible, an invalid task fails only when a host reaches it. What Rappel does not support always blocks. */
     private PlannedCallResult invalid(TaskEvaluation call, Diagnostic error) {
         PlannedOutcome.Blocked blocked = blocked(call.task(), error);
-        if (!call.task().scope().failsOnlyIfReached(error) || !call.isUndecided()) {
+        if (!call.mayNeverRaise(error)) {
             return PlannedCallResult.of(blocked);
         }
         warnings.add(blocked.what() + " fails if a host reaches it: " + blocked.why());

@@ -8,6 +8,7 @@ import dev.rappel.engine.playbook.model.ResultFormat;
 import dev.rappel.engine.playbook.model.Task;
 import dev.rappel.engine.playbook.model.TemplatedValueEvaluator;
 import dev.rappel.engine.registry.Modules;
+import dev.rappel.engine.text.Diagnostic;
 import dev.rappel.engine.value.EvaluationResult;
 import dev.rappel.engine.value.NameBindings;
 import dev.rappel.engine.value.Value;
@@ -116,6 +117,11 @@ public record TaskEvaluation(Play play, Task task, Host host, NameBindings learn
                         IncludeConditionEvaluator.unmet(task, host, learned),
                         ConditionEvaluator.firstUnmet(task.when(), names()).stream())
                 .anyMatch(CallResolution.Later.class::isInstance);
+    }
+
+    /** Whether this is an error only for a host that reaches the task, and it is not known that this host does. */
+    public boolean mayNeverRaise(Diagnostic error) {
+        return task.scope().failsOnlyIfReached(error) && isUndecided();
     }
 
     /** Whether a condition is false whatever the loop's items are. */

@@ -148,4 +148,9 @@ public record Task(
     public boolean isRescue() {
         return sections.stream().anyMatch(section -> section.part() == BlockSection.Part.RESCUE);
     }
+
+    /** Whether the task is written in Ansible's language. */
+    public boolean isAnsible() {
+        return !results.equals(ResultRules.NATIVE);
+    }
 }

@@ -42,7 +42,7 @@ public final class SetupModule implements QueryModule<SetupArguments> {
 
     private static final String SCRIPT = ScriptFactory.text(SetupModule.class, "setup.sh");
     private static final List<String> VOLATILE_FACTS =
-            List.of("date_time", "memfree_mb", "swapfree_mb", "memory_mb", "uptime_seconds", "mounts");
+            List.of("date_time", "memfree_mb", "swapfree_mb", "memory_mb", "uptime_seconds", "mounts", "loadavg");
     private static final List<String> UNSUPPORTED_FACTS = List.of(
             "device_links",
             "devices",

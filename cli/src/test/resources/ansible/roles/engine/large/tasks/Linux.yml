@@ -1,0 +1,1 @@
+- debug: {msg: the large engine on Linux}
