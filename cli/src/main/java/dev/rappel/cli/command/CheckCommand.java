@@ -2,34 +2,28 @@ package dev.rappel.cli.command;
 
 import static dev.rappel.engine.text.QuantityText.count;
 
-import dev.rappel.ansible.jinja.runtime.JinjaErrorCode;
+import dev.rappel.cli.fleet.FleetCheck;
+import dev.rappel.cli.fleet.FleetInput;
+import dev.rappel.cli.fleet.FleetOptions;
 import dev.rappel.cli.help.Examples;
-import dev.rappel.cli.help.OptionGroup;
-import dev.rappel.cli.help.OptionGroup.Heading;
-import dev.rappel.cli.session.GuardSecrets;
+import dev.rappel.cli.session.ConnectingCommandOptions;
 import dev.rappel.cli.session.LoadedPlaybooks;
+import dev.rappel.cli.session.OfflineChecks;
 import dev.rappel.cli.session.PlaybookOptions;
 import dev.rappel.cli.terminal.CommandOutput;
 import dev.rappel.cli.terminal.ExitCode;
 import dev.rappel.cli.terminal.WaitLine;
 import dev.rappel.engine.inventory.Inventory;
 import dev.rappel.engine.module.Parallel;
-import dev.rappel.engine.plan.check.DelegatedHosts;
-import dev.rappel.engine.plan.check.MissingLocalFileCheck;
-import dev.rappel.engine.plan.check.OfflineTaskCheck;
-import dev.rappel.engine.plan.check.UnsupportedFeatureCheck;
-import dev.rappel.engine.plan.resolve.CallResolver;
 import dev.rappel.engine.platform.Threads;
 import dev.rappel.engine.playbook.model.Play;
 import dev.rappel.engine.playbook.model.Playbook;
 import dev.rappel.engine.playbook.read.DocumentKind;
-import dev.rappel.engine.text.DiagnosticCollector;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.text.KnownSecrets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.concurrent.Callable;
@@ -37,7 +31,6 @@ import java.util.concurrent.FutureTask;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
@@ -47,7 +40,8 @@ import picocli.CommandLine.Spec;
         mixinStandardHelpOptions = true,
         description = {
             "Validates playbooks, inventories and variable files without connecting to any host.",
-            "The type of each file is detected from its content. Inventory files are treated as if passed with -i."
+            "The type of each file is detected from its content. Inventory files are treated as if passed with -i.",
+            "It takes the options of `rappel plan` that describe a run, but asks for no login password."
         },
         exitCodeList = {"0:no errors", "64:usage error", "65:errors found"})
 @Examples("""
@@ -70,64 +64,50 @@ public final class CheckCommand implements Callable<Integer> {
     @Mixin
     private PlaybookOptions options = new PlaybookOptions();
 
-    @OptionGroup(Heading.OUTPUT)
-    @Option(names = "--json", description = "Print JSON Lines on standard output.")
-    private boolean json;
+    @Mixin
+    private ConnectingCommandOptions runOptions = new ConnectingCommandOptions();
+
+    @Mixin
+    private FleetOptions fleetOptions = new FleetOptions();
 
     private final KnownSecrets secrets = new KnownSecrets();
 
     @Override
     public Integer call() throws Failure, InterruptedException {
+        CommandOutput output = CommandOutput.of(spec, runOptions.json(), secrets);
         // Checking never blocks, so it would not notice a stop request. It can be abandoned at any point.
-        FutureTask<LoadedPlaybooks> checking = new FutureTask<>(this::check);
+        FutureTask<Optional<LoadedPlaybooks>> checking = new FutureTask<>(() -> check(output));
         Threads.start("check", checking);
-        LoadedPlaybooks loaded;
-        try (WaitLine _ = WaitLine.show(CommandOutput.of(spec, json, secrets), () -> "checking the files")) {
-            loaded = Parallel.result(checking);
+        Optional<LoadedPlaybooks> checked;
+        try (WaitLine _ = WaitLine.show(output, () -> "checking the files")) {
+            checked = Parallel.result(checking);
         }
-        return show(
-                loaded.problems(),
-                loaded.kinds(),
-                loaded.playbooks(),
-                loaded.request().inventory());
+        return checked.map(loaded -> show(output, loaded))
+                .orElse(ExitCode.INVALID)
+                .number();
     }
 
-    private LoadedPlaybooks check() throws Failure, InterruptedException {
-        LoadedPlaybooks loaded = LoadedPlaybooks.of(files, options);
-        GuardSecrets.register(loaded, secrets);
-        if (!loaded.problems().hasErrors()) {
-            CallResolver calls = new CallResolver(loaded.request().modules(), Map.of(), false, secrets);
-            UnsupportedFeatureCheck.find(loaded.playbooks(), calls).forEach(loaded.problems()::add);
-            if (!loaded.problems().hasErrors()) {
-                loaded.request().inventory().ifPresent(inventory -> checkOffline(loaded, inventory, calls));
-            }
-        }
-        return loaded;
+    private Optional<LoadedPlaybooks> check(CommandOutput output) throws Failure, InterruptedException {
+        Optional<String> each = fleetOptions.fleet();
+        return each.isPresent()
+                ? FleetCheck.run(new FleetInput(files, options, each.get(), runOptions.become()), runOptions, output)
+                : Optional.of(OfflineChecks.check(files, fleetOptions.single(options), runOptions, secrets));
     }
 
-    /** Runs the checks that planning performs before it connects. */
-    private void checkOffline(LoadedPlaybooks loaded, Inventory inventory, CallResolver calls) {
-        // Only a warning: the run may happen on another machine that has the files.
-        MissingLocalFileCheck.missing(loaded.playbooks(), inventory)
-                .forEach(missing -> loaded.problems().add(missing.asWarning()));
-        DelegatedHosts _ = DelegatedHosts.of(loaded.playbooks(), inventory, loaded.problems());
-        // Roles declare no variables, so one that is undefined may be meant for `-e` or another inventory.
-        OfflineTaskCheck.errors(loaded.playbooks(), calls, inventory, secrets).stream()
-                .map(error -> error.code() == JinjaErrorCode.UNDEFINED ? error.asWarning() : error)
-                .forEach(loaded.problems()::add);
-    }
-
-    private int show(
-            DiagnosticCollector problems,
-            SequencedMap<Path, DocumentKind> kinds,
-            List<Playbook> playbooks,
-            Optional<Inventory> inventory) {
-        CommandOutput output = CommandOutput.of(spec, json, secrets);
-        output.problems(problems);
-        if (!problems.hasErrors() && !json) {
-            output.text(List.of("ok: " + summary(kinds, playbooks, inventory)));
+    private ExitCode show(CommandOutput output, LoadedPlaybooks loaded) {
+        output.problems(loaded.problems());
+        if (loaded.problems().hasErrors()) {
+            return ExitCode.INVALID;
+        } else if (!output.json()) {
+            output.text(List.of("ok: "
+                    + (fleetOptions.fleet().isPresent()
+                            ? "every cluster"
+                            : summary(
+                                    loaded.kinds(),
+                                    loaded.playbooks(),
+                                    loaded.request().inventory()))));
         }
-        return (problems.hasErrors() ? ExitCode.INVALID : ExitCode.DONE).number();
+        return ExitCode.DONE;
     }
 
     private String summary(

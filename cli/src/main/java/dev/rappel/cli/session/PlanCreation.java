@@ -7,14 +7,12 @@ import dev.rappel.cli.terminal.WaitLine;
 import dev.rappel.engine.event.Event;
 import dev.rappel.engine.event.RecordedRun;
 import dev.rappel.engine.inventory.Inventory;
-import dev.rappel.engine.inventory.connection.ConnectionSettings;
 import dev.rappel.engine.ledger.Ledger;
 import dev.rappel.engine.ledger.UndoOptions;
 import dev.rappel.engine.module.ReportsUnreachableHosts;
 import dev.rappel.engine.plan.Plan;
 import dev.rappel.engine.plan.PlanRequest;
 import dev.rappel.engine.plan.check.MissingLocalFileCheck;
-import dev.rappel.engine.plan.check.OfflineTaskCheck;
 import dev.rappel.engine.plan.planner.ObservedResult;
 import dev.rappel.engine.plan.resolve.CallResolver;
 import dev.rappel.engine.plan.resolve.LearnedValues;
@@ -31,7 +29,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
@@ -257,21 +254,12 @@ public final class PlanCreation implements AutoCloseable {
         MissingLocalFileCheck.missing(loaded.playbooks(), inventory.get()).forEach(problems::add);
         KnownSecrets secrets = output.secrets();
         secrets.addPublicNames(PublicNames.of(request, inventory.get()));
-        ConnectionSettingsByHost connections = ConnectionSettingsByHost.of(loaded, inventory.get(), secrets, problems);
-        Map<String, ConnectionSettings> all = connections.all();
-        CallResolver calls = new CallResolver(
-                loaded.request().modules(),
-                all,
-                become || request.become(),
-                secrets,
-                loaded.playbooks(),
-                scope.map(limits -> limits.confinement(all)));
-        if (!problems.hasErrors()) {
-            try (WaitLine _ = waiting(() -> "checking the tasks")) {
-                OfflineTaskCheck.errors(loaded.playbooks(), calls, inventory.get(), secrets)
-                        .forEach(problems::add);
-            }
+        OfflineChecks checked;
+        try (WaitLine _ = waiting(() -> "checking the tasks")) {
+            checked = OfflineChecks.run(loaded, inventory.get(), become || request.become(), secrets, scope);
         }
+        ConnectionSettingsByHost connections = checked.connections();
+        CallResolver calls = checked.calls();
         output.problems(problems);
         if (problems.hasErrors()) {
             return Optional.empty();

@@ -4,6 +4,7 @@ import dev.rappel.cli.help.OptionGroup;
 import dev.rappel.cli.help.OptionGroup.Heading;
 import dev.rappel.engine.inventory.Inventory;
 import dev.rappel.engine.inventory.InventoryVariable;
+import dev.rappel.engine.inventory.config.AnsibleSetting;
 import dev.rappel.engine.plan.AdHocTask;
 import dev.rappel.engine.plan.ClusterSelection;
 import dev.rappel.engine.plan.PlanRequest;
@@ -22,6 +23,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -178,7 +180,14 @@ public final class PlaybookOptions {
     }
 
     TagSelection selection() {
-        return new TagSelection(splitTags(tags), splitTags(skipTags));
+        return new TagSelection(
+                withConfigured(tags, AnsibleSetting.RUN_TAGS), withConfigured(skipTags, AnsibleSetting.SKIP_TAGS));
+    }
+
+    /** As in Ansible, the options add to the tags of the configuration. */
+    private Set<String> withConfigured(List<String> given, AnsibleSetting setting) {
+        return splitTags(Stream.concat(ansible.config().list(setting).stream(), given.stream())
+                .toList());
     }
 
     /**

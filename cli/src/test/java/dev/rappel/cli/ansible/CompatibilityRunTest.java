@@ -89,8 +89,8 @@ final class CompatibilityRunTest {
                 .expect(0);
         assertResult("Mine True True");
 
-        write("ansible.cfg", "[defaults]\nansible_managed = Written on {host}\n");
-        assertThat(run(task, config).expect(INVALID).text()).contains("remove its placeholders");
+        write("ansible.cfg", "[defaults]\nansible_managed = Written on {date}\n");
+        assertThat(run(task, config).expect(INVALID).text()).contains("remove its braces");
     }
 
     @Test

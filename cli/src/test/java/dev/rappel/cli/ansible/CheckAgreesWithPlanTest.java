@@ -1,0 +1,114 @@
+package dev.rappel.cli.ansible;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** With the same arguments, {@code check} and {@code plan} accept and reject the same projects. */
+@Tag("full")
+final class CheckAgreesWithPlanTest {
+    private static final int INVALID = 65;
+    private static final String ASK = "- {command: echo no, register: later}\n";
+
+    private final Project project;
+
+    CheckAgreesWithPlanTest(@TempDir Path directory) throws Exception {
+        project = Project.in(directory);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '#', quoteCharacter = '^', textBlock = """
+        65 # {debug: {msg: "{{ missing }}"}}
+        65 # {debug: {}, loop: "{{ groups['absent'] }}"}
+        65 # {debug: {}, loop: "{{ groups['absent'] }}", when: item.enabled}
+        65 # {command: "true", delegate_to: nowhere}
+        0  # {debug: {}, loop: "{{ groups['absent'] }}", when: later.rc == 1}
+        0  # {debug: {}, loop: "{{ 5 }}", when: later.rc == 1}
+        0  # {command: "true", delegate_to: nowhere, when: later.rc == 1}
+        0  # {debug: {msg: "{{ a }}"}, vars: {a: "{{ 1 if true else b }}", b: "{{ a }}"}}
+        0  # {reboot: {reboot_command: "{{ own | default(omit) }}"}, when: later.rc == 1}
+        0  # {file: {path: "{{ playbook_dir }}/made", state: directory}, async: 60, poll: 0}
+        """)
+    void both_have_the_same_verdict(int verdict, String task) throws Exception {
+        project.play(ASK + "- " + task + "\n");
+
+        project.rappel("check").expect(verdict);
+        project.rappel("plan", "--no-save").expect(verdict);
+    }
+
+    @Test
+    void an_error_that_neither_reports_fails_the_host_that_reaches_it() throws Exception {
+        project.play(ASK + "- {debug: {}, loop: \"{{ groups['absent'] }}\", when: later.rc == 0}\n");
+        project.rappel("check").expect(0);
+
+        assertThat(project.rappel("run", "-y").expect(9).text()).contains("`absent` is undefined");
+    }
+
+    @Test
+    void both_reject_a_host_with_two_logins() throws Exception {
+        project.write(
+                "site.yml", "- {hosts: all, remote_user: a, tasks: []}\n- {hosts: all, remote_user: b, tasks: []}\n");
+
+        assertThat(project.rappel("check").expect(INVALID).text()).contains("different connection settings");
+        project.rappel("plan").expect(INVALID);
+    }
+
+    @Test
+    void check_follows_the_options_of_a_run() throws Exception {
+        project.play("- {debug: {msg: '{{ missing }}'}, when: ansible_verbosity > 0}\n");
+
+        project.rappel("check", "-b", "-K", "-f", "5", "--each", "site").expect(0);
+        project.rappel("check", "-v").expect(INVALID);
+        project.rappel("check", "-v", "--each", "site").expect(INVALID);
+    }
+
+    @Test
+    void an_error_has_no_notes_about_filters_and_strings() throws Exception {
+        project.play("- {debug: {msg: \"{{ 'a' + none }}\"}, when: \"('final' == 'final') | default(true) | bool\"}\n");
+
+        assertThat(project.rappel("check").expect(INVALID).text()).doesNotContain("no selected task sets");
+    }
+
+    @Test
+    void an_absent_group_is_one_line_however_many_plays_it_has() throws Exception {
+        project.write(
+                "site.yml",
+                Stream.of("bastion", "bastion[0]", "webb", "idle", "web")
+                        .map("- {hosts: '%s', gather_facts: false, tasks: []}\n"::formatted)
+                        .collect(Collectors.joining()));
+
+        assertThat(project.rappel("check").expect(0).text().lines().filter(line -> !line.isBlank()))
+                .filteredOn(line -> !line.matches("ok: .*|\\d+ warnings.*"))
+                .satisfiesExactly(
+                        line -> assertThat(line).endsWith("unknown host or group `bastion`"),
+                        line -> assertThat(line).endsWith("unknown host or group `webb`; did you mean `web`?"));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '#', quoteCharacter = '^', textBlock = """
+        ^setup/{{ later.stdout }}/main.yml^                      # setup/a/main.yml
+        ^{{ playbook_dir }}/other/{{ later.stdout }}.yml^        # other/main.yml other/x.yml
+        ^other/{{ 'x' if later.rc > 0 else 'y' }}.yml^           # other/x.yml
+        ^other/{{ (later.rc > 0) | ternary('y', 'main') }}.yml^  # other/main.yml
+        ^{{ later.stdout }}/a/main.yml^                          # setup/a/main.yml
+        """)
+    void an_include_reaches_only_the_files_that_its_name_can_match(String name, String reached) throws Exception {
+        List<String> files = List.of("other/main.yml", "other/x.yml", "setup/a/main.yml", "setup/a/x.yml");
+        for (String file : files) {
+            project.write(file, "- meta: clear_facts\n");
+        }
+        project.play(ASK + "- include_tasks: \"" + name + "\"\n");
+
+        String warnings = project.rappel("check").expect(0).text();
+
+        assertThat(files).filteredOn(warnings::contains).containsExactly(reached.split(" ", -1));
+    }
+}
