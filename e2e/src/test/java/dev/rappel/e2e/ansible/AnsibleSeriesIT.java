@@ -9,6 +9,7 @@ import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -63,5 +64,21 @@ final class AnsibleSeriesIT {
 
         assertThat(result.status()).as(result.out() + result.err()).isZero();
         assertThat(directory.resolve("result")).hasContent("ONE two");
+        if (List.of("2.16", "2.17", "2.18").contains(series)) {
+            assertHolds(bin, "rules.yml", false);
+            assertHolds(bin, "native.yml", true);
+        }
+    }
+
+    /** Runs a playbook with which ProjectSettingsTest checks Rappel's rules for earlier versions. */
+    private static void assertHolds(Path bin, String playbook, boolean isNative) throws Exception {
+        LocalCommand.Result result = LocalCommand.of(
+                        bin + "/ansible-playbook", "../cli/src/test/resources/ansible-earlier/" + playbook)
+                .with("LC_ALL", "C.UTF-8")
+                .with("ANSIBLE_HOME", bin.resolveSibling("home").toString())
+                .with("ANSIBLE_JINJA2_NATIVE", String.valueOf(isNative))
+                .within(Duration.ofMinutes(2))
+                .run();
+        assertThat(result.status()).as(result.out() + result.err()).isZero();
     }
 }
