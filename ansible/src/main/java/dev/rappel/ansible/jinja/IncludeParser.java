@@ -102,6 +102,7 @@ record IncludeParser(Tokens tokens, References references, ExpressionParser expr
 
     /** Loads the first template that exists. As in Jinja, a name cannot leave the search path. */
     private Optional<TemplateLoader.Template> load(Object names, Evaluation evaluation) {
+        evaluation.markImpure();
         for (Object candidate : names instanceof List ? Py.items(names) : List.of(names)) {
             String name = Py.string(candidate);
             if (Arrays.asList(name.split("/", -1)).contains("..") || name.indexOf('\0') >= 0) {

@@ -172,6 +172,7 @@ public final class JinjaTemplate implements TemplateLoader.Template {
     @Override
     public void searchFiles(FileSearch search, Evaluation evaluation) {
         if (!search.visit(this)) {
+            evaluation.markImpure(); // What the first visit has found belongs to another evaluation.
             return;
         }
         for (String name : names()) {
@@ -187,6 +188,9 @@ public final class JinjaTemplate implements TemplateLoader.Template {
                             () -> load.expression().select(topScope(evaluation))),
                     span,
                     true);
+            if (load.readsFile()) {
+                evaluation.markImpure();
+            }
             var _ = load.readsFile() ? search.reading(load.expression().span(), attempt) : attempt.get();
         }
     }

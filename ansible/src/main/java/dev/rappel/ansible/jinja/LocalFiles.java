@@ -108,6 +108,7 @@ public final class LocalFiles implements TemplateLoader {
      */
     public Binding render(Path template, JinjaContext context, SequencedMap<String, Value> options, SourceSpan use) {
         Evaluation evaluation = new Evaluation(context, false);
+        evaluation.markImpure();
         return evaluation.run(() -> TemplateFiles.renderForModule(template, options, evaluation), use, false);
     }
 

@@ -40,6 +40,7 @@ final class MetaTasks {
             case "end_host" -> {
                 String key = mark(task, false);
                 hostExits.add(key);
+                expander.playbook().variables().noteChange();
                 playExits.add(exit(name, key, task));
             }
             case "end_play" -> {

@@ -238,6 +238,11 @@ public record Loop(
             public Collection<String> names(HostScope scope) {
                 return names;
             }
+
+            @Override
+            public boolean mayDefineAny(Set<String> others) {
+                return names.stream().anyMatch(others::contains);
+            }
         };
     }
 }

@@ -55,7 +55,7 @@ public record AnsibleTaskScope(VariableStack stack, List<Evaluable> parts, Sourc
     public void findAllFiles(NameBindings bindings, LocalFileSink sink) {
         FileSearch search = new FileSearch(sink);
         search(parts, (HostScope) bindings, search);
-        search.finish();
+        ((HostScope) bindings).finish(search);
     }
 
     private void search(List<Evaluable> searched, HostScope scope, FileSearch search) {

@@ -1,5 +1,7 @@
 package dev.rappel.ansible.vars;
 
+import java.util.Collection;
+import java.util.HashSet;
 import dev.rappel.ansible.jinja.JinjaTemplate;
 import dev.rappel.ansible.jinja.LocalFiles;
 import dev.rappel.ansible.jinja.runtime.Binding;
@@ -52,15 +54,29 @@ public final class HostScope implements NameBindings {
     private final Optional<Host> host;
     private final NameBindings learned;
     private final Shared shared;
-    private final Map<String, Binding> variables = new HashMap<>();
-    private final Map<String, Binding> asRead = new HashMap<>();
-    private final IdentityHashMap<Evaluable, Binding> elements = new IdentityHashMap<>();
+    private final View view;
+    private final Set<String> beingChecked = new HashSet<>();
     private final Set<JinjaTemplate> inProgress = Collections.newSetFromMap(new IdentityHashMap<>());
 
+    private @Nullable ScopeValues values;
     private @Nullable HostScope settingsScope;
+
+    /** Whose variables a scope has, seen from the host that the evaluation is for. */
+    private enum View {
+        OWN,
+        OTHER_HOST,
+        HOSTVARS
+    }
+
+    /** Identifies the test whether a part of a variable is undefined. */
+    private record UndefinedPart(String variable) {}
+
+    /** Identifies the search for the files that the elements of a container may read. */
+    private record Elements(List<Evaluable> all) {}
 
     /** The state that a scope shares with those derived from it. */
     private static final class Shared {
+        final Tracer tracer;
         final NameBindings learned;
         final SecretSink mask;
         final Optional<DeferredLookups> lookups;
@@ -83,15 +99,16 @@ public final class HostScope implements NameBindings {
 
         private final Set<Binding> templated = Collections.newSetFromMap(new IdentityHashMap<>());
 
-        Shared(NameBindings learned, SecretSink mask, Optional<DeferredLookups> lookups) {
+        Shared(Tracer tracer, Optional<DeferredLookups> lookups) {
+            this.tracer = tracer;
             this.lookups = lookups;
-            this.learned = learned;
-            this.mask = mask;
+            this.learned = tracer.learned();
+            this.mask = tracer.mask();
         }
     }
 
     HostScope(VariableStack stack, Optional<Host> host, NameBindings learned, SecretSink mask) {
-        this(stack, stack.layers(), host, learned, new Shared(learned, mask, ownLookups(host, learned)));
+        this(stack, stack.layers(), host, View.OWN, new Shared(new Tracer(learned, mask), ownLookups(host, learned)));
     }
 
     /** The engine also evaluates a running task's arguments for other hosts, which must run nothing. */
@@ -100,11 +117,12 @@ public final class HostScope implements NameBindings {
     }
 
     private HostScope(
-            VariableStack stack, List<Layer> layers, Optional<Host> host, NameBindings learned, Shared shared) {
+            VariableStack stack, List<Layer> layers, Optional<Host> host, View view, Shared shared) {
         this.stack = stack;
         this.layers = layers;
         this.host = host;
-        this.learned = learned;
+        this.view = view;
+        this.learned = view == View.OWN ? shared.learned : shared.learned.ofHost(host.orElseThrow().name());
         this.shared = shared;
     }
 
@@ -127,22 +145,22 @@ public final class HostScope implements NameBindings {
                         ? new PendingVariables(late.mayDefine(), _ -> true)
                         : layer)
                 .toList();
-        return new HostScope(stack, pending, host, learned, shared);
+        return new HostScope(stack, pending, host, view, shared);
     }
 
     private HostScope with(Layer overrides) {
         List<Layer> more = new ArrayList<>(layers);
         more.add(overrides);
-        return new HostScope(stack, more, host, learned, shared);
+        return new HostScope(stack, more, host, view, shared);
     }
 
     /** Returns a scope that takes every {@code -e} value that its templates refer to for a secret. */
     public HostScope forNoLog() {
-        Shared hiding = new Shared(shared.learned, shared.mask, shared.lookups);
+        Shared hiding = new Shared(shared.tracer, shared.lookups);
         hiding.probe = shared.probe;
         hiding.searchedFiles = shared.searchedFiles;
         hiding.noLog = shared.noLog.or(() -> Optional.of(this));
-        return new HostScope(stack, layers, host, learned, hiding);
+        return new HostScope(stack, layers, host, view, hiding);
     }
 
     /** Returns a scope that runs no lookup, for evaluating variables that the task has not asked for. */
@@ -150,13 +168,13 @@ public final class HostScope implements NameBindings {
         return shared.lookups.isEmpty()
                 ? this
                 : new HostScope(
-                        stack, layers, host, learned, new Shared(shared.learned, shared.mask, Optional.empty()));
+                        stack, layers, host, view, new Shared(shared.tracer, Optional.empty()));
     }
 
     /** Returns a scope without the facts, results and lookups of the run, in which all text comes from the user's files. */
     public HostScope withoutResults() {
-        NameBindings nothing = _ -> new Absent();
-        return new HostScope(stack, layers, host, nothing, new Shared(nothing, shared.mask, Optional.empty()));
+        shared.tracer.markImpure();
+        return new HostScope(stack, layers, host, view, new Shared(new Tracer(_ -> new Absent(), shared.mask), Optional.empty()));
     }
 
     Optional<DeferredLookups> deferredLookups() {
@@ -172,14 +190,13 @@ public final class HostScope implements NameBindings {
     public Optional<HostScope> on(String other) {
         return play().inventory()
                 .flatMap(inventory -> inventory.host(other))
-                .map(found -> new HostScope(stack, layers, Optional.of(found), shared.learned.ofHost(other), shared));
+                .map(found -> new HostScope(stack, layers, Optional.of(found), View.OTHER_HOST, shared));
     }
 
     HostScope hostvars(Host other) {
         return shared.hostvars.computeIfAbsent(
                 other.name(),
-                name -> new HostScope(
-                        stack, stack.hostLayers(), Optional.of(other), shared.learned.ofHost(name), shared));
+                _ -> new HostScope(stack, stack.hostLayers(), Optional.of(other), View.HOSTVARS, shared));
     }
 
     public Optional<Host> host() {
@@ -195,16 +212,41 @@ public final class HostScope implements NameBindings {
     }
 
     public Binding lookup(String name) {
-        Binding known = variables.get(name);
-        if (known == null) {
-            known = resolve(name);
-            variables.put(name, known);
-        }
-        return known;
+        return values().ofVariable(name, () -> resolve(name, layers.size()));
     }
 
-    private Binding resolve(String name) {
-        return resolve(name, layers.size());
+    private ScopeValues values() {
+        if (values == null) {
+            // With `no_log`, reading another host's variable also reads this host's `-e` values.
+            boolean sharesValues = !shared.forSettings && (view == View.OWN || shared.noLog.isEmpty());
+            List<Object> mode = List.of(
+                    view,
+                    shared.noLog.isPresent(),
+                    shared.lookups.isPresent(),
+                    shared.probe.isPresent(),
+                    shared.searchedFiles.isPresent());
+            values = new ScopeValues(
+                    this,
+                    layers,
+                    shared.tracer,
+                    play().playbook()
+                            .keptValues()
+                            .in(new KeptValues.Slot(host.map(Host::name), mode), play())
+                            .filter(_ -> sharesValues));
+        }
+        return values;
+    }
+
+    /** Returns a step that tells another scope what this one has noted about the origin of a value. */
+    Consumer<HostScope> marksOf(Binding result) {
+        boolean isTemplated = shared.templated.contains(result);
+        Consumer<TemplateRules> notes = result instanceof Binding.Known(Value value) ? rules().notesOn(value) : _ -> {};
+        return other -> {
+            if (isTemplated) {
+                other.shared.templated.add(result);
+            }
+            notes.accept(other.rules());
+        };
     }
 
     /** Looks a variable up in the weakest layers. */
@@ -251,6 +293,7 @@ public final class HostScope implements NameBindings {
 
     /** Looks up a variable in the scope of a native play. */
     public Bound evaluateNatively(TaskScope scope, Host on, String name) {
+        shared.tracer.markImpure();
         return scope.bindings(on, learned, shared.mask).find(name);
     }
 
@@ -260,6 +303,7 @@ public final class HostScope implements NameBindings {
     }
 
     private List<String> definedNames() {
+        shared.tracer.markImpure();
         return layers.stream()
                 .flatMap(layer -> layer.names(this).stream())
                 .distinct()
@@ -269,7 +313,7 @@ public final class HostScope implements NameBindings {
     }
 
     public JinjaContext context() {
-        return new JinjaContext(this::forTemplate, files(), this::environment, new ScopePlugins(this), rules());
+        return new JinjaContext(this::forTemplate, files(), this::environment, new ScopePlugins(this), rules(), shared.tracer::markImpure);
     }
 
     private Binding forTemplate(String name) {
@@ -277,11 +321,26 @@ public final class HostScope implements NameBindings {
         if (SELF_CONTAINING.contains(name) || name.equals("groups") || name.equals("ansible_facts")) {
             return variable;
         }
-        // Noted first, because a part may read another part of the same variable.
-        if (asRead.putIfAbsent(name, variable) == null) {
-            asRead.put(name, rules().ofVariable(variable));
+        boolean isContainer = variable instanceof Binding.Mapping || variable instanceof Binding.Sequence;
+        return isContainer && rules().templatesWholeVariables() && undefinedPart(name) instanceof Binding.Undefined part
+                ? part
+                : variable;
+    }
+
+    /** Returns the part of a container that makes it undefined as a whole, or any other binding if there is none. */
+    private Binding undefinedPart(String name) {
+        if (!beingChecked.add(name)) {
+            // A part reads another part of the same variable, and gets it whatever the check will find.
+            shared.tracer.markImpure();
+            return new Binding.Omitted();
         }
-        return asRead.getOrDefault(name, variable);
+        try {
+            return values().of(
+                    new UndefinedPart(name),
+                    () -> lookup(name).force() instanceof Binding.Undefined part ? part : new Binding.Omitted());
+        } finally {
+            beingChecked.remove(name);
+        }
     }
 
     /** Notes that a value is a template's. Definitions are merged before they are templated, so it is never merged. */
@@ -313,17 +372,44 @@ public final class HostScope implements NameBindings {
     /** Makes all evaluations serve a search. */
     void reportFilesTo(FileSearch search) {
         shared.searchedFiles = Optional.of(play().playbook().files().reportingTo(search));
+        startAnew();
+    }
+
+    /** Evaluates the parts that the search has put off. */
+    void finish(FileSearch search) {
+        shared.tracer.finish(search);
+    }
+
+    /** Forgets the values that were evaluated in another way. */
+    private void startAnew() {
+        values = null;
+        shared.hostvars.clear();
     }
 
     /** During a {@link FileSearch}, evaluates a part once, even if an unknown value hides it. */
     public void searchLater(Object part, Supplier<?> evaluation) {
         files().search()
-                .ifPresent(search -> search.defer(List.of(part, host.map(Host::name)), () -> {
-                    var _ = evaluation.get();
-                }));
+                .ifPresent(search -> shared.tracer.defer(search, List.of(part, host.map(Host::name)), layers, evaluation));
+    }
+
+    /** During a {@link FileSearch}, evaluates all elements of a container, although its evaluation ends at an unknown one. */
+    void searchLater(Collection<Evaluable> container) {
+        if (shared.searchedFiles.isEmpty()) {
+            return;
+        }
+        Elements elements = new Elements(List.copyOf(container));
+        Supplier<Binding> search = () -> {
+            elements.all().forEach(element -> {
+                var _ = evaluateOnce(element);
+            });
+            return new Binding.Omitted();
+        };
+        // Only the search of a variable is worth keeping. No other task has this task's arguments.
+        searchLater(elements, shared.tracer.isInLookup() ? () -> values().of(elements, search) : search);
     }
 
     private Optional<String> environment(String name) {
+        shared.tracer.markImpure();
         Optional<String> value = Optional.ofNullable(System.getenv(name));
         value.ifPresent(text -> NamedSecrets.register(name, new Value.Text(text), shared.mask));
         return value;
@@ -337,12 +423,7 @@ public final class HostScope implements NameBindings {
 
     /** Evaluates an element of a container at most once. */
     Binding evaluateOnce(Evaluable element) {
-        Binding known = elements.get(element);
-        if (known == null) {
-            known = element.evaluate(this);
-            elements.put(element, known);
-        }
-        return known;
+        return values().ofElement(element);
     }
 
     Binding evaluate(JinjaTemplate template) {
@@ -354,6 +435,7 @@ public final class HostScope implements NameBindings {
                     .help("give one of the variables another name"));
         }
         try {
+            shared.tracer.note(Trace::markTemplate);
             Binding result = template.evaluate(context());
             if (result instanceof Binding.Unknown) {
                 probe(template);
@@ -372,7 +454,11 @@ public final class HostScope implements NameBindings {
 
     /** Makes all evaluations report what they would need beyond the first unknown value and is not supported. */
     void reportUnsupportedTo(Consumer<Diagnostic> probe) {
-        shared.probe = Optional.of(probe);
+        shared.probe = Optional.of(problem -> {
+            shared.tracer.markImpure();
+            probe.accept(problem);
+        });
+        startAnew();
     }
 
     /** Reports the unsupported features of a template whose evaluation has stopped at an unknown value. */
@@ -400,8 +486,7 @@ public final class HostScope implements NameBindings {
                 value,
                 leaf -> leaf instanceof Value.Secret
                         || (leaf instanceof Value.Text(String text)
-                                && shared.mask instanceof KnownSecrets known
-                                && !known.mask(text).equals(text)));
+&& shared.tracer.isMasked(text)));
     }
 
     /** Masks an argument of a {@code no_log} task in all output. */
@@ -453,9 +538,9 @@ public final class HostScope implements NameBindings {
 
     private HostScope forSettings() {
         if (settingsScope == null) {
-            Shared settings = new Shared(shared.learned, shared.mask, shared.lookups);
+            Shared settings = new Shared(shared.tracer, shared.lookups);
             settings.forSettings = true;
-            settingsScope = new HostScope(stack, layers, host, learned, settings);
+            settingsScope = new HostScope(stack, layers, host, view, settings);
         }
         return settingsScope;
     }

@@ -8,6 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /** The variables at one level of Ansible's precedence. */
 public interface Layer {
@@ -17,6 +18,15 @@ public interface Layer {
 
     /** Returns the names that this layer may define. */
     Collection<String> names(HostScope scope);
+
+    /** Whether this layer may define one of these variables, on any host and at any time. */
+    default boolean mayDefineAny(Set<String> variables) {
+        return true;
+    }
+
+    private static boolean overlap(Set<String> some, Set<String> others) {
+        return some.size() <= others.size() ? some.stream().anyMatch(others::contains) : overlap(others, some);
+    }
 
     static Layer of(List<InventoryVariable> variables) {
         Map<String, InventoryVariable> byName = new LinkedHashMap<>();
@@ -30,6 +40,11 @@ public interface Layer {
             @Override
             public Collection<String> names(HostScope scope) {
                 return byName.keySet();
+            }
+
+            @Override
+            public boolean mayDefineAny(Set<String> names) {
+                return overlap(byName.keySet(), names);
             }
         };
     }
@@ -52,6 +67,11 @@ public interface Layer {
             public Collection<String> names(HostScope scope) {
                 return variables.keySet();
             }
+
+            @Override
+            public boolean mayDefineAny(Set<String> names) {
+                return overlap(variables.keySet(), names);
+            }
         };
     }
 
@@ -73,6 +93,11 @@ public interface Layer {
             @Override
             public Collection<String> names(HostScope scope) {
                 return layer.names(scope);
+            }
+
+            @Override
+            public boolean mayDefineAny(Set<String> names) {
+                return layer.mayDefineAny(names);
             }
         };
     }

@@ -38,6 +38,9 @@ public final class PlaybookVariables {
     private final FactMentions factMentions = new FactMentions(this::sources);
     private final Set<String> literalFacts = ConcurrentHashMap.newKeySet();
 
+    private final KeptValues keptValues = new KeptValues();
+    private int otherChanges;
+
     /** @param extra the {@code -e} variables */
     public PlaybookVariables(
             List<InventoryVariable> extra,
@@ -81,6 +84,26 @@ public final class PlaybookVariables {
     /** Returns the modifiable set of the texts that {@code set_fact} tasks have as literal values. */
     public Set<String> literalFacts() {
         return literalFacts;
+    }
+
+    KeptValues keptValues() {
+        return keptValues;
+    }
+
+    /** Returns a number that grows with every addition that may change a value without adding a layer. */
+    int revision() {
+        return groups.count()
+                + bridge.modules().size()
+                + literalFacts.size()
+                + usedBySettings.size()
+                + included.size()
+                + pendingFacts.size()
+                + otherChanges;
+    }
+
+    /** Notes that the task that has just been read changes what a magic variable depends on. */
+    public void noteChange() {
+        otherChanges++;
     }
 
     InstalledPlugins plugins() {

@@ -14,7 +14,6 @@ import dev.rappel.engine.value.Value;
 import dev.rappel.engine.value.Vault;
 import dev.rappel.engine.value.YamlNode;
 import dev.rappel.engine.value.YamlNodes;
-import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Objects;
@@ -129,23 +128,16 @@ public final class Templates {
 
     public static Evaluable sequence(List<Evaluable> items) {
         return scope -> {
-            searchLater(items, scope);
+            scope.searchLater(items);
             return new Binding.Sequence(items.stream()
                     .<Supplier<Binding>>map(item -> () -> scope.evaluateOnce(item))
                     .toList());
         };
     }
 
-    /** The evaluation of a container ends at its first unknown element. */
-    private static void searchLater(Collection<Evaluable> elements, HostScope scope) {
-        if (scope.files().search().isPresent()) {
-            elements.forEach(element -> scope.searchLater(element, () -> scope.evaluateOnce(element)));
-        }
-    }
-
     public static Evaluable mapping(SequencedMap<String, Evaluable> entries) {
         return scope -> {
-            searchLater(entries.values(), scope);
+            scope.searchLater(entries.values());
             return new Binding.Mapping(
                     key -> {
                         Evaluable entry = entries.get(key);

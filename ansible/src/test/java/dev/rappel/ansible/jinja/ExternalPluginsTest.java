@@ -51,7 +51,8 @@ final class ExternalPluginsTest {
         return Templates.evaluate(
                 JinjaTemplate.Kind.STRING,
                 text,
-                new JinjaContext(own.variables(), own.files(), own.environment(), plugins, TemplateRules.CURRENT));
+                new JinjaContext(
+                        own.variables(), own.files(), own.environment(), plugins, TemplateRules.CURRENT, () -> {}));
     }
 
     private Diagnostic error(String text) {

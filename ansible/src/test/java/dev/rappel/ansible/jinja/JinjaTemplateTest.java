@@ -85,10 +85,10 @@ final class JinjaTemplateTest {
 
     @Test
     void unsupported_features_fail_only_when_reached() {
-        String text = "{% if db.port == 2 %}{{ 1 | nope is odd(lookup('pipe', 'x'), now()) }}{% do x %}{% endif %}a";
+        String text = "{% if db.port == 2 %}{{ 1 | nope is odd(lookup('pipe', 'x'), now()) }}{% print x %}{% endif %}a";
         assertThat(compile(text).orElseThrow().unsupported(ExternalPlugins.NONE))
                 .extracting(problem -> problem.span().orElseThrow().text())
-                .containsExactly("nope", "'pipe'", "now", "do");
+                .containsExactly("nope", "'pipe'", "now", "print");
         assertThat(evaluate(text)).isEqualTo(Templates.text("a"));
         assertThat(error(text.replace("== 2", "== 1")).code()).isEqualTo(JinjaErrorCode.UNSUPPORTED);
     }

@@ -75,6 +75,13 @@ public final class SecretNames {
 
     /** Whether a text may contain the name of a secret. */
     static boolean mayOccurIn(String text) {
-        return HINTS.stream().anyMatch(text.toLowerCase(Locale.ROOT)::contains);
+        String lower = text.toLowerCase(Locale.ROOT);
+        // A loop, as this runs for every value that a template reads.
+        for (String hint : HINTS) {
+            if (lower.contains(hint)) {
+                return true;
+            }
+        }
+        return false;
     }
 }

@@ -36,11 +36,12 @@ public final class PathFilters {
                     path, arguments.evaluation().context().environment().apply("HOME"));
         });
         filters.put(
-                "realpath", (value, _) -> realPath(path(value).toAbsolutePath()).toString());
+                "realpath",
+                onDisk((value, _) -> realPath(path(value).toAbsolutePath()).toString()));
         filters.put(
                 "fileglob",
-                (value, arguments) ->
-                        Glob.files(Py.string(value), arguments.evaluation().budget()));
+                onDisk((value, arguments) ->
+                        Glob.files(Py.string(value), arguments.evaluation().budget())));
         addTest(tests, "abs", "is_abs", Path::isAbsolute);
         addTest(tests, "file", "is_file", Files::isRegularFile);
         addTest(tests, "directory", "is_dir", Files::isDirectory);
@@ -49,8 +50,16 @@ public final class PathFilters {
     }
 
     private static void addTest(Map<String, Plugins.Plugin> tests, String name, String alias, Predicate<Path> test) {
-        tests.put(name, (value, _) -> !value.equals("") && test.test(path(value)));
+        tests.put(name, onDisk((value, _) -> !value.equals("") && test.test(path(value))));
         tests.put(alias, tests.get(name));
+    }
+
+    /** Wraps a plugin that examines the controller's files. */
+    private static Plugins.Plugin onDisk(Plugins.Plugin plugin) {
+        return (value, arguments) -> {
+            arguments.evaluation().markImpure();
+            return plugin.apply(value, arguments);
+        };
     }
 
     private static Path path(Object value) {

@@ -95,6 +95,7 @@ public final class Lookups {
 
     /** Returns the list of items for {@code with_PLUGIN}. */
     public static Binding loop(String plugin, Binding terms, JinjaContext context, SourceSpan use) {
+        context.impurity().run();
         Supplier<Binding> items = () -> items(plugin, terms, context, use);
         return context.files()
                 .search()
@@ -150,6 +151,9 @@ public final class Lookups {
     }
 
     private static Lookup find(String plugin, Arguments arguments) {
+        if (!Plugins.shortName(plugin).equals("vars")) {
+            arguments.evaluation().markImpure();
+        }
         Lookup lookup = PLUGINS.get(Plugins.shortName(plugin));
         if (lookup == null) {
             ExternalPlugins.Reference external =

@@ -86,11 +86,17 @@ public final class Evaluation {
         secret = true;
     }
 
+    /** Notes that the same variables may give another result next time, which must therefore not be kept. */
+    public void markImpure() {
+        context.impurity().run();
+    }
+
     void markMutated() {
         mutated = true;
     }
 
     public int nextRandomDraw() {
+        markImpure();
         return randomDraws++;
     }
 

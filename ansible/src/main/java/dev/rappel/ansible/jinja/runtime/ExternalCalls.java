@@ -37,6 +37,7 @@ public final class ExternalCalls {
 
     /** Calls a plugin with these values, followed by the keyword arguments that are left. */
     public Object call(ExternalPlugins.Reference plugin, List<Object> positional, Arguments keywords) {
+        evaluation.markImpure();
         Value.ListValue values = new Value.ListValue(
                 positional.stream().map(value -> export(value, plugin)).toList());
         Value.MapValue named = (Value.MapValue) export(keywords.keywords(), plugin);

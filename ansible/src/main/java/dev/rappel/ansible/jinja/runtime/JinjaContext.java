@@ -9,17 +9,19 @@ import java.util.function.Function;
  * @param variables returns {@link Binding.Undefined} for a name that is not set
  * @param files the files for includes and lookups
  * @param environment the environment variables for {@code lookup('env', …)}
+ * @param impurity is run when the evaluation uses something other than variables, such as a file or chance
  */
 public record JinjaContext(
         Function<String, Binding> variables,
         TemplateLoader files,
         Function<String, Optional<String>> environment,
         ExternalPlugins plugins,
-        TemplateRules rules) {
+        TemplateRules rules,
+        Runnable impurity) {
 
     /** Creates a context that has only the interpreter's own plugins. */
     public JinjaContext(
             Function<String, Binding> variables, TemplateLoader files, Function<String, Optional<String>> environment) {
-        this(variables, files, environment, ExternalPlugins.NONE, TemplateRules.CURRENT);
+        this(variables, files, environment, ExternalPlugins.NONE, TemplateRules.CURRENT, () -> {});
     }
 }

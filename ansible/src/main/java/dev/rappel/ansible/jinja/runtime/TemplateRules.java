@@ -1,5 +1,7 @@
 package dev.rappel.ansible.jinja.runtime;
 
+import java.util.function.Consumer;
+import java.util.List;
 import dev.rappel.engine.inventory.config.AnsibleConfig;
 import dev.rappel.engine.inventory.config.AnsibleSetting;
 import dev.rappel.engine.inventory.read.PythonLiteral;
@@ -164,12 +166,33 @@ public final class TemplateRules {
         return earlier ? evaluation.print(Py.defined(output)) : output;
     }
 
-    /** Returns a variable as a template reads it. It was templated as a whole, so one undefined part made it undefined. */
-    public Binding ofVariable(Binding variable) {
-        return earlier
-                        && (variable instanceof Binding.Mapping || variable instanceof Binding.Sequence)
-                        && variable.force() instanceof Binding.Undefined undefined
-                ? undefined
-                : variable;
+    /** Whether a variable is templated as a whole when it is read, so that one undefined part makes it undefined. */
+    public boolean templatesWholeVariables() {
+        return earlier;
+    }
+
+    /** Returns a step that tells the rules of another evaluation what these have noted about a value. */
+    public Consumer<TemplateRules> notesOn(Value value) {
+        boolean isComputed = computed.contains(value);
+        List<String> keptAsText = new ArrayList<>();
+        if (!texts.isEmpty()) {
+            collectTexts(value, keptAsText);
+        }
+        return other -> {
+            if (isComputed) {
+                other.computed.add(value);
+            }
+            other.texts.addAll(keptAsText);
+        };
+    }
+
+    private void collectTexts(Value value, List<String> found) {
+        switch (value) {
+            case Value.Text(String text) when texts.contains(text) -> found.add(text);
+            case Value.Secret secret -> collectTexts(secret.reveal(), found);
+            case Value.ListValue(var items) -> items.forEach(item -> collectTexts(item, found));
+            case Value.MapValue(var fields) -> fields.values().forEach(field -> collectTexts(field, found));
+            default -> {}
+        }
     }
 }
