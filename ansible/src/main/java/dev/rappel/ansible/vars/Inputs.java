@@ -1,31 +1,33 @@
 package dev.rappel.ansible.vars;
 
-import dev.rappel.engine.value.Value;
-import dev.rappel.engine.value.NameBindings.Known;
-import dev.rappel.engine.value.NameBindings.Bound;
 import dev.rappel.engine.value.NameBindings;
+import dev.rappel.engine.value.NameBindings.Bound;
+import dev.rappel.engine.value.NameBindings.Known;
+import dev.rappel.engine.value.Value;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 
 /**
  * Everything that an evaluation has read, directly or through other variables, and the secrets that it has registered.
  *
  * @param names the variables that it has looked up, whether or not they were defined
- * @param learned what tasks had stored under each run-time name that it has asked for
+ * @param learned what it has asked for of the values that tasks store, in the order in which it first did
  */
-record Inputs(Set<String> names, Map<String, Bound> learned, List<Trace.Masking> maskings) {
+record Inputs(Set<String> names, List<Trace.Learned> learned, List<Trace.Masking> maskings) {
 
     Inputs {
         names = Set.copyOf(names);
-        learned = Map.copyOf(learned);
+        learned = List.copyOf(learned);
         maskings = List.copyOf(maskings);
     }
 
-    /** Whether these values of tasks are still the same. */
+    /**
+     * Whether these values of tasks are still the same. It stops at the first that is not, and so asks for nothing that a
+     * new evaluation would not ask for. The planner watches what a task asks for, to tell whether it relies on a prediction.
+     */
     boolean holdIn(NameBindings now) {
-        for (Map.Entry<String, Bound> read : learned.entrySet()) {
-            if (!isSame(read.getValue(), now.find(read.getKey()))) {
+        for (Trace.Learned read : learned) {
+            if (!isSame(read.bound(), now.find(read.name()))) {
                 return false;
             }
         }

@@ -1,25 +1,25 @@
 package dev.rappel.ansible.vars;
 
-import org.jspecify.annotations.Nullable;
 import dev.rappel.engine.text.SecretSink;
-import dev.rappel.engine.value.Value;
 import dev.rappel.engine.value.NameBindings.Bound;
-import java.util.Optional;
-import java.util.ArrayDeque;
-import java.util.Deque;
-import java.util.LinkedHashSet;
-import java.util.HashMap;
-import java.util.HashSet;
+import dev.rappel.engine.value.Value;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.IdentityHashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** What one evaluation reads. The evaluations of the variables that it uses are its parts. Not thread-safe. */
-final class Trace {
+final class Trace implements Step {
 
     /** A call of a {@link SecretSink}, which is repeated when a kept value is used. */
-    record Masking(Kind kind, String name, String text) {
+    record Masking(Kind kind, String name, String text) implements Step {
         enum Kind {
             MARKED,
             HIDDEN,
@@ -40,12 +40,11 @@ final class Trace {
         }
     }
 
-    private record Learned(String name, Bound bound) {}
+    /** A value of a task that was asked for. */
+    record Learned(String name, Bound bound) implements Step {}
 
     private final @Nullable String variable;
-    private final List<Learned> learned = new ArrayList<>();
-    private final List<Masking> maskings = new ArrayList<>();
-    private final List<Trace> parts = new ArrayList<>();
+    private final List<Step> steps = new ArrayList<>();
     private boolean isPure = true;
     private boolean isFinished;
     private boolean hasTemplate;
@@ -71,15 +70,15 @@ final class Trace {
     }
 
     void read(String name, Bound bound) {
-        learned.add(new Learned(name, bound));
+        steps.add(new Learned(name, bound));
     }
 
     void add(Masking masking) {
-        maskings.add(masking);
+        steps.add(masking);
     }
 
     void add(Trace part) {
-        parts.add(part);
+        steps.add(part);
         isPure &= part.isPure;
         hasTemplate |= part.hasTemplate;
     }
@@ -103,39 +102,53 @@ final class Trace {
 
     /** Returns the inputs that determine the result, or empty if there are others, or if a part has yet to run. */
     Optional<Inputs> inputs() {
-        Set<String> names = new HashSet<>();
-        Map<String, Bound> values = new HashMap<>();
-        Set<Masking> allMaskings = new LinkedHashSet<>();
-        Set<Trace> seen = new HashSet<>(Set.of(this));
-        Deque<Trace> open = new ArrayDeque<>(seen);
-        while (!open.isEmpty()) {
-            Trace next = open.remove();
-            Inputs known = next.summary;
-            boolean isConsistent;
-            if (known != null) {
-                names.addAll(known.names());
-                allMaskings.addAll(known.maskings());
-                isConsistent = known.learned().entrySet().stream()
-                        .allMatch(read -> merge(values, read.getKey(), read.getValue()));
-            } else {
-                Optional.ofNullable(next.variable).ifPresent(names::add);
-                allMaskings.addAll(next.maskings);
-                next.parts.stream().filter(seen::add).forEach(open::add);
-                isConsistent = next.isPure
-                        && next.isFinished
-                        && next.learned.stream().allMatch(read -> merge(values, read.name(), read.bound()));
-            }
-            if (!isConsistent) {
-                return Optional.empty();
-            }
+        Collector all = new Collector();
+        if (!isPure || !all.add(this)) {
+            return Optional.empty();
         }
-        summary = new Inputs(names, values, List.copyOf(allMaskings));
+        summary = new Inputs(all.names, List.copyOf(all.learned.values()), List.copyOf(all.maskings));
         return Optional.of(summary);
     }
 
-    /** Returns false if the name was read with another value, as when a task ends on another host in between. */
-    private static boolean merge(Map<String, Bound> values, String name, Bound bound) {
-        Bound earlier = values.putIfAbsent(name, bound);
-        return earlier == null || Inputs.isSame(earlier, bound);
+    private static final class Collector {
+        final Set<String> names = new HashSet<>();
+        final Map<String, Learned> learned = new LinkedHashMap<>();
+        final Set<Masking> maskings = new LinkedHashSet<>();
+        private final Set<Object> seen = Collections.newSetFromMap(new IdentityHashMap<>());
+
+        /** Returns false if the step's result does not follow from the inputs. */
+        boolean add(Step step) {
+            return switch (step) {
+                case Masking masking -> {
+                    maskings.add(masking);
+                    yield true;
+                }
+                case Learned read -> {
+                    // A task may have ended on another host between two reads.
+                    Learned earlier = learned.putIfAbsent(read.name(), read);
+                    yield earlier == null || Inputs.isSame(earlier.bound(), read.bound());
+                }
+                case Trace part -> !seen.add(part) || addPart(part);
+            };
+        }
+
+        private boolean addPart(Trace part) {
+            if (part.summary != null) {
+                names.addAll(part.summary.names());
+                maskings.addAll(part.summary.maskings());
+                return addAll(part.summary.learned());
+            }
+            Optional.ofNullable(part.variable).ifPresent(names::add);
+            return part.isPure && part.isFinished && addAll(part.steps);
+        }
+
+        private boolean addAll(List<? extends Step> all) {
+            for (Step step : all) {
+                if (!add(step)) {
+                    return false;
+                }
+            }
+            return true;
+        }
     }
 }
