@@ -18,6 +18,7 @@ import java.util.SequencedSet;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /**
  * A condition on a value that an earlier task has stored, such as the files that an include has chosen.
@@ -74,6 +75,11 @@ record Marker(String key, Predicate<Optional<Value>> test, String text, SourceSp
     @Override
     public SequencedMap<String, Value> read(NameBindings bindings) {
         return new LinkedHashMap<>();
+    }
+
+    @Override
+    public Set<String> selectable() {
+        return causes.stream().flatMap(cause -> cause.selectable().stream()).collect(Collectors.toSet());
     }
 
     @Override

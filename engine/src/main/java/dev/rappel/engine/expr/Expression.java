@@ -6,6 +6,7 @@ import dev.rappel.engine.value.NameBindings;
 import dev.rappel.engine.value.Value;
 import java.util.SequencedMap;
 import java.util.SequencedSet;
+import java.util.Set;
 
 /** A compiled expression in the language of a front end. Implementations are immutable and thread-safe. */
 public interface Expression {
@@ -32,4 +33,9 @@ public interface Expression {
      * @param path the field path below the variable, with {@code *} for any list element
      */
     boolean selects(String name, String... path);
+
+    /** Returns the variables for which {@link #selects} may be true. */
+    default Set<String> selectable() {
+        return names();
+    }
 }

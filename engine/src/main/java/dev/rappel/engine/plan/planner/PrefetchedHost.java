@@ -1,5 +1,6 @@
 package dev.rappel.engine.plan.planner;
 
+import java.util.IdentityHashMap;
 import dev.rappel.engine.host.Hosts;
 import dev.rappel.engine.host.RunAs;
 import dev.rappel.engine.inventory.Host;
@@ -42,7 +43,7 @@ final class PrefetchedHost {
      */
     private record Prefetched(
             long version, Map<Task, List<ResolvedIteration>> iterations, Map<ScriptKey, PendingResult> answers) {
-        static final Prefetched NOTHING = new Prefetched(-1, Map.of(), Map.of());
+        static final Prefetched NOTHING = new Prefetched(-1, new IdentityHashMap<>(), Map.of());
     }
 
     /** An iteration and its resolution at prefetch time. */
@@ -79,7 +80,7 @@ final class PrefetchedHost {
 
     private void fetch(Play play, List<Task> tasks, CallResolver calls, Hosts hosts) throws InterruptedException {
         long then = values.changes();
-        Map<Task, List<ResolvedIteration>> iterations = new HashMap<>();
+        Map<Task, List<ResolvedIteration>> iterations = new IdentityHashMap<>();
         SequencedMap<ScriptKey, PendingResult> answers = new LinkedHashMap<>();
         for (Task task : tasks) {
             List<ResolvedIteration> all = new ArrayList<>();

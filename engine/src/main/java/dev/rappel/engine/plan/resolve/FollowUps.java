@@ -17,6 +17,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Tracks the tasks that run because an earlier task reported a change: handlers, and tasks whose condition tests
@@ -41,15 +44,13 @@ public final class FollowUps {
                 .flatMap(include -> include.notification().stream())
                 .flatMap(notification -> notification.notifiers().stream())
                 .forEach(notifier -> follows.add(new TaskIndex(plays.size() - 1, notifier)));
-        List<Expression> conditions = task.conditions();
-        Set<String> found = new HashSet<>();
-        for (int play = plays.size() - 1; play >= 0 && !conditions.isEmpty(); play--) {
+        Set<String> sought = task.conditions().stream()
+                .flatMap(FollowUps::testedForChange)
+                .collect(Collectors.toCollection(HashSet::new));
+        for (int play = plays.size() - 1; play >= 0 && !sought.isEmpty(); play--) {
             List<Task> tasks = plays.get(play).tasks();
             for (int i = (play == plays.size() - 1 ? number : tasks.size()) - 1; i >= 0; i--) {
-                Optional<String> name = tasks.get(i).register();
-                if (name.filter(n -> testsChanged(conditions, n))
-                        .filter(found::add)
-                        .isPresent()) {
+                if (tasks.get(i).register().filter(sought::remove).isPresent()) {
                     follows.add(new TaskIndex(play, i));
                 }
             }
@@ -65,14 +66,13 @@ public final class FollowUps {
      */
     public static List<CallResolution> assumingChanges(
             List<Play> plays, TaskEvaluation evaluation, CallResolver calls) {
-        List<String> registered = plays.stream()
+        Predicate<String> isRegistered = name -> plays.stream()
                 .flatMap(play -> play.tasks().stream())
-                .flatMap(task -> task.register().stream())
-                .toList();
+                .anyMatch(task -> task.register().equals(Optional.of(name)));
         List<Expression> others = evaluation.task().conditions().stream()
                 .filter(condition -> !(condition instanceof Notification notification
                         && !notification.notifiers().isEmpty()))
-                .filter(condition -> registered.stream().noneMatch(name -> testsChanged(List.of(condition), name)))
+                .filter(condition -> testedForChange(condition).noneMatch(isRegistered))
                 .toList();
         return evaluation
                 .iterations()
@@ -82,10 +82,10 @@ public final class FollowUps {
                 .toList();
     }
 
-    /** Whether a condition tests {@code name.changed}, or {@code changed} within a loop's {@code name.results}. */
-    private static boolean testsChanged(List<Expression> conditions, String name) {
-        return conditions.stream()
-                .anyMatch(condition ->
+    /** Returns the variables whose {@code changed} a condition tests, also within a loop's {@code results}. */
+    private static Stream<String> testedForChange(Expression condition) {
+        return condition.selectable().stream()
+                .filter(name ->
                         condition.selects(name, "changed") || condition.selects(name, "results", "*", "changed"));
     }
 
