@@ -37,6 +37,7 @@ final class MetaTasks {
         switch (name) {
             case "noop", "clear_host_errors" -> {} // A run does not continue after a failure that is not rescued.
             case "flush_handlers" -> flush(task);
+            case "reset_connection" -> expander.logInAgain(task);
             case "end_host" -> {
                 String key = mark(task, false);
                 hostExits.add(key);

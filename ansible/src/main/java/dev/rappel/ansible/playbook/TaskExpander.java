@@ -243,6 +243,18 @@ final class TaskExpander {
                         node, Action.implicit("setup", arguments, span), Optional.empty(), context, List.of()));
     }
 
+    /** Adds the task that {@code meta: reset_connection} stands for. */
+    void logInAgain(Invocation task) {
+        SourceSpan span = task.action().span();
+        YamlNode.Mapping arguments = new YamlNode.Mapping(
+                List.of(new YamlNode.Entry(Nodes.string("new_login", span), Nodes.string("true", span))), span);
+        firstContact.add(task);
+        add(
+                task.place(),
+                context -> compiler.compile(
+                        task.node(), Action.implicit("wait_for_connection", arguments, span), Optional.empty(), context, List.of()));
+    }
+
     /** Whether the tags select a task. They do not apply to handlers. */
     boolean isSelected(ExpansionPoint place) throws Refusal {
         Set<String> tags = new HashSet<>();

@@ -68,7 +68,7 @@ final class RefusalsTest {
         {group_by: {key: a}, register: r}                             # `register` on `group_by`
         {group_by: {key: h2}}                                         # belongs to a host
         {group_by: {key: [a]}}                                        # a group's name must be
-        {meta: reset_connection}                                      # `meta: reset_connection`
+        {meta: clear_facts}                                           # `meta: clear_facts`
         {include: other.yml}                                          # `include`
         {include_tasks: missing.yml}                                  # does not exist
         {include_tasks: site.yml, become: true}                       # `become` is not a keyword of `include_tasks`

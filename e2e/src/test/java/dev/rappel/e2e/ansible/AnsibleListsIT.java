@@ -199,6 +199,13 @@ final class AnsibleListsIT {
         assertThat(run.out()).containsPattern("package .*through Ansible");
     }
 
+    @Test
+    void a_reset_connection_has_the_groups_that_the_user_has_joined() throws Exception {
+        LocalCommand.Result run = rappel("run", "-y", "reset.yml");
+
+        assertThat(run.status()).as(run.out() + run.err()).isZero();
+    }
+
     private static String manual() {
         try {
             return Files.readString(Path.of("../docs/ansible.md"));

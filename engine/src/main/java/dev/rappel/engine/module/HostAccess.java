@@ -76,6 +76,9 @@ public interface HostAccess {
     /** Makes all later queries ask anew, as a health check must. A {@link #pause} does so too. */
     default void expireObservations() {}
 
+    /** Logs in again, so that later scripts have the login user's present groups and limits. The run keeps its lock. */
+    default void logInAgain() throws Failure, InterruptedException {}
+
     /**
      * Runs a command line whose standard input and output are connected to the peer, until the command exits. The
      * caller then closes the peer.

@@ -152,6 +152,11 @@ final class ConnectedHost implements HostAccess {
     }
 
     @Override
+    public void logInAgain() throws Failure, InterruptedException {
+        hostConnection.logInAgain();
+    }
+
+    @Override
     public void expireObservations() {
         hostConnection.observations().expire();
     }

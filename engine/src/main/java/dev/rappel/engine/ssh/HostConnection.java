@@ -76,6 +76,7 @@ final class HostConnection {
     private final Observations observations;
     private final SpareShell spare = new SpareShell();
     private final ShellReaper reaper = new ShellReaper();
+    private final Queue<Connection> replaced = new ConcurrentLinkedQueue<>();
     private @Nullable Connection connection;
     private @Nullable HostLock held;
     private Optional<String> holder = Optional.empty();
@@ -177,6 +178,21 @@ final class HostConnection {
         }
     }
 
+    /** Makes a new connection for all later scripts. The old one stays open, as the lock and claims would end with it. */
+    void logInAgain() throws Failure, InterruptedException {
+        mutex.lockInterruptibly();
+        try {
+            Connection old = connection();
+            if (!target.isLocal()) {
+                connection = connect(CONNECT_TIMEOUT);
+                replaced.add(old);
+                observations.changed(target.name());
+            }
+        } finally {
+            unlock();
+        }
+    }
+
     private Connection connect(Duration limit) throws Failure, InterruptedException {
         if (target.local().isPresent()) {
             return new LocalConnection(target, target.local().get().directory());
@@ -249,6 +265,8 @@ final class HostConnection {
         }
         stale.forEach(RemoteShell::close);
         caches.values().forEach(k -> pendingCleanup.add(k.release()));
+        replaced.forEach(Connection::close);
+        replaced.clear();
         if (connection != null) {
             observations.changed(target.name());
             connection.close();
@@ -314,7 +332,7 @@ final class HostConnection {
                 ArrayDeque<RemoteShell> same = idle.getOrDefault(plain, new ArrayDeque<>());
                 RemoteShell shell;
                 while ((shell = same.pollFirst()) != null) {
-                    if (shell.usable()) {
+                    if (shell.usable() && shell.connection() == current) {
                         return shell;
                     }
                     others.add(shell);
@@ -570,6 +588,7 @@ final class HostConnection {
             mutex.unlock();
         }
         caches.values().forEach(ConnectionCache::close);
+        replaced.forEach(Connection::close);
         if (current != null) {
             current.close();
         }

@@ -151,6 +151,11 @@ public class HostAccessWithPeers implements HostAccess {
     }
 
     @Override
+    public void logInAgain() throws Failure, InterruptedException {
+        host.logInAgain();
+    }
+
+    @Override
     public void expireObservations() {
         host.expireObservations();
     }

@@ -81,6 +81,11 @@ public final class ReconnectingHost implements HostAccess {
     }
 
     @Override
+    public void logInAgain() throws Failure, InterruptedException {
+        hosts.to(name, privileges).logInAgain();
+    }
+
+    @Override
     public void expireObservations() {
         hosts.observations().expire();
     }

@@ -15,7 +15,11 @@ public record WaitForConnectionArguments(
         int sleep,
 
         @Doc("The timeout of each attempt, in seconds.") @DefaultValue("5")
-        int connectTimeout) {
+        int connectTimeout,
+
+        @Doc("Whether to log in again afterwards, as `meta: reset_connection` does. Ansible has no such argument.")
+        @DefaultValue("false")
+        boolean newLogin) {
 
     public WaitForConnectionArguments {
         if (timeout < 0 || delay < 0 || sleep < 0 || connectTimeout < 1) {

@@ -57,6 +57,9 @@ public final class WaitForConnectionModule implements WaitingModule<WaitForConne
             throws Failure, InterruptedException {
         try {
             ScriptResult reply = host.run(Script.of(":", Duration.ofSeconds(args.connectTimeout())));
+            if (reply.ok() && args.newLogin()) {
+                host.logInAgain();
+            }
             return reply.ok() ? Optional.empty() : Optional.of("a script exited with status " + reply.status());
         } catch (Failure failure) {
             // A booting host may fail in any way, but waiting does not release the lock of another run.
