@@ -124,6 +124,20 @@ public final class AnsibleBridge {
         };
     }
 
+    /** Returns the Python that has ansible-core, or empty if there is none that may be used. */
+    public Optional<String> python() {
+        try {
+            return remedy().isPresent()
+                    ? Optional.empty()
+                    : Optional.of(AnsibleProcess.interpreter(launcher().orElseThrow()));
+        } catch (IOException | Failure unusable) {
+            return Optional.empty();
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+            return Optional.empty();
+        }
+    }
+
     /** Sends one request to a new worker. */
     public JsonNode call(ObjectNode request, Duration timeout) throws Failure, InterruptedException {
         try (AnsibleWorker worker = openWorker()) {

@@ -92,7 +92,7 @@ record AnsibleProcess(Process process, Path socket, String version) {
     }
 
     /** Returns the Python that has Ansible. A launcher that is a wrapper, such as a pyenv shim, is asked for it. */
-    private static String interpreter(Path launcher) throws IOException, Failure, InterruptedException {
+    static String interpreter(Path launcher) throws IOException, Failure, InterruptedException {
         try (BufferedReader script = Files.newBufferedReader(launcher, StandardCharsets.ISO_8859_1)) {
             Matcher shebang = SHEBANG.matcher(Objects.toString(script.readLine(), ""));
             if (shebang.matches()) {

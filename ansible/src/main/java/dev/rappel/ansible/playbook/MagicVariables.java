@@ -5,6 +5,8 @@ import dev.rappel.ansible.vars.Evaluable;
 import dev.rappel.ansible.vars.Layer;
 import dev.rappel.ansible.vars.Templates;
 import dev.rappel.engine.inventory.Host;
+import dev.rappel.engine.inventory.config.AnsibleConfig;
+import dev.rappel.engine.inventory.config.AnsibleSetting;
 import dev.rappel.engine.playbook.model.BuiltInNames;
 import dev.rappel.engine.playbook.model.Strategy;
 import dev.rappel.engine.playbook.read.PlaybookContext;
@@ -43,6 +45,12 @@ final class MagicVariables {
         values.put("ansible_check_mode", FALSE);
         values.put("ansible_diff_mode", FALSE);
         values.put("ansible_verbosity", new Value.Int(context.ansible().verbosity()));
+        AnsibleConfig config = context.ansible().config();
+        values.put(
+                "ansible_forks",
+                new Value.Int(Long.parseLong(config.text(AnsibleSetting.FORKS).orElse("5"))));
+        values.put(
+                "ansible_config_file", config.file().<Value>map(Value.Text::new).orElseGet(Value.Nothing::new));
         values.put("ansible_version", new Value.MapValue(version));
         values.put("ansible_run_tags", texts(tags.isEmpty() ? Set.of("all") : new TreeSet<>(tags)));
         values.put("ansible_skip_tags", texts(new TreeSet<>(context.tags().skip())));

@@ -57,6 +57,12 @@ final class HostLayers {
     static final Layer CONNECTION_DEFAULTS = Layer.ofEvaluables(Map.of(
             "ansible_host", scope -> scope.lookup("inventory_hostname"),
             "ansible_ssh_host", scope -> scope.lookup("ansible_host"),
+            "ansible_user", otherSpelling("ansible_user", "ansible_ssh_user"),
+            "ansible_ssh_user", otherSpelling("ansible_ssh_user", "ansible_user"),
+            "ansible_port", otherSpelling("ansible_port", "ansible_ssh_port"),
+            "ansible_ssh_port", otherSpelling("ansible_ssh_port", "ansible_port"),
+            "ansible_private_key_file", otherSpelling("ansible_private_key_file", "ansible_ssh_private_key_file"),
+            "ansible_ssh_private_key_file", otherSpelling("ansible_ssh_private_key_file", "ansible_private_key_file"),
             "ansible_connection", Evaluable.of(new Value.Text("ssh"))));
 
     static final Layer MAGIC = Layer.ofEvaluables(Map.of(
@@ -64,10 +70,31 @@ final class HostLayers {
             "hostvars", HostLayers::hostvars,
             "vars", HostScope::asMapping,
             "ansible_facts", Facts::namespace,
+            "ansible_playbook_python", HostLayers::playbookPython,
             "inventory_file", scope -> inventoryPath(scope, "inventory_file", file -> file),
             "inventory_dir", scope -> inventoryPath(scope, "inventory_dir", file -> file.resolveSibling(""))));
 
     private HostLayers() {}
+
+    /** Takes a connection variable from its other name, if the inventory or {@code -e} has that. */
+    private static Evaluable otherSpelling(String name, String other) {
+        return scope -> {
+            boolean isSet = scope.inventoryVariables().find(other).isPresent()
+                    || scope.play().playbook().extra().names(scope).contains(other);
+            Binding value = isSet ? scope.lookup(other) : new Binding.Undefined(name);
+            // The other one may be written as `{{ this_one | default(…) }}`.
+            return value instanceof Binding.Failed ? new Binding.Undefined(name) : value;
+        };
+    }
+
+    private static Binding playbookPython(HostScope scope) {
+        return scope.play()
+                .playbook()
+                .bridge()
+                .python()
+                .<Binding>map(python -> new Binding.Known(new Value.Text(python)))
+                .orElseGet(() -> new Binding.Undefined("ansible_playbook_python"));
+    }
 
     private static Optional<JoinedVariables> joined(HostScope scope) {
         return scope.host().flatMap(scope.play()::joined);

@@ -182,6 +182,21 @@ final class AnsibleListsIT {
     }
 
     @Test
+    void variables() throws Exception {
+        var _ = ansible.run(directory, "variables.yml", HOST);
+        List<String> expected = site.on(HOST, "cat /tmp/variables").lines().toList();
+
+        LocalCommand.Result run = rappel("run", "-y", "variables.yml");
+
+        assertThat(run.status()).as(run.out() + run.err()).isZero();
+        List<String> defined = site.on(HOST, "cat /tmp/variables").lines().toList();
+        assertThat(expected)
+                .contains("ansible_playbook_python", "ansible_ssh_user")
+                .filteredOn(name -> !defined.contains(name))
+                .allMatch(name -> manual().contains("`" + name.replace("_ssh_", "_") + "`"));
+    }
+
+    @Test
     void actions() throws Exception {
         List<String> actions = ansible(
                         "python",

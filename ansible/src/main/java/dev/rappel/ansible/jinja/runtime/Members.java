@@ -23,6 +23,9 @@ public final class Members {
         if (owner instanceof Py.Undefined) {
             return owner;
         }
+        if (key == Py.Constant.OMIT) {
+            return new Py.Undefined("omit"); // As in `table[answer | default(omit)]`.
+        }
         String name = Printer.str(Py.key(key));
         boolean isMethod = key instanceof String && Methods.exists(owner, name);
         Py.Callable method = arguments -> Methods.call(evaluation.read(owner), name, arguments);
