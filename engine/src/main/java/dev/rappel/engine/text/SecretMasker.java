@@ -28,6 +28,7 @@ public final class SecretMasker {
     public static final String MASK = "••••••";
 
     static final int MIN_LENGTH = 4;
+    private static final int LONG_TEXT = 2000;
 
     /** Inferred secrets that occur in other text by chance. They are masked only where they are assigned. */
     private static final Pattern AMBIGUOUS = Pattern.compile("(?s).{0,5}|[0-9.]{0,7}|(?i:password|secret)");
@@ -44,6 +45,9 @@ public final class SecretMasker {
     private final Set<String> declared;
     private final Set<String> inferred = new HashSet<>();
     private final Set<String> names;
+    /** The regular expressions of the secrets, and of the names in which one occurs. */
+    private final Map<String, String> alternatives = new HashMap<>();
+
     private final Pattern pattern;
 
     public SecretMasker(Collection<String> secrets) {
@@ -70,14 +74,25 @@ public final class SecretMasker {
                 .collect(Collectors.toSet());
         declared.forEach(piece -> pieces.put(piece, Pattern.quote(piece)));
         this.names = names.stream().filter(this::findsSecretIn).collect(Collectors.toSet());
-        Map<String, String> alternatives = new HashMap<>(pieces);
+        alternatives.putAll(pieces);
         this.names.forEach(name -> alternatives.putIfAbsent(name, Pattern.quote(name)));
+        this.pattern = compile(alternatives.keySet().stream());
+    }
+
+    private Pattern compile(Stream<String> texts) {
         // Longest first: a secret that contains another one, or a name, is masked as a whole.
-        Stream<String> literals = alternatives.keySet().stream()
-                .sorted(Comparator.comparingInt(String::length).reversed())
-                .map(alternatives::get);
-        this.pattern = Pattern.compile(
+        Stream<String> literals =
+                texts.sorted(Comparator.comparingInt(String::length).reversed()).map(alternatives::get);
+        return Pattern.compile(
                 Stream.concat(Stream.of(Seal.PATTERN.pattern()), literals).collect(Collectors.joining("|")));
+    }
+
+    /** A pattern tries each alternative at each position, so a long text gets one with only those that it contains. */
+    private Matcher matcher(String text) {
+        return (text.length() < LONG_TEXT
+                        ? pattern
+                        : compile(alternatives.keySet().stream().filter(text::contains)))
+                .matcher(text);
     }
 
     private static Stream<String> piecesOf(String secret) {
@@ -101,7 +116,7 @@ public final class SecretMasker {
         if (names.contains(text) || !(findsSecretIn(text) || text.contains(MASK))) {
             return text;
         }
-        return pattern.matcher(text).replaceAll(match -> {
+        return matcher(text).replaceAll(match -> {
             String found = match.group();
             return Matcher.quoteReplacement(
                     match.group(3) != null
@@ -119,7 +134,7 @@ public final class SecretMasker {
         if (values.isEmpty()) {
             return replace(text, secret, seal);
         }
-        List<Range> known = pattern.matcher(text)
+        List<Range> known = matcher(text)
                 .results()
                 .map(match -> new Range(match.start(), match.end()))
                 .toList();

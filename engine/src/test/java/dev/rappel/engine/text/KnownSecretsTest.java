@@ -4,12 +4,28 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 final class KnownSecretsTest {
+    @Test
+    void a_long_text_is_masked_like_its_lines() {
+        KnownSecrets secrets = new KnownSecrets();
+        secrets.add("marked");
+        secrets.add("marked-and-longer");
+        secrets.add("never-printed");
+        secrets.addInferred("pin", "1234");
+        secrets.addPublicNames(List.of("marked.example"));
+        String line = "marked-and-longer marked on marked.example, pin=1234, port 1234\n";
+
+        assertThat(secrets.mask(line))
+                .isEqualTo("# # on marked.example, pin=#, port 1234\n".replace("#", SecretMasker.MASK));
+        assertThat(secrets.mask(line.repeat(100))).isEqualTo(secrets.mask(line).repeat(100));
+    }
+
     @Test
     void a_secret_is_masked_as_it_is_and_as_json_writes_it() {
         KnownSecrets secrets = new KnownSecrets();
