@@ -118,6 +118,13 @@ final class LockstepPlayTest {
         assertThat(blocks(playbook)).isEmpty();
     }
 
+    @Test
+    void a_stop_that_may_not_run_suggests_no_outage() throws Exception {
+        assertThat(warnings(play(
+                        "", PROBE, STOP + ", when: probe.rc == 1", "command: cp -a /var/lib/db /srv/backup", START)))
+                .isEmpty();
+    }
+
     @ParameterizedTest
     @ValueSource(
             strings = {
