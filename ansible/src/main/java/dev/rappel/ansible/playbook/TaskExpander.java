@@ -110,7 +110,8 @@ final class TaskExpander {
             } else {
                 add(
                         place,
-                        context -> compiler.refused(error, title("unsupported task", span), Optional.empty(), context));
+                        context -> compiler.refused(
+                                error, title("unsupported task", span), Optional.empty(), Optional.empty(), context));
             }
         }
     }
@@ -252,7 +253,11 @@ final class TaskExpander {
         add(
                 task.place(),
                 context -> compiler.compile(
-                        task.node(), Action.implicit("wait_for_connection", arguments, span), Optional.empty(), context, List.of()));
+                        task.node(),
+                        Action.implicit("wait_for_connection", arguments, span),
+                        Optional.empty(),
+                        context,
+                        List.of()));
     }
 
     /** Whether the tags select a task. They do not apply to handlers. */

@@ -55,7 +55,11 @@ public record TaskCompiler(Modules modules, boolean becomeByDefault, Constants c
         try {
             return call(node, action, loop, inner, collections);
         } catch (Refusal refusal) {
-            return refused(refusal.diagnostic(), title(node, action), loop, inner);
+            // A host that skips the task registers that, and later tasks may ask.
+            Optional<String> register = Nodes.get(node, "register").orElse(null) instanceof YamlNode.Scalar name
+                    ? Optional.of(name.text())
+                    : Optional.empty();
+            return refused(refusal.diagnostic(), title(node, action), loop, register, inner);
         }
     }
 
@@ -170,10 +174,11 @@ public record TaskCompiler(Modules modules, boolean becomeByDefault, Constants c
     }
 
     /** Returns a task that fails with this error on the hosts that reach it. */
-    public Task refused(Diagnostic error, TemplatedValue title, Optional<Loop> loop, TaskContext context) {
+    public Task refused(Diagnostic error, TemplatedValue title, Optional<Loop> loop, Optional<String> register, TaskContext context) {
         return assignment(
                 new Assignment("refused task", Evaluable.failing(error), title),
                 loop,
+                register,
                 Conditions.of(context.keywords().all("when")),
                 false,
                 context);
@@ -192,12 +197,13 @@ public record TaskCompiler(Modules modules, boolean becomeByDefault, Constants c
 
     /** Returns a task that only stores a value. */
     public Task assignment(Assignment assignment, List<JinjaExpression> when, boolean runOnce, TaskContext context) {
-        return assignment(assignment, Optional.empty(), when, runOnce, context);
+        return assignment(assignment, Optional.empty(), Optional.empty(), when, runOnce, context);
     }
 
     private Task assignment(
             Assignment assignment,
             Optional<Loop> loop,
+            Optional<String> register,
             List<JinjaExpression> when,
             boolean runOnce,
             TaskContext context) {
@@ -212,7 +218,7 @@ public record TaskCompiler(Modules modules, boolean becomeByDefault, Constants c
                 context.includes(),
                 context.sections(),
                 List.copyOf(when),
-                Optional.empty(),
+                register,
                 Optional.empty(),
                 loop.map(TaskCompiler::items),
                 Optional.empty(),

@@ -31,6 +31,7 @@ final class CheckAgreesWithPlanTest {
         65 # {debug: {}, loop: "{{ groups['absent'] }}", when: item.enabled}
         65 # {command: "true", delegate_to: nowhere}
         0  # {debug: {}, loop: "{{ groups['absent'] }}", when: later.rc == 1}
+        0  # {command: "true", notify: nobody, when: later.rc == 1}
         0  # {debug: {}, loop: "{{ 5 }}", when: later.rc == 1}
         0  # {command: "true", delegate_to: nowhere, when: later.rc == 1}
         0  # {debug: {msg: "{{ a }}"}, vars: {a: "{{ 1 if true else b }}", b: "{{ a }}"}}
@@ -50,6 +51,17 @@ final class CheckAgreesWithPlanTest {
         project.rappel("check").expect(0);
 
         assertThat(project.rappel("run", "-y").expect(9).text()).contains("`absent` is undefined");
+    }
+
+    @Test
+    void an_unsupported_task_that_is_skipped_registers_that() throws Exception {
+        project.play("""
+            - {find: {paths: /}, async: 5, poll: 0, register: job, when: false}
+            - {assert: {that: [job is skipped, job is not changed]}}
+            """);
+
+        project.rappel("check").expect(0);
+        project.rappel("run", "-y").expect(0);
     }
 
     @Test

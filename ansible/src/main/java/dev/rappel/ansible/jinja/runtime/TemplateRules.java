@@ -1,7 +1,5 @@
 package dev.rappel.ansible.jinja.runtime;
 
-import java.util.function.Consumer;
-import java.util.List;
 import dev.rappel.engine.inventory.config.AnsibleConfig;
 import dev.rappel.engine.inventory.config.AnsibleSetting;
 import dev.rappel.engine.inventory.read.PythonLiteral;
@@ -9,8 +7,10 @@ import dev.rappel.engine.value.Value;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.IdentityHashMap;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 
 /**
  * Where the templating of ansible-core before 2.19 differs from the present one. Then, every template was rendered as
@@ -95,14 +95,18 @@ public final class TemplateRules {
             return result;
         }
         // A copy, because the template may have passed on the literal value of another variable.
-        Value copy = switch (value) {
-            case Value.Int(long number, String written) -> new Value.Int(number, written);
-            case Value.Decimal(double number, String written) -> new Value.Decimal(number, written);
+        Value copy = copyOf(value);
+        computed.add(copy);
+        return new Binding.Known(copy);
+    }
+
+    private static Value copyOf(Value value) {
+        return switch (value) {
+            case Value.Int number -> new Value.Int(number.number(), number.written());
+            case Value.Decimal number -> new Value.Decimal(number.number(), number.written());
             case Value.Nothing _ -> new Value.Nothing();
             default -> value;
         };
-        computed.add(copy);
-        return new Binding.Known(copy);
     }
 
     /**

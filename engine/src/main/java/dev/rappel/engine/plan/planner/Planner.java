@@ -387,10 +387,17 @@ public final class Planner {
         if (!certain && iterations.stream().allMatch(call -> call.changed().isPresent())) {
             return iterations;
         }
-        return FollowUps.notifyHandlers(
-                        new TaskEvaluation(play, task, host, values.bindings(host.name())), certain, values)
-                .map(error -> List.of(PlannedCallResult.of(blocked(task, error))))
-                .orElse(iterations);
+        Optional<Diagnostic> error = FollowUps.notifyHandlers(
+                new TaskEvaluation(play, task, host, values.bindings(host.name())), certain, values);
+        if (error.isEmpty()) {
+            return iterations;
+        }
+        PlannedOutcome.Blocked blocked = blocked(task, error.get());
+        if (certain || !task.scope().failsOnlyIfReached(error.get())) {
+            return List.of(PlannedCallResult.of(blocked));
+        }
+        warnings.add(blocked.what() + " fails if it reports a change: " + blocked.why());
+        return iterations;
     }
 
     private String title(Task task, List<String> hosts) {

@@ -1,6 +1,5 @@
 package dev.rappel.engine.plan.planner;
 
-import java.util.IdentityHashMap;
 import dev.rappel.engine.host.Hosts;
 import dev.rappel.engine.host.RunAs;
 import dev.rappel.engine.inventory.Host;
@@ -17,7 +16,7 @@ import dev.rappel.engine.playbook.model.Play;
 import dev.rappel.engine.playbook.model.Task;
 import dev.rappel.engine.text.Failure;
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -42,7 +41,9 @@ final class PrefetchedHost {
      * @param answers the script results, by user and script; empty if the script must run again
      */
     private record Prefetched(
-            long version, Map<Task, List<ResolvedIteration>> iterations, Map<ScriptKey, PendingResult> answers) {
+            long version,
+            IdentityHashMap<Task, List<ResolvedIteration>> iterations,
+            Map<ScriptKey, PendingResult> answers) {
         static final Prefetched NOTHING = new Prefetched(-1, new IdentityHashMap<>(), Map.of());
     }
 
@@ -80,7 +81,7 @@ final class PrefetchedHost {
 
     private void fetch(Play play, List<Task> tasks, CallResolver calls, Hosts hosts) throws InterruptedException {
         long then = values.changes();
-        Map<Task, List<ResolvedIteration>> iterations = new IdentityHashMap<>();
+        IdentityHashMap<Task, List<ResolvedIteration>> iterations = new IdentityHashMap<>();
         SequencedMap<ScriptKey, PendingResult> answers = new LinkedHashMap<>();
         for (Task task : tasks) {
             List<ResolvedIteration> all = new ArrayList<>();

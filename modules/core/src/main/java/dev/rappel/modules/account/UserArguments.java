@@ -71,8 +71,13 @@ public record UserArguments(
     /** A crypt(5) hash or a marker that locks the account. Does not match a plaintext password. */
     private static final Pattern HASH = Pattern.compile("[!*]{0,2}(\\$[^$:\\s]+\\$[^:\\s]+)?|[!*]{1,2}[^:\\s]*");
 
+    /** Any name can be absent. But the tools would take one for an option, a UID or several fields. */
+    private static final Pattern REMOVABLE = Pattern.compile("(?!-)(?=.*\\p{L})[^:\\p{Cntrl}]+");
+
     public UserArguments {
-        GroupArguments.checkName("name", name);
+        if (state != GroupArguments.State.ABSENT || !REMOVABLE.matcher(name).matches()) {
+            GroupArguments.checkName("name", name);
+        }
         uid.ifPresent(number -> GroupArguments.checkNumber("uid", number));
         group.ifPresent(one -> GroupArguments.checkName("group", one));
         groups = groups.map(CommaSeparated::split);

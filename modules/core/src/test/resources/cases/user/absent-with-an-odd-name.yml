@@ -1,0 +1,6 @@
+args: {name: "['games', 'news']", state: absent}
+reply: |
+  me=0
+  passwd=
+  group=
+none: nothing to do
