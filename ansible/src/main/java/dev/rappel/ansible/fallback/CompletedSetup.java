@@ -100,6 +100,11 @@ public record CompletedSetup<A extends Record, S>(
                 Optional.empty(),
                 false);
         try {
+            // Ansible's own search takes the first Python on the PATH, even one that does not start.
+            if (facts(own.result(state.own, call)).get("ansible_python") instanceof Value.MapValue(var python)
+                    && python.get("executable") instanceof Value.Text(String path)) {
+                TaskExecution.rememberInterpreter(host, path);
+            }
             Value.MapValue result = new TaskExecution(
                             playbook.bridge().module(SETUP, List.of()), host, ModuleCall.of(arguments), variables.get())
                     .check();

@@ -75,10 +75,15 @@ record TaskExecution(InstalledModule module, HostAccess host, ModuleCall<Fallbac
             reply = worker.call(request, call.args().deadline(), question -> answer(question, impact));
         }
         if (reply.hasNonNull("interpreter")) {
-            Interpreter found = new Interpreter(reply.path("interpreter").asText());
-            var _ = host.connectionCache().get(Interpreter.class, found, Interpreter.class, _ -> true, () -> found);
+            rememberInterpreter(host, reply.path("interpreter").asText());
         }
         return (Value.MapValue) NamedSecrets.conceal("", PrivateKeys.conceal(JsonValues.value(reply.path("result"))));
+    }
+
+    /** Spares later tasks the search for a host's Python. */
+    static void rememberInterpreter(HostAccess host, String path) throws Failure, InterruptedException {
+        Interpreter found = new Interpreter(path);
+        var _ = host.connectionCache().get(Interpreter.class, found, Interpreter.class, _ -> true, () -> found);
     }
 
     private Optional<String> interpreter() throws Failure, InterruptedException {

@@ -25,6 +25,7 @@ public final class Facts {
     private static final String SETUP = "fact gathering";
     private static final String OF_MODULE = "the facts of ";
     private static final String GETENT = "getent ";
+    private static final String INTERPRETER = "discovered_interpreter_python";
 
     /** Unknown in a plan, and absent in a run. */
     private static final String CLOCK = "the current time";
@@ -139,10 +140,17 @@ public final class Facts {
     }
 
     private static boolean isOtherFact(String name) {
-        return OTHER_FACTS.contains(name) || name.startsWith("getent_");
+        return OTHER_FACTS.contains(name) || name.startsWith("getent_") || name.equals(INTERPRETER);
     }
 
     private static Optional<Binding> other(String name, HostScope scope) {
+        if (name.equals(INTERPRETER)) {
+            // Ansible finds it for its first module. Rappel's own modules need none, but the facts have the same one.
+            return gathered("python", scope)
+                    .map(python -> python instanceof Binding.Known(Value.MapValue(var fields))
+                            ? new Binding.Known(fields.getOrDefault("executable", new Value.Nothing()))
+                            : python);
+        }
         return (name.startsWith("getent_") ? scope.learned(GETENT) : Optional.<Binding>empty())
                 .or(() -> scope.learned(STORED + name));
     }

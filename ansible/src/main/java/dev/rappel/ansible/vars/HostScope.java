@@ -1,7 +1,5 @@
 package dev.rappel.ansible.vars;
 
-import java.util.Collection;
-import java.util.HashSet;
 import dev.rappel.ansible.jinja.JinjaTemplate;
 import dev.rappel.ansible.jinja.LocalFiles;
 import dev.rappel.ansible.jinja.runtime.Binding;
@@ -16,7 +14,6 @@ import dev.rappel.engine.playbook.model.BuiltInNames;
 import dev.rappel.engine.playbook.model.PlaybookErrorCode;
 import dev.rappel.engine.playbook.model.TaskScope;
 import dev.rappel.engine.text.Diagnostic;
-import dev.rappel.engine.text.KnownSecrets;
 import dev.rappel.engine.text.SecretSink;
 import dev.rappel.engine.value.DeferredLookups;
 import dev.rappel.engine.value.NameBindings;
@@ -25,8 +22,10 @@ import dev.rappel.engine.value.SecretTexts;
 import dev.rappel.engine.value.UntypedDecoder;
 import dev.rappel.engine.value.Value;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
@@ -116,13 +115,14 @@ public final class HostScope implements NameBindings {
         return learned.lookups().filter(lookups -> host.map(Host::name).equals(Optional.of(lookups.host())));
     }
 
-    private HostScope(
-            VariableStack stack, List<Layer> layers, Optional<Host> host, View view, Shared shared) {
+    private HostScope(VariableStack stack, List<Layer> layers, Optional<Host> host, View view, Shared shared) {
         this.stack = stack;
         this.layers = layers;
         this.host = host;
         this.view = view;
-        this.learned = view == View.OWN ? shared.learned : shared.learned.ofHost(host.orElseThrow().name());
+        this.learned = view == View.OWN
+                ? shared.learned
+                : shared.learned.ofHost(host.orElseThrow().name());
         this.shared = shared;
     }
 
@@ -167,14 +167,14 @@ public final class HostScope implements NameBindings {
     public HostScope withoutLookups() {
         return shared.lookups.isEmpty()
                 ? this
-                : new HostScope(
-                        stack, layers, host, view, new Shared(shared.tracer, Optional.empty()));
+                : new HostScope(stack, layers, host, view, new Shared(shared.tracer, Optional.empty()));
     }
 
     /** Returns a scope without the facts, results and lookups of the run, in which all text comes from the user's files. */
     public HostScope withoutResults() {
         shared.tracer.markImpure();
-        return new HostScope(stack, layers, host, view, new Shared(new Tracer(_ -> new Absent(), shared.mask), Optional.empty()));
+        return new HostScope(
+                stack, layers, host, view, new Shared(new Tracer(_ -> new Absent(), shared.mask), Optional.empty()));
     }
 
     Optional<DeferredLookups> deferredLookups() {
@@ -195,8 +195,7 @@ public final class HostScope implements NameBindings {
 
     HostScope hostvars(Host other) {
         return shared.hostvars.computeIfAbsent(
-                other.name(),
-                _ -> new HostScope(stack, stack.hostLayers(), Optional.of(other), View.HOSTVARS, shared));
+                other.name(), _ -> new HostScope(stack, stack.hostLayers(), Optional.of(other), View.HOSTVARS, shared));
     }
 
     public Optional<Host> host() {
@@ -299,7 +298,8 @@ public final class HostScope implements NameBindings {
 
     /** Returns the variable {@code vars}. */
     public Binding asMapping() {
-        return new Binding.Mapping(this::lookup, () -> withoutLookups().definedNames());
+        return new Binding.Mapping(
+                this::lookup, (Binding.DefinedKeys) () -> withoutLookups().definedNames());
     }
 
     private List<String> definedNames() {
@@ -313,7 +313,13 @@ public final class HostScope implements NameBindings {
     }
 
     public JinjaContext context() {
-        return new JinjaContext(this::forTemplate, files(), this::environment, new ScopePlugins(this), rules(), shared.tracer::markImpure);
+        return new JinjaContext(
+                this::forTemplate,
+                files(),
+                this::environment,
+                new ScopePlugins(this),
+                rules(),
+                shared.tracer::markImpure);
     }
 
     private Binding forTemplate(String name) {
@@ -336,8 +342,10 @@ public final class HostScope implements NameBindings {
         }
         try {
             return values().of(
-                    new UndefinedPart(name),
-                    () -> lookup(name).force() instanceof Binding.Undefined part ? part : new Binding.Omitted());
+                            new UndefinedPart(name),
+                            () -> lookup(name).force() instanceof Binding.Undefined part
+                                    ? part
+                                    : new Binding.Omitted());
         } finally {
             beingChecked.remove(name);
         }
@@ -389,7 +397,8 @@ public final class HostScope implements NameBindings {
     /** During a {@link FileSearch}, evaluates a part once, even if an unknown value hides it. */
     public void searchLater(Object part, Supplier<?> evaluation) {
         files().search()
-                .ifPresent(search -> shared.tracer.defer(search, List.of(part, host.map(Host::name)), layers, evaluation));
+                .ifPresent(
+                        search -> shared.tracer.defer(search, List.of(part, host.map(Host::name)), layers, evaluation));
     }
 
     /** During a {@link FileSearch}, evaluates all elements of a container, although its evaluation ends at an unknown one. */
@@ -485,8 +494,7 @@ public final class HostScope implements NameBindings {
         return UntypedDecoder.anyLeaf(
                 value,
                 leaf -> leaf instanceof Value.Secret
-                        || (leaf instanceof Value.Text(String text)
-&& shared.tracer.isMasked(text)));
+                        || (leaf instanceof Value.Text(String text) && shared.tracer.isMasked(text)));
     }
 
     /** Masks an argument of a {@code no_log} task in all output. */

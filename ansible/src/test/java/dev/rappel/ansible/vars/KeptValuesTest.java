@@ -1,26 +1,26 @@
 package dev.rappel.ansible.vars;
 
-import org.junit.jupiter.params.provider.ValueSource;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.api.Test;
-import dev.rappel.ansible.jinja.runtime.Binding;
-import dev.rappel.engine.value.Value;
-import dev.rappel.engine.text.SecretSink;
-import dev.rappel.engine.value.NameBindings;
-import dev.rappel.engine.text.SourceText;
-import dev.rappel.engine.value.EmbeddedPosition;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.rappel.ansible.bridge.AnsibleBridge;
 import dev.rappel.ansible.jinja.JinjaTemplate;
+import dev.rappel.ansible.jinja.LocalFiles;
+import dev.rappel.ansible.jinja.runtime.Binding;
 import dev.rappel.engine.inventory.config.AnsibleConfig;
 import dev.rappel.engine.playbook.read.AnsibleSettings;
-import dev.rappel.ansible.bridge.AnsibleBridge;
+import dev.rappel.engine.text.SecretSink;
+import dev.rappel.engine.text.SourceText;
+import dev.rappel.engine.value.EmbeddedPosition;
+import dev.rappel.engine.value.NameBindings;
+import dev.rappel.engine.value.Value;
 import dev.rappel.engine.value.Vault;
-import dev.rappel.ansible.jinja.LocalFiles;
-import java.util.Optional;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-
-import static org.assertj.core.api.Assertions.assertThat;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Counts how often the variable {@code derived} is evaluated by a series of tasks. */
 final class KeptValuesTest {
@@ -58,7 +58,7 @@ final class KeptValuesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"{{ base }}!", "{{ lookup('vars', 'base') }}!"})
+    @ValueSource(strings = {"{{ base }}!", "{{ lookup('vars', 'base') }}!", "{{ vars.get('missing', base) }}!"})
     void a_variable_is_evaluated_again_only_when_something_that_it_has_read_changes(String template) {
         define(template);
 

@@ -164,10 +164,11 @@ final class AnsibleListsIT {
     void facts() throws Exception {
         var _ = ansible.run(directory, "facts.yml", HOST);
         JsonNode facts = JSON.readTree(site.on(HOST, "cat /tmp/facts.json"));
-        List<String> conditions = new ArrayList<>(List.of("ansible_distribution_file_variety == 'Debian'"));
-        names(facts).stream()
-                .filter(name -> !name.equals("discovered_interpreter_python")) // Rappel needs no Python for most tasks.
-                .forEach(name -> conditions.add("ansible_facts['" + name + "'] is defined"));
+        List<String> conditions = new ArrayList<>(List.of(
+                "ansible_distribution_file_variety == 'Debian'",
+                "discovered_interpreter_python == '"
+                        + facts.path("discovered_interpreter_python").asText() + "'"));
+        names(facts).forEach(name -> conditions.add("ansible_facts['" + name + "'] is defined"));
         Files.writeString(
                 directory.resolve("read-facts.yml"),
                 "- {hosts: all, become: true, tasks: [{assert: {that: " + JSON.writeValueAsString(conditions) + "}}]}");

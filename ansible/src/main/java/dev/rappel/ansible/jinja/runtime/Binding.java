@@ -41,6 +41,9 @@ public sealed interface Binding {
      */
     record Mapping(Function<String, Binding> entries, Supplier<List<String>> keys) implements Binding {}
 
+    /** The keys of a {@link Mapping} without undefined entries. Telling that one is missing then needs no list. */
+    interface DefinedKeys extends Supplier<List<String>> {}
+
     /** A list whose elements are evaluated on demand. */
     record Sequence(List<Supplier<Binding>> items) implements Binding {}
 

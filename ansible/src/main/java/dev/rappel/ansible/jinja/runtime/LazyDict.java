@@ -87,7 +87,8 @@ final class LazyDict extends AbstractMap<Object, Object> {
             if (entry instanceof Binding.Unknown) {
                 throw new Evaluation.Abort(entry);
             }
-            return !(entry instanceof Binding.Undefined) || slots().containsKey(key);
+            return !(entry instanceof Binding.Undefined)
+                    || (!(unlisted.keys() instanceof Binding.DefinedKeys) && slots().containsKey(key));
         }
         return slots.containsKey(key);
     }
