@@ -62,13 +62,16 @@ sed -nE 's,^([/\\][^ ]*|[^ ]*:/[^ ]*) ([^ ]+) .*,\2,p' /proc/mounts | sed 's/\\0
 
 for python in python3.13 python3.12 python3.11 python3.10 python3.9 python3.8 /usr/bin/python3 python3; do
   has "$python" || continue
-  run python "$python" -ISc '
+  # A shim, such as pyenv's, exists for versions that it cannot start.
+  found=$("$python" -ISc '
 import sys
 try:
     import _ssl
 except ImportError:
     pass
-print(*sys.version_info, sys.implementation.name, "_ssl" in sys.modules, sys.executable)'
+print(*sys.version_info, sys.implementation.name, "_ssl" in sys.modules, sys.executable)' 2> /dev/null < /dev/null) || continue
+  section python
+  printf '%s\n' "$found"
   break
 done
 
