@@ -92,7 +92,11 @@ record TaskIncludes(TaskExpander expander) {
         if (place.isGuess() && name.matchesAnyFile()) {
             return List.of(); // Otherwise, such files would be expanded in every possible order.
         }
-        return name.filesIn(place.taskDirectories(false).subList(0, 1)).stream()
+        // Not all the directories that Ansible searches: the files beside the playbook are rarely lists of tasks.
+        List<Path> directories = List.of(
+                place.taskDirectories(false).getFirst(),
+                YamlFiles.directoryOf(place.files().getLast()));
+        return name.filesIn(directories).stream()
                 .filter(file -> !place.files().contains(file))
                 .map(Path::toString)
                 .toList();

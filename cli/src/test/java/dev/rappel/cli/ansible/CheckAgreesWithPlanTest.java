@@ -65,6 +65,16 @@ final class CheckAgreesWithPlanTest {
     }
 
     @Test
+    void an_include_that_is_known_later_may_name_a_file_beside_its_own() throws Exception {
+        project.write("roles/own/tasks/main.yml", "- import_tasks: linux/main.yml\n");
+        project.write("roles/own/tasks/linux/main.yml", "- include_tasks: '{{ later.stdout }}.yml'\n");
+        project.write("roles/own/tasks/linux/no.yml", "- debug: {msg: reached}\n");
+        project.play(ASK + "- import_role: {name: own}\n");
+
+        assertThat(project.rappel("run", "-y").expect(0).out()).contains("reached");
+    }
+
+    @Test
     void both_reject_a_host_with_two_logins() throws Exception {
         project.write(
                 "site.yml", "- {hosts: all, remote_user: a, tasks: []}\n- {hosts: all, remote_user: b, tasks: []}\n");
