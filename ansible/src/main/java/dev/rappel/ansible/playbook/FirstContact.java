@@ -1,16 +1,12 @@
 package dev.rappel.ansible.playbook;
 
-import dev.rappel.ansible.task.Keywords;
 import dev.rappel.ansible.task.Refusal;
-import java.util.Set;
 
 /**
  * Finds the first task of a play that connects to its hosts. If it has {@code ignore_unreachable}, the play probes its
  * hosts, and continues without those that are down.
  */
 final class FirstContact {
-    private static final Set<String> ON_CONTROLLER = Keywords.words("assert debug fail pause set_fact");
-
     private final TaskExpander expander;
     private boolean found;
     private boolean ignoresUnreachable;
@@ -25,7 +21,7 @@ final class FirstContact {
 
     void add(Invocation task) {
         if (found
-                || ON_CONTROLLER.contains(task.action().name())
+                || task.action().runsOnController()
                 || task.action().isLocal()
                 || task.place().context().keywords().get("delegate_to").isPresent()) {
             return;

@@ -26,6 +26,13 @@ public record Action(
 
     private static final Set<String> COMMANDS = Set.of("command", "shell", "raw", "script");
 
+    private static final Set<String> ON_CONTROLLER = Set.of("assert", "debug", "fail", "pause", "set_fact");
+
+    /** Whether the action needs no connection to its host. */
+    public boolean runsOnController() {
+        return ON_CONTROLLER.contains(name);
+    }
+
     public static String shortName(String name) {
         return name.replaceFirst("^ansible\\.(builtin|legacy)\\.", "");
     }

@@ -86,6 +86,15 @@ public final class Connection {
                 : named;
     }
 
+    /** For a task that connects to nothing, ignores a delegate that the inventory lacks. Ansible does not notice it either. */
+    static JinjaExpression ifListed(JinjaExpression delegate) {
+        Evaluable listed = delegate.evaluable()
+                .then((to, scope) -> new Binding.Known(
+                        to instanceof Value.Text(String name) && scope.on(name).isEmpty() ? new Value.Nothing() : to));
+        return new JinjaExpression(
+                listed, delegate.text(), delegate.span(), delegate.names(), delegate.testsForChange());
+    }
+
     /** @param isDefault whether the {@code ansible_connection} of the host or its delegate takes precedence */
     private static Evaluable locally(Optional<JinjaExpression> delegate, boolean isDefault) {
         return scope -> {

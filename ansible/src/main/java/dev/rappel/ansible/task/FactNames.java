@@ -24,6 +24,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -131,7 +132,8 @@ final class FactNames {
     private Predicate<String> possibleNames(YamlNode.Scalar name) {
         Optional<Value> known = loop.flatMap(items -> constant(namesIn(items, name), name));
         if (known.orElse(null) instanceof Value.ListValue(var names)) {
-            return candidate -> names.contains(new Value.Text(candidate));
+            Set<Value> all = Set.copyOf(names);
+            return candidate -> all.contains(new Value.Text(candidate));
         }
         String[] literal = TAGS.split(name.text(), -1);
         return candidate ->

@@ -84,7 +84,11 @@ public record TaskCompiler(Modules modules, boolean becomeByDefault, Constants c
         ModuleSpec<?> module = async.isPresent() ? async.get().apply(arguments.spec(), modules) : arguments.spec();
         module =
                 CompletedSetup.apply(module, modules, context.variables().play().playbook());
-        Optional<JinjaExpression> delegate = Connection.delegate(action, keywords);
+        Optional<JinjaExpression> delegate = Connection.delegate(action, keywords)
+                .map(to -> action.runsOnController()
+                                && keywords.get("delegate_facts").isEmpty()
+                        ? Connection.ifListed(to)
+                        : to);
         JinjaExpression user = Connection.user(keywords, delegate, becomeByDefault, action.span());
         Optional<String> register = register(node);
         List<JinjaExpression> when = new ArrayList<>(Conditions.of(keywords.all("when")));
@@ -174,7 +178,12 @@ public record TaskCompiler(Modules modules, boolean becomeByDefault, Constants c
     }
 
     /** Returns a task that fails with this error on the hosts that reach it. */
-    public Task refused(Diagnostic error, TemplatedValue title, Optional<Loop> loop, Optional<String> register, TaskContext context) {
+    public Task refused(
+            Diagnostic error,
+            TemplatedValue title,
+            Optional<Loop> loop,
+            Optional<String> register,
+            TaskContext context) {
         return assignment(
                 new Assignment("refused task", Evaluable.failing(error), title),
                 loop,
