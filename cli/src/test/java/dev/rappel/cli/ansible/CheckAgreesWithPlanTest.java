@@ -34,6 +34,7 @@ final class CheckAgreesWithPlanTest {
         0  # {command: "true", notify: nobody, when: later.rc == 1}
         0  # {set_fact: {a: 1}, delegate_to: nowhere}
         65 # {set_fact: {a: 1}, delegate_to: nowhere, delegate_facts: true}
+        0  # {include_tasks: "{{ item }}", with_fileglob: "{{ own | default(omit) }}"}
         0  # {debug: {}, loop: "{{ 5 }}", when: later.rc == 1}
         0  # {command: "true", delegate_to: nowhere, when: later.rc == 1}
         0  # {debug: {msg: "{{ a }}"}, vars: {a: "{{ 1 if true else b }}", b: "{{ a }}"}}

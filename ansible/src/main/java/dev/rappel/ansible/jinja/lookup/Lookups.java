@@ -95,6 +95,10 @@ public final class Lookups {
 
     /** Returns the list of items for {@code with_PLUGIN}. */
     public static Binding loop(String plugin, Binding terms, JinjaContext context, SourceSpan use) {
+        if (terms instanceof Binding.Omitted && Plugins.shortName(plugin).equals("fileglob")) {
+            // Before 2.19, `omit` was a text that matched no file, and roles use it to make the loop optional.
+            return new Binding.Known(new Value.ListValue(List.of()));
+        }
         context.impurity().run();
         Supplier<Binding> items = () -> items(plugin, terms, context, use);
         return context.files()
