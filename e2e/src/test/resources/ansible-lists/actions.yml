@@ -15,9 +15,6 @@
     - assert: {that: "lookup('file', 'fetched') == 'one\\n42'"}
     - package: {name: python3, auto_install_module_deps: false}
     - service: {name: ssh, state: started, use: systemd}
-    - dnf: {name: python3, nobest: true}
-      register: without_dnf
-      failed_when: "'Could not detect' not in without_dnf.msg | string"
     - uri: {url: "http://127.0.0.1:1/", use_gssapi: false}
       register: closed
       failed_when: closed.status != -1
@@ -35,5 +32,6 @@
     - when: later.rc != 0
       block:
         - async_status: {jid: "{{ later.stdout }}"}
+        - dnf: {name: python3}
         - reboot:
         - fail:

@@ -30,6 +30,9 @@ public final class Facts {
     /** Unknown in a plan, and absent in a run. */
     private static final String CLOCK = "the current time";
 
+    /** The facts of {@code setup} that have no prefix. */
+    private static final Set<String> OF_GATHERING = Set.of("gather_subset", "module_setup");
+
     private static final List<String> OTHER_FACTS =
             List.of("packages", "services", "getent_passwd", "getent_group", "getent_shadow", "getent_hosts");
 
@@ -140,11 +143,16 @@ public final class Facts {
     }
 
     private static boolean isOtherFact(String name) {
-        return OTHER_FACTS.contains(name) || name.startsWith("getent_") || name.equals(INTERPRETER);
+        return OTHER_FACTS.contains(name) || name.startsWith("getent_") || name.equals(INTERPRETER) || OF_GATHERING.contains(name);
     }
 
     private static Optional<Binding> other(String name, HostScope scope) {
-        if (name.equals(INTERPRETER)) {
+        if (OF_GATHERING.contains(name)) {
+            return scope.learned(SETUP)
+                    .flatMap(setup -> setup instanceof Binding.Known(Value.MapValue result)
+                            ? Optional.ofNullable(factsIn(result).get(name)).map(Binding.Known::new)
+                            : Optional.of(setup));
+        } else if (name.equals(INTERPRETER)) {
             // Ansible finds it for its first module. Rappel's own modules need none, but the facts have the same one.
             return gathered("python", scope)
                     .map(python -> python instanceof Binding.Known(Value.MapValue(var fields))

@@ -187,7 +187,7 @@ final class AnsibleListsIT {
         var _ = ansible.run(directory, "variables.yml", HOST);
         List<String> expected = site.on(HOST, "cat /tmp/variables").lines().toList();
 
-        LocalCommand.Result run = rappel("run", "-y", "variables.yml");
+        LocalCommand.Result run = rappel("run", "-y", "variables.yml", "-l", HOST);
 
         assertThat(run.status()).as(run.out() + run.err()).isZero();
         List<String> defined = site.on(HOST, "cat /tmp/variables").lines().toList();
