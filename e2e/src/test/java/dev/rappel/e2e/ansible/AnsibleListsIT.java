@@ -168,7 +168,9 @@ final class AnsibleListsIT {
                 "ansible_distribution_file_variety == 'Debian'",
                 "discovered_interpreter_python == '"
                         + facts.path("discovered_interpreter_python").asText() + "'"));
-        names(facts).forEach(name -> conditions.add("ansible_facts['" + name + "'] is defined"));
+        names(facts).stream()
+                .filter(name -> !name.startsWith("_"))
+                .forEach(name -> conditions.add("ansible_facts['" + name + "'] is defined"));
         Files.writeString(
                 directory.resolve("read-facts.yml"),
                 "- {hosts: all, become: true, tasks: [{assert: {that: " + JSON.writeValueAsString(conditions) + "}}]}");
@@ -212,7 +214,9 @@ final class AnsibleListsIT {
 
         assertThat(actions).contains("package").allMatch(action -> playbook.contains("- " + action + ":"));
         assertThat(run.status()).as(run.out() + run.err()).isZero();
-        assertThat(run.out()).containsPattern("package .*through Ansible");
+        assertThat(rappel("check", "actions.yml", "--no-ansible-core").err())
+                .as("the argument that sends `package` through Ansible")
+                .contains("`auto_install_module_deps`");
     }
 
     @Test
