@@ -64,11 +64,16 @@ public record OfflineChecks(ConnectionSettingsByHost connections, CallResolver c
         if (problems.hasErrors()) {
             return loaded;
         }
+        Optional<Inventory> inventory = loaded.request().inventory();
+        // They tell which hosts are local, and so write the controller's files. Their errors are reported below.
+        Map<String, ConnectionSettings> connections = inventory.isEmpty()
+                ? Map.of()
+                : ConnectionSettingsByHost.of(loaded, inventory.get(), secrets, new DiagnosticCollector())
+                        .all();
         // A plan finds these itself, once it knows which tasks the hosts reach.
         UnsupportedFeatureCheck.find(
-                        loaded.playbooks(), new CallResolver(loaded.request().modules(), Map.of(), false, secrets))
+                        loaded.playbooks(), new CallResolver(loaded.request().modules(), connections, false, secrets))
                 .forEach(problems::add);
-        Optional<Inventory> inventory = loaded.request().inventory();
         if (problems.hasErrors() || inventory.isEmpty()) {
             return loaded;
         }
