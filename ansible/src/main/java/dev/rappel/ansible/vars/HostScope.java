@@ -32,6 +32,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -315,11 +316,18 @@ public final class HostScope implements NameBindings {
     public JinjaContext context() {
         return new JinjaContext(
                 this::forTemplate,
+                this::overriding,
                 files(),
                 this::environment,
                 new ScopePlugins(this),
                 rules(),
                 shared.tracer::markImpure);
+    }
+
+    private Function<String, Binding> overriding(Map<String, Binding> values) {
+        Map<String, Evaluable> constants = new HashMap<>();
+        values.forEach((name, value) -> constants.put(name, _ -> value));
+        return with(Layer.ofEvaluables(constants))::forTemplate;
     }
 
     private Binding forTemplate(String name) {

@@ -52,7 +52,13 @@ final class ExternalPluginsTest {
                 JinjaTemplate.Kind.STRING,
                 text,
                 new JinjaContext(
-                        own.variables(), own.files(), own.environment(), plugins, TemplateRules.CURRENT, () -> {}));
+                        own.variables(),
+                        own.overriding(),
+                        own.files(),
+                        own.environment(),
+                        plugins,
+                        TemplateRules.CURRENT,
+                        () -> {}));
     }
 
     private Diagnostic error(String text) {

@@ -50,6 +50,17 @@ final class ProjectSettingsTest {
     }
 
     @Test
+    void template_vars_reach_the_variables_that_refer_to_them() throws Exception {
+        project.write("root.j2", "{{ site }}:{{ root }}");
+        project.play("""
+            - debug: {msg: "{{ root }} {{ lookup('template', 'root.j2', template_vars={'site': 'shop'}) }} {{ root }}"}
+              vars: {root: "/srv/{{ site }}"}
+            """);
+
+        assertThat(project.rappel("run", "-y").expect(0).out()).contains("/srv/north shop:/srv/shop /srv/north");
+    }
+
+    @Test
     void ansible_managed_describes_the_template() throws Exception {
         Path template = project.write("banner.j2", "{{ ansible_managed }}");
         Files.setLastModifiedTime(template, FileTime.from(Instant.parse("2020-03-15T12:00:00Z")));

@@ -59,7 +59,8 @@ public final class TemplateFiles {
 
     static List<Object> lookup(List<Object> terms, Arguments options) {
         Evaluation evaluation = options.evaluation();
-        Map<Object, Object> extra = Py.dict(options.keyword("template_vars", Map.of()));
+        Map<String, Object> extra = new HashMap<>();
+        Py.dict(options.keyword("template_vars", Map.of())).forEach((name, value) -> extra.put(Py.string(name), value));
         boolean converts = Py.isTrue(options.keyword("convert_data", true));
         options.keyword("jinja2_native");
         Map<String, Object> overrides = new LinkedHashMap<>();
@@ -71,12 +72,13 @@ public final class TemplateFiles {
             Map<String, Object> variables = variables(new TemplateOrigin(file, Py.string(term)), evaluation);
             variables.put("template_path", term);
             variables.put("template_destpath", Py.Constant.NONE);
-            extra.forEach((name, value) -> variables.put(Py.string(name), value));
+            variables.putAll(extra);
             TemplateLoader.Template template = evaluation.context().files().compile(file, syntax, false);
             List<Path> includePath = Stream.concat(
                             directoryOf(file), withTemplateDirectories(evaluation.searchPath().stream()))
                     .toList();
-            Object output = evaluation.inFile(variables, includePath, () -> template.value(evaluation));
+            Object output = evaluation.overriding(
+                    extra, () -> evaluation.inFile(variables, includePath, () -> template.value(evaluation)));
             TemplateRules rules = evaluation.context().rules();
             return converts ? rules.ofString(output, Optional.empty(), evaluation) : rules.ofFilter("string", output);
         }));

@@ -9,6 +9,7 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -36,8 +37,14 @@ public final class Evaluation {
      * What a template file adds to the context.
      *
      * @param variables takes precedence over the context's variables, and caches those that have been used
+     * @param others has the variables that {@code variables} does not
+     * @param overrides the variables that {@code others} has replaced
      */
-    private record Frame(Map<String, Object> variables, Optional<List<Path>> includePath) {}
+    private record Frame(
+            Map<String, Object> variables,
+            Function<String, Binding> others,
+            Map<String, Object> overrides,
+            Optional<List<Path>> includePath) {}
 
     private static final int MAX_CALL_DEPTH = 20;
 
@@ -47,7 +54,7 @@ public final class Evaluation {
     private final KeyTypes keyTypes = new KeyTypes();
     private final IdentityHashMap<Value.Secret, Object> revealed = new IdentityHashMap<>();
     private final ExternalCalls externalCalls = new ExternalCalls(this);
-    private Frame frame = new Frame(new HashMap<>(), Optional.empty());
+    private Frame frame;
     private boolean secret;
     private boolean mutated;
     private int calls;
@@ -60,6 +67,7 @@ public final class Evaluation {
     public Evaluation(JinjaContext context, boolean lenient) {
         this.context = context;
         this.lenient = lenient;
+        this.frame = new Frame(new HashMap<>(), context.variables(), Map.of(), Optional.empty());
     }
 
     public JinjaContext context() {
@@ -132,7 +140,7 @@ public final class Evaluation {
     /** Selects a variable. Changes that the template makes to it last until the end of the template. */
     public Object variable(String name) {
         Object value = resolve(frame.variables()
-                .getOrDefault(name, new Pending(() -> context.variables().apply(name))));
+                .getOrDefault(name, new Pending(() -> frame.others().apply(name))));
         frame.variables().put(name, value);
         return value;
     }
@@ -159,10 +167,30 @@ public final class Evaluation {
     /** Runs a template file with additional variables. */
     public Object inFile(Map<String, Object> variables, List<Path> includePath, Supplier<Object> body) {
         Frame outer = frame;
-        frame = new Frame(new HashMap<>(outer.variables()), Optional.of(includePath));
+        frame = new Frame(
+                new HashMap<>(outer.variables()), outer.others(), outer.overrides(), Optional.of(includePath));
         frame.variables().putAll(variables);
         try {
             return call(body);
+        } finally {
+            frame = outer;
+        }
+    }
+
+    /** Runs a body with variables that the templates of all other variables see too, as {@code template_vars} are. */
+    public Object overriding(Map<String, Object> variables, Supplier<Object> body) {
+        if (variables.isEmpty()) {
+            return body.get();
+        }
+        Frame outer = frame;
+        Map<String, Object> all = new HashMap<>(outer.overrides());
+        all.putAll(variables);
+        Map<String, Binding> exported = new HashMap<>();
+        all.forEach((name, value) -> exported.put(name, new ResultExporter(!mutated).export(value)));
+        // The values that have been used so far may depend on the replaced ones.
+        frame = new Frame(new HashMap<>(all), context.overriding().apply(exported), all, outer.includePath());
+        try {
+            return body.get();
         } finally {
             frame = outer;
         }
