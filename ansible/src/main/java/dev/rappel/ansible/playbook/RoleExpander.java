@@ -136,7 +136,7 @@ final class RoleExpander {
     }
 
     /** Returns the targets to expand for an include whose own is not known yet. */
-    private List<String> guesses(Selection selection, YamlNode name, Invocation task) {
+    private List<String> guesses(Selection selection, YamlNode name, Invocation task) throws Refusal {
         StaticValues statics = expander.statics();
         VariableStack variables = task.place().variables();
         Optional<List<String>> afterJoining = selection.targetsIn(statics.scopesAfterJoining(variables));
@@ -149,17 +149,28 @@ final class RoleExpander {
                 .flatMap(argument ->
                         statics.constantText(task.action().argument(argument).orElse(main), variables).stream())
                 .toList();
-        if (selection.hasRoom()
-                || otherFiles.size() < FROM.size() - 1
+        if (otherFiles.size() < FROM.size() - 1
                 || !(name instanceof YamlNode.Scalar role)
                 || !(task.action().argument(FROM.getFirst()).orElse(main) instanceof YamlNode.Scalar tasks)) {
-            return List.of();
+            return noGuesses(name, task);
         }
-        return new RoleGuesses(statics, loader.finder(), task)
-                .matching(role, tasks).stream()
+        Optional<List<RoleGuesses.Guess>> guesses =
+                new RoleGuesses(statics, loader.finder(), task).matching(role, tasks, selection.hasRoom());
+        return guesses.isEmpty()
+                ? noGuesses(name, task)
+                : guesses.get().stream()
                         .map(guess ->
                                 String.join(SEPARATOR, guess.role(), guess.tasks(), String.join(SEPARATOR, otherFiles)))
                         .toList();
+    }
+
+    /** An include without guesses fails on a host that reaches it. If every host does, the run must not begin. */
+    private static List<String> noGuesses(YamlNode name, Invocation task) throws Refusal {
+        if (task.conditions().isEmpty() && task.place().context().includes().isEmpty()) {
+            throw Refusal.unsupported("a role that is known later and may be one of too many", name.span())
+                    .help("name each role literally, with `when`");
+        }
+        return List.of();
     }
 
     /** As in Ansible, the parameters of the including role override the {@code vars} of {@code include_role}. */

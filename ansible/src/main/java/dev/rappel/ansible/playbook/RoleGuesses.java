@@ -12,14 +12,20 @@ record RoleGuesses(StaticValues statics, RoleFinder finder, Invocation task) {
     /** Each guess is expanded, and a name that matches more says too little. */
     private static final int MAX_GUESSES = 50;
 
+    private static final int MAX_REPEATED_GUESSES = 10;
+
     /** The guess of a role, and of the file that its tasks come from. */
     record Guess(String role, String tasks) {}
 
-    /** Returns the existing roles and files that the two arguments can match. */
-    List<Guess> matching(YamlNode.Scalar name, YamlNode.Scalar tasksFrom) {
+    /**
+     * Returns the existing roles and files that the two arguments can match, or empty if they are too many.
+     *
+     * @param isRepeated whether each is expanded many times, for a list that is known later
+     */
+    Optional<List<Guess>> matching(YamlNode.Scalar name, YamlNode.Scalar tasksFrom, boolean isRepeated) {
         PartialName role = task.partialName(name, statics);
         if (task.place().isGuess() && role.matchesAnyFile()) {
-            return List.of(); // Otherwise, such roles would be expanded in every possible order.
+            return Optional.empty(); // Otherwise, such roles would be expanded in every possible order.
         }
         PartialName tasks = task.partialName(tasksFrom, statics);
         Optional<Role> user = task.place().role().map(RoleUse::role);
@@ -30,7 +36,7 @@ record RoleGuesses(StaticValues statics, RoleFinder finder, Invocation task) {
                         .filter(tasks::matches)
                         .map(file -> new Guess(candidate, file)))
                 .toList();
-        return guesses.size() > MAX_GUESSES ? List.of() : guesses;
+        return Optional.of(guesses).filter(all -> all.size() <= (isRepeated ? MAX_REPEATED_GUESSES : MAX_GUESSES));
     }
 
     private Optional<Role> find(String name, Optional<Role> user) {

@@ -115,8 +115,7 @@ final class Selection {
      * @param guesses returns the targets to expand for an item whose target is not known
      * @param predictsEntries whether later templates may rely on the entries, regardless of the include's conditions
      */
-    Choices choices(
-            StaticValues statics, VariableStack variables, Supplier<List<String>> guesses, boolean predictsEntries)
+    Choices choices(StaticValues statics, VariableStack variables, Guesses guesses, boolean predictsEntries)
             throws Refusal {
         Set<Choice> known = new LinkedHashSet<>();
         Set<Integer> open = new TreeSet<>();
@@ -392,6 +391,12 @@ final class Selection {
                             : new Binding.Unknown(name));
         }
         return Layer.ofEvaluables(variables);
+    }
+
+    /** Lists the targets to expand for an item whose own is not known. */
+    @FunctionalInterface
+    interface Guesses {
+        List<String> get() throws Refusal;
     }
 
     /** Adds the tasks for a choice. */

@@ -36,7 +36,6 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** Expands {@code include_vars}, and the {@code vars_files} whose names depend on the host. */
@@ -292,7 +291,7 @@ record VariableIncludes(TaskExpander expander) {
                         place.role().get().role().path().resolve("vars"),
                         place.role().get().role().path())
                 : List.of(place.playbookDirectory().resolve("vars"), place.playbookDirectory());
-        Supplier<List<String>> guesses = () -> YamlNodes.scalars(name)
+        Selection.Guesses guesses = () -> YamlNodes.scalars(name)
                 .flatMap(one -> {
                     PartialName partial = partialName.apply(one);
                     return partial

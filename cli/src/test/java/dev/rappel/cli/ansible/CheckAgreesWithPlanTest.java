@@ -78,6 +78,30 @@ final class CheckAgreesWithPlanTest {
     }
 
     @Test
+    void roles_from_a_result_are_run_or_refused_before_any_change() throws Exception {
+        project.write("roles/no/tasks/main.yml", "- debug: {msg: reached}\n");
+        project.play(ASK + "- {include_role: {name: '{{ item }}'}, loop: '{{ later.stdout_lines }}'}\n");
+        assertThat(project.rappel("run", "-y").expect(0).out()).contains("reached");
+
+        for (int other = 0; other < 10; other++) {
+            project.write("roles/other" + other + "/tasks/main.yml", "- debug:\n");
+        }
+        assertThat(project.rappel("check").expect(INVALID).text()).contains("one of too many");
+        project.rappel("plan", "--no-save").expect(INVALID);
+    }
+
+    @Test
+    void both_accept_a_lookup_of_a_file_that_a_local_host_writes() throws Exception {
+        project.play("""
+            - copy: {dest: "{{ playbook_dir }}/first", content: one}
+            - copy: {dest: "{{ playbook_dir }}/second", content: "{{ lookup('file', playbook_dir + '/first') }}"}
+            """);
+
+        project.rappel("check").expect(0);
+        project.rappel("plan", "--no-save").expect(0);
+    }
+
+    @Test
     void both_reject_a_host_with_two_logins() throws Exception {
         project.write(
                 "site.yml", "- {hosts: all, remote_user: a, tasks: []}\n- {hosts: all, remote_user: b, tasks: []}\n");
