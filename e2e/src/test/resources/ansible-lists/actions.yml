@@ -13,7 +13,10 @@
     - unarchive: {src: /tmp/whole.tar, dest: /tmp/unpacked, remote_src: true, keep_newer: true}
     - fetch: {src: /tmp/unpacked/whole, dest: fetched, flat: true}
     - assert: {that: "lookup('file', 'fetched') == 'one\\n42'"}
-    - package: {name: python3, auto_install_module_deps: false}
+    # Rappel has all of apt's arguments. That apt rejects this one of dnf shows that the plugin has called it.
+    - package: {name: python3, nobest: true}
+      register: by_apt
+      failed_when: by_apt.msg is not search('Unsupported parameters for .*apt.* nobest')
     - service: {name: ssh, state: started, use: systemd}
     - uri: {url: "http://127.0.0.1:1/", use_gssapi: false}
       register: closed

@@ -214,9 +214,6 @@ final class AnsibleListsIT {
 
         assertThat(actions).contains("package").allMatch(action -> playbook.contains("- " + action + ":"));
         assertThat(run.status()).as(run.out() + run.err()).isZero();
-        assertThat(rappel("check", "actions.yml", "--no-ansible-core").err())
-                .as("the argument that sends `package` through Ansible")
-                .contains("`auto_install_module_deps`");
     }
 
     @Test
