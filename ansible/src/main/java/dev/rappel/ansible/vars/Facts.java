@@ -143,7 +143,10 @@ public final class Facts {
     }
 
     private static boolean isOtherFact(String name) {
-        return OTHER_FACTS.contains(name) || name.startsWith("getent_") || name.equals(INTERPRETER) || OF_GATHERING.contains(name);
+        return OTHER_FACTS.contains(name)
+                || name.startsWith("getent_")
+                || name.equals(INTERPRETER)
+                || OF_GATHERING.contains(name);
     }
 
     private static Optional<Binding> other(String name, HostScope scope) {
