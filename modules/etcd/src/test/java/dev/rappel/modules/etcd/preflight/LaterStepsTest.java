@@ -74,9 +74,9 @@ final class LaterStepsTest {
 
     @Test
     void a_value_that_only_a_later_version_rejects_is_reported() {
-        assertThat(options("--log-level=warning", 7, 5))
+        assertThat(options("--log-level=INFO", 6, 4))
                 .singleElement()
-                .satisfies(problem -> assertThat(problem.what()).contains("with etcd 3.5", "log-level"));
+                .satisfies(problem -> assertThat(problem.what()).contains("with etcd 3.4", "log-level"));
     }
 
     @Test
