@@ -111,13 +111,13 @@ public final class SshConnection implements Connection {
     public Session session(boolean grow) throws IOException, InterruptedException {
         OpenFailException full;
         try {
-            return client.startSession();
+            return TwoStreamSession.start(client);
         } catch (OpenFailException e) {
             full = e;
         }
         for (SshConnection one : extraConnections) {
             try {
-                return one.client.startSession();
+                return TwoStreamSession.start(one.client);
             } catch (OpenFailException e) {
                 full = e;
             }
@@ -129,7 +129,7 @@ public final class SshConnection implements Connection {
         try {
             SshConnection next = factory.make();
             extraConnections.add(next);
-            return next.client.startSession();
+            return TwoStreamSession.start(next.client);
         } catch (Failure refused) {
             throw new IOException(refused.getMessage(), refused);
         }
