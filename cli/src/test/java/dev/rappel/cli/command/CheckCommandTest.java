@@ -226,7 +226,11 @@ final class CheckCommandTest {
         String web = Files.writeString(
                         directory.resolve("web.yml"), "- hosts: web\n  vars: {ansible_port: 22}\n  tasks: []\n")
                 .toString();
-        assertThat(rappel("check", web, "-i", hosts, "-e", "ansible_become=no").code())
+        assertThat(rappel("check", web, "-i", hosts, "-e", "ansible_become=no").err())
+                .as("an address that a plan could not resolve")
+                .contains("error[R0227]");
+        assertThat(rappel("check", web, "-i", hosts, "-e", "ansible_become=no", "-e", "address=192.0.2.1")
+                        .code())
                 .isZero();
         assertThat(rappel("check", web, "-i", hosts, "-e", "ansible_port=x").err())
                 .contains("-e:1:1")
