@@ -3,6 +3,7 @@ package dev.rappel.cli.session;
 import dev.rappel.ansible.jinja.runtime.JinjaErrorCode;
 import dev.rappel.engine.inventory.Inventory;
 import dev.rappel.engine.inventory.connection.ConnectionSettings;
+import dev.rappel.engine.plan.check.FailingAssertionCheck;
 import dev.rappel.engine.plan.check.MissingLocalFileCheck;
 import dev.rappel.engine.plan.check.OfflineTaskCheck;
 import dev.rappel.engine.plan.check.UnsupportedFeatureCheck;
@@ -80,7 +81,12 @@ public record OfflineChecks(ConnectionSettingsByHost connections, CallResolver c
         // Only a warning: the run may happen on another machine that has the files.
         MissingLocalFileCheck.missing(loaded.playbooks(), inventory.get())
                 .forEach(missing -> problems.add(missing.asWarning()));
-        var _ = run(loaded, inventory.get(), loaded.request().ansible().become(), secrets, Optional.empty());
+        OfflineChecks checks =
+                run(loaded, inventory.get(), loaded.request().ansible().become(), secrets, Optional.empty());
+        if (!problems.hasErrors()) {
+            FailingAssertionCheck.first(loaded.playbooks(), checks.calls(), inventory.get())
+                    .ifPresent(problems::add);
+        }
         if (loaded.kinds().containsValue(DocumentKind.ROLE)) {
             // A role declares no variables, and the playbook that uses it may define any.
             Predicate<Diagnostic> isUndefined = problem -> problem.code() == JinjaErrorCode.UNDEFINED;

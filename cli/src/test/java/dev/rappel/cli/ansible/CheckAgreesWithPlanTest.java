@@ -48,6 +48,23 @@ final class CheckAgreesWithPlanTest {
         project.rappel("plan", "--no-save").expect(verdict);
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '#', quoteCharacter = '^', textBlock = """
+        true  # {assert: {that: confirmed is defined}}
+        true  # {fail: {msg: wrong site}, when: site != 'south'}
+        false # {assert: {that: site == 'north'}}
+        false # {assert: {that: later.rc == 1}}
+        false # {fail: {}, when: later.rc == 1}
+        false # {fail: {}, ignore_errors: true}
+        false # {block: [{fail: {}}], rescue: [{debug: {}}]}
+        """)
+    void check_warns_of_an_assertion_that_blocks_the_plan(boolean blocks, String task) throws Exception {
+        project.play(ASK + "- " + task + "\n");
+
+        assertThat(project.rappel("check").expect(0).text().contains("R0344")).isEqualTo(blocks);
+        project.rappel("plan", "--no-save").expect(blocks ? 4 : 0);
+    }
+
     @Test
     void an_error_that_neither_reports_fails_the_host_that_reaches_it() throws Exception {
         project.play(ASK + "- {debug: {}, loop: \"{{ groups['absent'] }}\", when: later.rc == 0}\n");

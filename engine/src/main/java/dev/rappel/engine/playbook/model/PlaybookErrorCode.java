@@ -49,7 +49,8 @@ public enum PlaybookErrorCode implements DiagnosticCode {
     UNUSED_HANDLER("R0341"),
     /** A duplicate handler, or a misplaced {@code notify}, {@code listen} or {@code meta}. */
     HANDLER_USE("R0342"),
-    ANSIBLE_PLAYBOOK("R0343");
+    ANSIBLE_PLAYBOOK("R0343"),
+    FAILING_ASSERTION("R0344");
 
     private final String id;
 
