@@ -326,6 +326,7 @@ record VariableIncludes(TaskExpander expander) {
      * @param possible the targets that it may choose, whose variables are unknown until it has
      * @param relyOn receives the names whose values, or whose absence, the reading of the playbook has used
      * @param possibleNames caches whether any of the possible targets defines a name
+     * @param chosenVersions caches the files of each stored choice
      */
     private record Included(
             String key,
@@ -333,7 +334,8 @@ record VariableIncludes(TaskExpander expander) {
             List<String> possible,
             YamlFiles files,
             Consumer<String> relyOn,
-            Map<String, Boolean> possibleNames)
+            Map<String, Boolean> possibleNames,
+            Map<Value, List<String>> chosenVersions)
             implements Layer {
         Included(
                 String key,
@@ -341,7 +343,7 @@ record VariableIncludes(TaskExpander expander) {
                 List<String> possible,
                 YamlFiles files,
                 Consumer<String> relyOn) {
-            this(key, namespace, possible, files, relyOn, new ConcurrentHashMap<>());
+            this(key, namespace, possible, files, relyOn, new ConcurrentHashMap<>(), new ConcurrentHashMap<>());
         }
 
         @Override
@@ -374,11 +376,14 @@ record VariableIncludes(TaskExpander expander) {
                     }
                     return Optional.<Binding>of(new Binding.Unknown(name)).filter(_ -> mayDefine);
                 }
-                List<String> targets = loaded(stored);
-                if (namespace.isEmpty() || targets.isEmpty()) {
-                    return find(targets, name, scope);
+                if (namespace.isEmpty()) {
+                    return find(chosenVersions.computeIfAbsent(stored, _ -> versions(loaded(stored))), name, scope);
                 }
-                List<String> last = List.of(targets.getLast());
+                List<String> targets = loaded(stored);
+                if (targets.isEmpty()) {
+                    return Optional.empty();
+                }
+                List<String> last = versions(List.of(targets.getLast()));
                 return Optional.of(new Binding.Mapping(
                         entry -> find(last, entry, scope).orElseGet(() -> new Binding.Undefined(entry)),
                         () -> names(last, scope)));
@@ -409,20 +414,30 @@ record VariableIncludes(TaskExpander expander) {
                     .toList();
         }
 
-        private Optional<Binding> find(List<String> targets, String name, HostScope scope) {
-            return layers(targets).toList().reversed().stream()
-                    .flatMap(layer -> layer.find(name, scope).stream())
-                    .findFirst();
+        private Optional<Binding> find(List<String> versions, String name, HostScope scope) {
+            for (String version : versions.reversed()) {
+                Optional<Binding> found = layerOf(version).flatMap(layer -> layer.find(name, scope));
+                if (found.isPresent()) {
+                    return found;
+                }
+            }
+            return Optional.empty();
+        }
+
+        private static List<String> versions(List<String> targets) {
+            return targets.stream().flatMap(String::lines).toList();
         }
 
         private Stream<Layer> layers(List<String> targets) {
-            return targets.stream().flatMap(String::lines).flatMap(version -> {
-                try {
-                    return Stream.of(files.variablesOf(version));
-                } catch (Refusal unreadable) {
-                    return Stream.empty(); // The task fails on a host that chooses this file.
-                }
-            });
+            return versions(targets).stream().flatMap(version -> layerOf(version).stream());
+        }
+
+        private Optional<Layer> layerOf(String version) {
+            try {
+                return Optional.of(files.variablesOf(version));
+            } catch (Refusal unreadable) {
+                return Optional.empty(); // The task fails on a host that chooses this file.
+            }
         }
     }
 }

@@ -41,6 +41,6 @@ record Inputs(Set<String> names, List<Trace.Learned> learned, List<Trace.Masking
             return first == second
                     || ((first instanceof Value.Text || first instanceof Value.Bool) && first.equals(second));
         }
-        return one.equals(other);
+        return one == other || one.equals(other);
     }
 }

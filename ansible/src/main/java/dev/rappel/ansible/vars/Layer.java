@@ -25,7 +25,15 @@ public interface Layer {
     }
 
     private static boolean overlap(Set<String> some, Set<String> others) {
-        return some.size() <= others.size() ? some.stream().anyMatch(others::contains) : overlap(others, some);
+        if (some.size() > others.size()) {
+            return overlap(others, some);
+        }
+        for (String name : some) {
+            if (others.contains(name)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     static Layer of(List<InventoryVariable> variables) {

@@ -3,6 +3,7 @@ package dev.rappel.ansible.vars;
 import dev.rappel.engine.inventory.Host;
 import dev.rappel.engine.text.SecretSink;
 import dev.rappel.engine.value.NameBindings;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -64,36 +65,38 @@ public record VariableStack(
     /** Returns all layers, in Ansible's increasing order of precedence. */
     List<Layer> layers() {
         PlaybookVariables playbook = play.playbook();
-        return Stream.of(
-                        List.of(Facts.PENDING, HostLayers.CONNECTION_DEFAULTS),
-                        play.publicDefaults(),
-                        role.defaults(),
-                        List.of(HostLayers.INVENTORY, Facts.LAYER),
-                        play.own(),
-                        play.publicVars(),
-                        role.vars(),
-                        taskVars,
-                        playbook.included(),
-                        List.of(HostLayers.ASSIGNED),
-                        playbook.pendingFacts(),
-                        role.params(),
-                        includeParams,
-                        List.of(playbook.extra(), play.settings(), HostLayers.MAGIC, play.magic()),
-                        magic)
-                .flatMap(List::stream)
-                .toList();
+        return concat(List.of(
+                List.of(Facts.PENDING, HostLayers.CONNECTION_DEFAULTS),
+                play.publicDefaults(),
+                role.defaults(),
+                List.of(HostLayers.INVENTORY, Facts.LAYER),
+                play.own(),
+                play.publicVars(),
+                role.vars(),
+                taskVars,
+                playbook.included(),
+                List.of(HostLayers.ASSIGNED),
+                playbook.pendingFacts(),
+                role.params(),
+                includeParams,
+                List.of(playbook.extra(), play.settings(), HostLayers.MAGIC, play.magic()),
+                magic));
     }
 
     /** Returns the layers that {@code hostvars} has, which are those that do not belong to a play. */
     List<Layer> hostLayers() {
         PlaybookVariables playbook = play.playbook();
-        return Stream.of(
-                        List.of(Facts.PENDING, HostLayers.INVENTORY, Facts.LAYER),
-                        playbook.included(),
-                        List.of(HostLayers.ASSIGNED),
-                        playbook.pendingFacts(),
-                        List.of(playbook.extra(), play.settings(), HostLayers.MAGIC))
-                .flatMap(List::stream)
-                .toList();
+        return concat(List.of(
+                List.of(Facts.PENDING, HostLayers.INVENTORY, Facts.LAYER),
+                playbook.included(),
+                List.of(HostLayers.ASSIGNED),
+                playbook.pendingFacts(),
+                List.of(playbook.extra(), play.settings(), HostLayers.MAGIC)));
+    }
+
+    private static List<Layer> concat(List<List<? extends Layer>> parts) {
+        List<Layer> all = new ArrayList<>();
+        parts.forEach(all::addAll);
+        return all;
     }
 }

@@ -53,6 +53,9 @@ public interface NameBindings {
 
     /** Returns bindings in which the given variables are unknown. */
     default NameBindings withUnknown(Set<String> names) {
+        if (names.isEmpty()) {
+            return this;
+        }
         Set<String> later = Set.copyOf(names);
         return new BindingsWithLookups(
                 asked -> later.contains(Qualified.parse(asked).name()) ? new Unknown() : find(asked), lookups());
@@ -60,7 +63,7 @@ public interface NameBindings {
 
     /** Returns the values that tasks have set on another host, if these bindings hold such values. */
     default NameBindings ofHost(String host) {
-        return name -> find(host + Qualified.SEPARATOR + name);
+        return name -> find(Qualified.SEPARATOR + host + Qualified.SEPARATOR + name);
     }
 
     /** A name that {@link #ofHost} may have qualified with a host. */
@@ -68,9 +71,12 @@ public interface NameBindings {
         private static final char SEPARATOR = '\0';
 
         public static Qualified parse(String text) {
-            int at = text.indexOf(SEPARATOR);
-            return new Qualified(
-                    at < 0 ? Optional.empty() : Optional.of(text.substring(0, at)), text.substring(at + 1));
+            // The leading separator spares a search of each plain name, of which a large plan parses millions.
+            if (text.isEmpty() || text.charAt(0) != SEPARATOR) {
+                return new Qualified(Optional.empty(), text);
+            }
+            int at = text.indexOf(SEPARATOR, 1);
+            return new Qualified(Optional.of(text.substring(1, at)), text.substring(at + 1));
         }
     }
 }

@@ -54,6 +54,7 @@ public enum AnsibleSetting {
         SSH_ARGUMENTS
     }
 
+    private final String key = name().toLowerCase(Locale.ROOT);
     final Type type;
 
     /** The keys in the file and the environment variables, separated by spaces. The last one that is set wins. */
@@ -66,6 +67,6 @@ public enum AnsibleSetting {
 
     /** Returns the name under which a plan stores the setting. */
     String key() {
-        return name().toLowerCase(Locale.ROOT);
+        return key;
     }
 }

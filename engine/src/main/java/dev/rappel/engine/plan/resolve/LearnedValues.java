@@ -12,6 +12,8 @@ import java.util.concurrent.atomic.AtomicLong;
  * Thread-safe.
  */
 public final class LearnedValues {
+    private static final NameBindings.Bound ABSENT = new NameBindings.Absent();
+
     private final Map<String, Map<String, NameBindings.Bound>> hosts = new ConcurrentHashMap<>();
     private final Set<String> flags = ConcurrentHashMap.newKeySet();
     private final AtomicLong changes = new AtomicLong();
@@ -29,7 +31,7 @@ public final class LearnedValues {
             if (flags.contains(name.name())) {
                 return new NameBindings.Known(new Value.Bool(true));
             }
-            return name.host().map(this::of).orElse(known).getOrDefault(name.name(), new NameBindings.Absent());
+            return (name.host().isEmpty() ? known : of(name.host().get())).getOrDefault(name.name(), ABSENT);
         };
     }
 
