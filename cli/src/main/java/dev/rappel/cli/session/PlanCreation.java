@@ -10,6 +10,7 @@ import dev.rappel.engine.inventory.Inventory;
 import dev.rappel.engine.ledger.Ledger;
 import dev.rappel.engine.ledger.UndoOptions;
 import dev.rappel.engine.module.ReportsUnreachableHosts;
+import dev.rappel.engine.module.Silences;
 import dev.rappel.engine.plan.Plan;
 import dev.rappel.engine.plan.PlanRequest;
 import dev.rappel.engine.plan.check.MissingLocalFileCheck;
@@ -287,8 +288,9 @@ public final class PlanCreation implements AutoCloseable {
             opened.connections().expectLocks();
         }
         String hosts = QuantityText.count(opened.hosts().size(), "host");
+        Silences silences = opened.connections().observations().silences();
         SequencedMap<String, Failure> unreachable;
-        try (WaitLine _ = waiting(() -> "connecting to " + hosts)) {
+        try (WaitLine _ = waiting(() -> "connecting to " + hosts + awaited(silences))) {
             unreachable = opened.connect();
         }
         if (!unreachable.isEmpty()) {
@@ -307,7 +309,7 @@ public final class PlanCreation implements AutoCloseable {
         long start = System.nanoTime();
         AtomicReference<String> task = new AtomicReference<>("");
         PlaybookSession.Planned planned;
-        try (WaitLine _ = waiting(() -> "observing " + hosts + task.get())) {
+        try (WaitLine _ = waiting(() -> "observing " + hosts + awaited(silences) + task.get())) {
             planned = opened.plan(id, request, List.copyOf(unreachable.keySet()), title -> task.set(": " + title));
         }
         return new Result.Created(
@@ -318,6 +320,11 @@ public final class PlanCreation implements AutoCloseable {
                 opened,
                 Duration.ofNanos(System.nanoTime() - start),
                 unreachable.isEmpty());
+    }
+
+    private static String awaited(Silences silences) {
+        List<String> peers = silences.awaited();
+        return peers.isEmpty() ? "" : ", waiting for " + String.join(", ", peers);
     }
 
     /** Fleets and rehearsals show their own progress. */

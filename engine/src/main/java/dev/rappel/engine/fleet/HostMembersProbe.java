@@ -9,6 +9,7 @@ import dev.rappel.engine.module.ServiceCluster;
 import dev.rappel.engine.plan.observe.AffectedMember;
 import dev.rappel.engine.plan.observe.HostAccessWithPeers;
 import dev.rappel.engine.plan.observe.MemberFinder;
+import dev.rappel.engine.plan.observe.ProcessScan;
 import dev.rappel.engine.plan.resolve.LearnedValues;
 import dev.rappel.engine.playbook.model.Play;
 import dev.rappel.engine.text.Failure;
@@ -17,6 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** Finds the members of guarded services on the hosts of some plays. */
@@ -50,7 +52,7 @@ public record HostMembersProbe(Session session, List<Play> plays) {
      */
     public Map<String, Share> clusterIds() throws Failure, InterruptedException {
         Map<String, List<Found>> clusters = new Parallel(session.forks())
-                .map(hosts(), this::on).stream()
+                .map(hosts(), name -> on(name, true)).stream()
                         .flatMap(List::stream)
                         .filter(found -> found.affected().member().clusterId().isPresent())
                         .collect(Collectors.groupingBy(found -> found.affected().lockName()));
@@ -85,6 +87,11 @@ public record HostMembersProbe(Session session, List<Play> plays) {
     }
 
     List<Found> on(String name) throws Failure, InterruptedException {
+        return on(name, false);
+    }
+
+    /** @param onlyRunning whether members without a process may be left out, which is much cheaper on other hosts */
+    private List<Found> on(String name, boolean onlyRunning) throws Failure, InterruptedException {
         List<Play> own =
                 plays.stream().filter(play -> play.hosts().contains(name)).toList();
         Host host = session.inventory().host(name).orElseThrow();
@@ -102,11 +109,15 @@ public record HostMembersProbe(Session session, List<Play> plays) {
                 .guarded();
         HostAccess access = HostAccessWithPeers.partitionHosts(session.hosts(), play.hosts(), privileges)
                 .get(play.hosts().indexOf(name));
+        MemberFinder finder = new MemberFinder(session.calls(), play, new LearnedValues());
         return unlessUnreachable(
-                () -> new MemberFinder(session.calls(), play, new LearnedValues())
-                        .allOn(access, privileges, _ -> true).stream()
-                                .map(member -> new Found(member, access))
-                                .toList(),
+                () -> {
+                    Predicate<String> services =
+                            onlyRunning ? ProcessScan.candidates(access, finder.guardsOn(name))::contains : _ -> true;
+                    return finder.allOn(access, privileges, services).stream()
+                            .map(member -> new Found(member, access))
+                            .toList();
+                },
                 List.of());
     }
 

@@ -1,6 +1,7 @@
 package dev.rappel.engine.host;
 
 import dev.rappel.engine.module.HostAccess;
+import dev.rappel.engine.module.Parallel;
 import dev.rappel.engine.text.Failure;
 import java.time.Duration;
 import java.util.List;
@@ -29,6 +30,16 @@ public interface Hosts {
      */
     default HostAccess to(String host, RunAs runAs, Duration connectTimeout) throws Failure, InterruptedException {
         return to(host, runAs);
+    }
+
+    /** Like {@link #to(String, RunAs, Duration)}, but waits only briefly for a host that has been silent. */
+    default HostAccess toPeer(String host, RunAs runAs, Duration connectTimeout) throws Failure, InterruptedException {
+        Parallel.Piece<HostAccess> connect = () -> to(host, runAs, connectTimeout);
+        Optional<Failure> silence = observations().silences().checkBriefly(host, connect);
+        if (silence.isPresent()) {
+            throw silence.get();
+        }
+        return connect.run();
     }
 
     /**

@@ -2,6 +2,7 @@ package dev.rappel.engine.host;
 
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.Parallel;
+import dev.rappel.engine.module.Silences;
 import dev.rappel.engine.text.Failure;
 import java.time.Duration;
 import java.util.List;
@@ -28,13 +29,14 @@ import java.util.function.LongSupplier;
  *       can change a service through a connection of its own.
  * </ul>
  *
- * <p>The lifetime counts from the arrival, or else each task would wait again for a member that does not respond. Those who ask while a question is being answered wait for that answer. A failure is not kept.
+ * <p>The lifetime counts from the arrival, or else an answer that took long would be of no use to the next task. Those who ask while a question is being answered wait for that answer. A failure is not kept.
  */
 public final class Observations {
     private final LongSupplier nanoTime;
     private final AtomicInteger acts = new AtomicInteger();
     private volatile Map<String, Answers> byHost = new ConcurrentHashMap<>();
     private volatile Answers general = new Answers();
+    private final Silences silences = new Silences();
 
     private record Answer(Future<?> value, AtomicLong arrivedAt) {}
 
@@ -44,6 +46,11 @@ public final class Observations {
 
     Observations(LongSupplier nanoTime) {
         this.nanoTime = nanoTime;
+    }
+
+    /** Returns the peers that have not answered. Unlike the answers, that knowledge does not expire. */
+    public Silences silences() {
+        return silences;
     }
 
     public synchronized void expire() {

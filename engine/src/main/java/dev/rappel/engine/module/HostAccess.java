@@ -73,6 +73,11 @@ public interface HostAccess {
         return ask.run();
     }
 
+    /** Returns the hosts and members that have not answered during this command. */
+    default Silences silences() {
+        return new Silences();
+    }
+
     /** Makes all later queries ask anew, as a health check must. A {@link #pause} does so too. */
     default void expireObservations() {}
 

@@ -33,6 +33,16 @@ public interface ServiceGuard {
     Script detection(String host, List<Disruption.Target> targets, GuardSettings settings) throws Failure;
 
     /**
+     * Returns words of which one occurs in the name or the command line of each running member. A search for running
+     * members then skips {@link #detection} on hosts without such a process. Never used before a disruption.
+     *
+     * @return empty to run the detection on every host
+     */
+    default List<String> processWords() {
+        return List.of();
+    }
+
+    /**
      * Returns the members of this service that go down with the targets, omitting those that are already down or whose
      * cluster is down. It should not query the host if no member is affected.
      *

@@ -9,6 +9,7 @@ import dev.rappel.engine.module.OutputListener;
 import dev.rappel.engine.module.Parallel;
 import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.ScriptResult;
+import dev.rappel.engine.module.Silences;
 import dev.rappel.engine.module.Step;
 import dev.rappel.engine.module.Upload;
 import dev.rappel.engine.ssh.shell.RemotePipe;
@@ -149,6 +150,11 @@ final class ConnectedHost implements HostAccess {
     @Override
     public <T> T share(Object question, Duration lifetime, Parallel.Piece<T> ask) throws Failure, InterruptedException {
         return hostConnection.observations().share(runAs, question, lifetime, ask);
+    }
+
+    @Override
+    public Silences silences() {
+        return hostConnection.observations().silences();
     }
 
     @Override

@@ -564,7 +564,11 @@ final class HostConnection {
     }
 
     HostClaim claim(HostClaim.Cluster cluster, HostClaim.Owner owner) throws Failure, InterruptedException {
-        return RemoteClaim.write(connection(CLAIM_CONNECT_TIMEOUT), spare, cluster, owner);
+        return RemoteClaim.write(connectionForClaim(), spare, cluster, owner);
+    }
+
+    Connection connectionForClaim() throws Failure, InterruptedException {
+        return connection(CLAIM_CONNECT_TIMEOUT);
     }
 
     /** Tests that a new login works and can start a shell. */

@@ -89,8 +89,10 @@ public final class HostConnections implements Hosts, AutoCloseable {
     @Override
     public HostAccess to(String host, RunAs runAs, Duration connecting) throws Failure, InterruptedException {
         HostConnection connection = connection(host);
-        connection.ready(runAs, connecting);
-        return new ConnectedHost(connection, runAs, uploadPriority);
+        return observations.silences().await(host, () -> {
+            connection.ready(runAs, connecting);
+            return new ConnectedHost(connection, runAs, uploadPriority);
+        });
     }
 
     @Override
@@ -136,7 +138,10 @@ public final class HostConnections implements Hosts, AutoCloseable {
     @Override
     public HostClaim claim(String host, HostClaim.Cluster cluster, HostClaim.Owner owner)
             throws Failure, InterruptedException {
-        return connection(host).claim(cluster, owner);
+        HostConnection connection = connection(host);
+        // Not `to`, which would open a shell that a claim does not need.
+        var _ = observations.silences().ask(host, connection::connectionForClaim);
+        return connection.claim(cluster, owner);
     }
 
     @Override
@@ -161,7 +166,7 @@ public final class HostConnections implements Hosts, AutoCloseable {
 
     /** Falls back to the login user, who may be able to claim a host without being allowed to become another. */
     private HostAccess forClaims(String host, RunAs runAs) throws Failure, InterruptedException {
-        HostAccess login = to(host, RunAs.LOGIN, HostConnection.CLAIM_CONNECT_TIMEOUT);
+        HostAccess login = toPeer(host, RunAs.LOGIN, HostConnection.CLAIM_CONNECT_TIMEOUT);
         try {
             return to(host, runAs, HostConnection.CLAIM_CONNECT_TIMEOUT);
         } catch (Failure refused) {
@@ -193,6 +198,7 @@ public final class HostConnections implements Hosts, AutoCloseable {
     /** Closes all connections, which releases all locks. Running scripts are not killed. */
     @Override
     public void close() {
+        observations.silences().stopProbes();
         closeConnections();
         onClose.run();
     }

@@ -26,6 +26,11 @@ public record DownMemberCluster(AffectedMember member, MemberHosts hosts) {
     /** Returns empty if no cluster with a quorum is found that the member may belong to. */
     public static Optional<DownMemberCluster> find(Hosts hosts, MemberFinder finder, DownMember down)
             throws InterruptedException {
+        return hosts.observations().silences().insisting(() -> search(hosts, finder, down), Optional::isPresent);
+    }
+
+    private static Optional<DownMemberCluster> search(Hosts hosts, MemberFinder finder, DownMember down)
+            throws InterruptedException {
         Parallel parallel = new Parallel(LikelyPeers.MAX_GROUP_SIZE);
         for (List<String> stage : LikelyPeers.of(finder, down.host(), Set.of())) {
             List<String> others =

@@ -37,6 +37,14 @@ public record MemberHosts(ServiceCluster cluster, SequencedMap<String, Integer> 
     public static MemberHosts find(
             Hosts hosts, MemberFinder finder, AffectedMember member, ServiceCluster cluster, List<String> known)
             throws InterruptedException {
+        return hosts.observations()
+                .silences()
+                .insisting(() -> search(hosts, finder, member, cluster, known), found -> found.isMajority(_ -> true));
+    }
+
+    private static MemberHosts search(
+            Hosts hosts, MemberFinder finder, AffectedMember member, ServiceCluster cluster, List<String> known)
+            throws InterruptedException {
         MemberHosts found = new MemberHosts(cluster, new LinkedHashMap<>());
         if (!cluster.needsReservation()) {
             found.members.put(member.host(), 1);
@@ -86,6 +94,11 @@ public record MemberHosts(ServiceCluster cluster, SequencedMap<String, Integer> 
     /** Describes the cluster of a member that is down, as the first of its peers that is found does. */
     public static Optional<ServiceCluster> clusterOfPeers(Hosts hosts, MemberFinder finder, AffectedMember member)
             throws InterruptedException {
+        return hosts.observations().silences().insisting(() -> askPeers(hosts, finder, member), Optional::isPresent);
+    }
+
+    private static Optional<ServiceCluster> askPeers(Hosts hosts, MemberFinder finder, AffectedMember member)
+            throws InterruptedException {
         for (String name : LikelyPeers.of(finder, member.host(), Set.of()).stream()
                 .flatMap(List::stream)
                 .toList()) {
@@ -103,7 +116,7 @@ public record MemberHosts(ServiceCluster cluster, SequencedMap<String, Integer> 
     }
 
     static HostAccess connect(Hosts hosts, String name, RunAs privileges) throws Failure, InterruptedException {
-        return HostAccessWithPeers.alone(hosts.to(name, privileges, CONNECT_TIMEOUT), hosts, privileges);
+        return HostAccessWithPeers.alone(hosts.toPeer(name, privileges, CONNECT_TIMEOUT), hosts, privileges);
     }
 
     public List<String> names() {

@@ -207,7 +207,7 @@ public final class Planner {
             int end = Math.min(tasks.size() + TaskPrefetch.TASKS, play.tasks().size());
             List<Task> next = play.tasks().subList(tasks.size(), end);
             List<PrefetchedHost> prefetched = hosts(order).stream()
-                    .map(host -> new PrefetchedHost(host, values))
+                    .map(host -> new PrefetchedHost(host, values, hosts.observations()))
                     .toList();
             try (TaskPrefetch prefetch = new TaskPrefetch(prefetched, play, next, calls, hosts, forks)) {
                 for (int index = tasks.size(); index < end; index++) {

@@ -1,6 +1,7 @@
 package dev.rappel.engine.plan.planner;
 
 import dev.rappel.engine.host.Hosts;
+import dev.rappel.engine.host.Observations;
 import dev.rappel.engine.host.RunAs;
 import dev.rappel.engine.inventory.Host;
 import dev.rappel.engine.module.HostAccess;
@@ -15,6 +16,7 @@ import dev.rappel.engine.plan.resolve.LearnedValues;
 import dev.rappel.engine.playbook.model.Play;
 import dev.rappel.engine.playbook.model.Task;
 import dev.rappel.engine.text.Failure;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.Iterator;
@@ -27,23 +29,27 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 
 /**
- * The prefetched observations of one host. One thread fetches them; the tasks use the completed
- * ones and wait for those in flight.
+ * The look-ahead for one host. One thread resolves the next tasks and puts the answers to their scripts into {@link
+ * Observations}, where a wait or a change ends them like any other. A task waits for an answer that is in flight.
  */
 final class PrefetchedHost {
+    /** The answers end with their group of tasks, whose evaluation may take long. */
+    private static final Duration LIFETIME = Duration.ofHours(1);
+
     private final Host host;
+    private final Observations observations;
     private final LearnedValues values;
     private final CompletableFuture<Prefetched> workedOut = new CompletableFuture<>();
 
     /**
      * @param version the modification count of the learned values when the iterations were resolved
      * @param iterations the resolved iterations, by task
-     * @param answers the script results, by user and script; empty if the script must run again
+     * @param announced the answers that were put into the observations
      */
     private record Prefetched(
             long version,
             IdentityHashMap<Task, List<ResolvedIteration>> iterations,
-            Map<ScriptKey, PendingResult> answers) {
+            Map<ScriptKey, PendingResult> announced) {
         static final Prefetched NOTHING = new Prefetched(-1, new IdentityHashMap<>(), Map.of());
     }
 
@@ -52,9 +58,11 @@ final class PrefetchedHost {
 
     private record ScriptKey(RunAs privileges, Script script) {}
 
+    /** Empty if the script must run again. */
     private static final class PendingResult extends CompletableFuture<Optional<ScriptResult>> {}
 
-    PrefetchedHost(Host host, LearnedValues values) {
+    PrefetchedHost(Host host, LearnedValues values, Observations observations) {
+        this.observations = observations;
         this.host = host;
         this.values = values;
     }
@@ -65,7 +73,7 @@ final class PrefetchedHost {
 
     /** Returns an instance with nothing prefetched. */
     static PrefetchedHost empty(Host host) {
-        PrefetchedHost nothing = new PrefetchedHost(host, new LearnedValues());
+        PrefetchedHost nothing = new PrefetchedHost(host, new LearnedValues(), new Observations());
         nothing.finish();
         return nothing;
     }
@@ -92,6 +100,7 @@ final class PrefetchedHost {
             }
             iterations.put(task, all);
         }
+        answers.forEach(observations.about(host.name())::put);
         workedOut.complete(new Prefetched(then, iterations, answers));
         Map<RunAs, List<ScriptKey>> byUser = new LinkedHashMap<>();
         answers.sequencedKeySet()
@@ -166,9 +175,11 @@ final class PrefetchedHost {
 
             @Override
             public ScriptResult run(Script script) throws Failure, InterruptedException {
-                PendingResult answer = await(workedOut).answers().get(new ScriptKey(privileges, script));
-                Optional<ScriptResult> reply =
-                        answer == null || !name().equals(host.name()) ? Optional.empty() : Parallel.result(answer);
+                var _ = await(workedOut);
+                Optional<PendingResult> answer = observations
+                        .about(name())
+                        .find(new ScriptKey(privileges, script), LIFETIME, PendingResult.class);
+                Optional<ScriptResult> reply = answer.isEmpty() ? Optional.empty() : Parallel.result(answer.get());
                 return reply.isPresent() ? reply.get() : super.run(script);
             }
         };
@@ -185,6 +196,11 @@ final class PrefetchedHost {
     /** Ends the prefetch; tasks that are still waiting run their scripts themselves. */
     private void finish() {
         boolean _ = workedOut.complete(Prefetched.NOTHING);
-        workedOut.join().answers().values().forEach(a -> a.complete(Optional.empty()));
+        workedOut.join().announced().values().forEach(a -> a.complete(Optional.empty()));
+    }
+
+    /** Drops the answers once their tasks are planned, so that memory does not grow with the play. */
+    void discard() {
+        workedOut.getNow(Prefetched.NOTHING).announced().keySet().forEach(observations.about(host.name())::remove);
     }
 }

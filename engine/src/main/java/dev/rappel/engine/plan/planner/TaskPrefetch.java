@@ -69,5 +69,6 @@ final class TaskPrefetch implements AutoCloseable {
     @Override
     public void close() {
         fetcher.interrupt();
+        hosts.values().forEach(PrefetchedHost::discard);
     }
 }

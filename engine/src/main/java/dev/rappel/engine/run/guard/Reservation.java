@@ -208,7 +208,7 @@ final class Reservation {
                 return Optional.of(new Blocker("is reserved by " + run.owner().name(), ""));
             }
         }
-        var _ = claims.write(found.names());
+        var _ = claim(found);
         List<ClaimingRun> over = others(survey).stream()
                 .filter(run -> run.displaced() && run.work().isEmpty())
                 .toList();
@@ -253,7 +253,7 @@ final class Reservation {
 
     private Optional<Blocker> contend(AffectedMember member, MemberHosts found, boolean first)
             throws InterruptedException {
-        List<String> claimed = claims.write(found.names());
+        List<String> claimed = claim(found);
         List<String> contested = claimed.stream()
                 .filter(host -> claims.on(host).filter(HostClaim::isContested).isPresent())
                 .toList();
@@ -281,6 +281,13 @@ final class Reservation {
         }
         succeed(over, member);
         return Optional.empty();
+    }
+
+    /** Returns the hosts that were claimed. One that has been silent gets its full deadline if a majority needs it. */
+    private List<String> claim(MemberHosts found) throws InterruptedException {
+        return hosts.observations()
+                .silences()
+                .insisting(() -> claims.write(found.names()), claimed -> found.isMajority(claimed::contains));
     }
 
     private ClaimSurvey survey(AffectedMember member, List<String> names) throws InterruptedException {

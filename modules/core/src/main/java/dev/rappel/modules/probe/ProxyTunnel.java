@@ -1,10 +1,7 @@
 package dev.rappel.modules.probe;
 
-import dev.rappel.engine.module.ConnectionCache;
+import dev.rappel.engine.module.ForwardingHost;
 import dev.rappel.engine.module.HostAccess;
-import dev.rappel.engine.module.Script;
-import dev.rappel.engine.module.ScriptResult;
-import dev.rappel.engine.module.Upload;
 import dev.rappel.engine.platform.Threads;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.net.RequestTarget;
@@ -16,8 +13,17 @@ import java.time.Duration;
 import java.util.Optional;
 
 /** A view of a host whose TCP connections go through an HTTP proxy's CONNECT method. */
-record ProxyTunnel(HostAccess host, RequestTarget proxy, Optional<String> authorization) implements HostAccess {
+final class ProxyTunnel extends ForwardingHost {
     private static final int MAX_REPLY_BYTES = 1 << 14;
+
+    private final RequestTarget proxy;
+    private final Optional<String> authorization;
+
+    ProxyTunnel(HostAccess host, RequestTarget proxy, Optional<String> authorization) {
+        super(host);
+        this.proxy = proxy;
+        this.authorization = authorization;
+    }
 
     @Override
     public ByteChannel connect(String address, int port, Duration deadline) throws Failure, InterruptedException {
@@ -26,7 +32,7 @@ record ProxyTunnel(HostAccess host, RequestTarget proxy, Optional<String> author
                 + authorization
                         .map(value -> "Proxy-Authorization: " + value + "\r\n")
                         .orElse("") + "\r\n";
-        ByteChannel channel = host.connect(proxy.host(), proxy.port(), deadline);
+        ByteChannel channel = super.connect(proxy.host(), proxy.port(), deadline);
         // Closing the channel is the only way to end a read that blocks.
         Thread watchdog = Threads.start("proxy timeout", () -> closeAfter(channel, deadline));
         try {
@@ -69,40 +75,5 @@ record ProxyTunnel(HostAccess host, RequestTarget proxy, Optional<String> author
         } catch (InterruptedException | IOException _) {
             // The tunnel is established, or the channel is closed already.
         }
-    }
-
-    @Override
-    public String name() {
-        return host.name();
-    }
-
-    @Override
-    public ScriptResult run(Script script) throws Failure, InterruptedException {
-        return host.run(script);
-    }
-
-    @Override
-    public void upload(Upload upload) throws Failure, InterruptedException {
-        host.upload(upload);
-    }
-
-    @Override
-    public Optional<byte[]> read(String path, long limit) throws Failure, InterruptedException {
-        return host.read(path, limit);
-    }
-
-    @Override
-    public ConnectionCache connectionCache() throws Failure, InterruptedException {
-        return host.connectionCache();
-    }
-
-    @Override
-    public void pause(Duration time) throws InterruptedException {
-        host.pause(time);
-    }
-
-    @Override
-    public Duration monotonicTime() {
-        return host.monotonicTime();
     }
 }

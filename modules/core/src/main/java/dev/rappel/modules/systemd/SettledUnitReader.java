@@ -2,7 +2,6 @@ package dev.rappel.modules.systemd;
 
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.ObservationMethod;
-import dev.rappel.engine.module.Script;
 import dev.rappel.engine.module.ScriptResult;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.DurationText;
@@ -26,9 +25,6 @@ record SettledUnitReader<S>(
         implements ObservationMethod.Reader<S> {
 
     private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
-
-    /** Changes the script, because planning would answer the unchanged one with its prefetched result. */
-    static final String AGAIN = ": again\n";
 
     ObservationMethod<S> observation() {
         return new ObservationMethod.Scripted<>(query.script(), this);
@@ -57,7 +53,7 @@ record SettledUnitReader<S>(
             host.reportProgress("waiting for an earlier job of %s (%s/%ss): it is %s"
                     .formatted(unit.unit(), time.elapsed().toSeconds(), limit.toSeconds(), now));
             host.pause(POLL_INTERVAL);
-            state = read(host.run(repeatedQuery()));
+            state = read(host.run(query.script()));
         }
         return state;
     }
@@ -66,11 +62,5 @@ record SettledUnitReader<S>(
     private boolean mustWait(UnitState unit) {
         return wanted.filter(state -> unit.stopping() || (state == SystemdArguments.State.RELOADED && unit.underWay()))
                 .isPresent();
-    }
-
-    private Script repeatedQuery() {
-        Script script = query.script();
-        return new Script(
-                AGAIN + script.text(), script.parameters(), script.environment(), script.deadline(), script.impact());
     }
 }

@@ -38,13 +38,10 @@ class SettledUnitReaderTest {
         String query =
                 ((ObservationMethod.Scripted<S>) module.observe(call)).script().text();
         MemoryHost host = new MemoryHost("host");
-        for (String script : List.of(query, SettledUnitReader.AGAIN + query)) {
-            host.onScript(script, _ -> {
-                String state = remaining.size() > 1 ? remaining.remove() : remaining.element();
-                return new ScriptResult(
-                        0, "--\nLoadState=loaded\nActiveState=" + state.replace("+", "\nJob=7") + "\n", "");
-            });
-        }
+        host.onScript(query, _ -> {
+            String state = remaining.size() > 1 ? remaining.remove() : remaining.element();
+            return new ScriptResult(0, "--\nLoadState=loaded\nActiveState=" + state.replace("+", "\nJob=7") + "\n", "");
+        });
         return Rounds.diff(host, module, call) instanceof Change.Some<S> some
                 ? some.acts().stream().map(Act::description).collect(Collectors.joining(" "))
                 : "nothing";

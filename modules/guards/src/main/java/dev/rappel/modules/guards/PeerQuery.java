@@ -26,7 +26,16 @@ record PeerQuery(ServerQuery own, String unit) {
         if (!own.file().document().probePeers() || !(sighting instanceof Sighting.Clustered(ClusterView view))) {
             return sighting;
         }
-        MemberList list = view.list();
+        // A cluster that is down is not guarded, so that finding needs the full deadline.
+        return own.host()
+                .silences()
+                .insisting(
+                        () -> withPeers(view.list()),
+                        found -> found.cluster().filter(all -> !all.isDown()).isPresent());
+    }
+
+    private Sighting withPeers(MemberList printed) throws InterruptedException {
+        MemberList list = printed;
         for (List<String> stage : stages(list.hostNames())) {
             if (!list.isComplete()) {
                 list = merge(list, viewsOn(stage));
@@ -40,6 +49,10 @@ record PeerQuery(ServerQuery own, String unit) {
      * likely peers, with exactly one member that none of their hosts runs.
      */
     Optional<ClusterView> borrowView() throws InterruptedException {
+        return own.host().silences().insisting(this::viewOfPeers, Optional::isPresent);
+    }
+
+    private Optional<ClusterView> viewOfPeers() throws InterruptedException {
         List<ClusterView> views = new ArrayList<>();
         for (List<String> stage : stages(Set.of())) {
             views.addAll(viewsOn(stage));
@@ -134,6 +147,8 @@ record PeerQuery(ServerQuery own, String unit) {
         Optional<HostAccess> inPlay = own.host().partitionHosts().stream()
                 .filter(host -> host.name().equals(name))
                 .findFirst();
-        return inPlay.isPresent() ? inPlay.get() : own.host().excludedHost(name, CONNECT_TIMEOUT);
+        return inPlay.isPresent()
+                ? inPlay.get()
+                : own.host().silences().ask(name, () -> own.host().excludedHost(name, CONNECT_TIMEOUT));
     }
 }

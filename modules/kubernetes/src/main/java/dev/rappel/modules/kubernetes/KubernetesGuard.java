@@ -34,6 +34,11 @@ public final class KubernetesGuard implements ServiceGuard {
     }
 
     @Override
+    public List<String> processWords() {
+        return List.of("kube-apiserver");
+    }
+
+    @Override
     public Script detection(String host, List<Disruption.Target> targets, GuardSettings settings) {
         return ApiServerHost.script(targets);
     }

@@ -4,6 +4,7 @@ import static java.util.stream.Collectors.toMap;
 
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.Parallel;
+import dev.rappel.engine.module.Silences;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.modules.etcd.rpc.EtcdClient;
 import dev.rappel.modules.etcd.rpc.ListedMember;
@@ -15,7 +16,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Queries all members of a cluster in parallel, in one round trip. Recent answers are shared. */
+/**
+ * Queries all members of a cluster in parallel, in one round trip. Recent answers are shared. Each member gets its full
+ * deadline, except in the methods that say otherwise.
+ */
 public final class ClusterQuery {
     /** How long the members' answers are {@linkplain HostAccess#share shared}. */
     private static final Duration LIFETIME = Duration.ofSeconds(3);
@@ -27,6 +31,13 @@ public final class ClusterQuery {
     private static final String STATUS = "status";
     private static final String VERSION = "cluster version";
 
+    /** How long a member that has been silent during this command is waited for. */
+    enum Wait {
+        FULL,
+        /** For decisions that do not need the member to be down. It gets its full deadline if there is no quorum. */
+        BRIEF
+    }
+
     private ClusterQuery() {}
 
     /**
@@ -37,7 +48,13 @@ public final class ClusterQuery {
      */
     public static ClusterState at(HostAccess host, MemberAccessByHost connections)
             throws Failure, InterruptedException {
-        return StrayMembers.ignoring(unsplit(host, connections));
+        return StrayMembers.ignoring(unsplit(host, connections, Wait.FULL));
+    }
+
+    /** Like {@link #at}, but waits only briefly for a member that has been silent. */
+    public static ClusterState atBriefly(HostAccess host, MemberAccessByHost connections)
+            throws Failure, InterruptedException {
+        return StrayMembers.ignoring(unsplit(host, connections, Wait.BRIEF));
     }
 
     /**
@@ -46,13 +63,13 @@ public final class ClusterQuery {
      */
     public static Map<String, ListedMember> strayMembers(HostAccess host, MemberAccessByHost connections)
             throws Failure, InterruptedException {
-        return StrayMembers.in(unsplit(host, connections));
+        return StrayMembers.in(unsplit(host, connections, Wait.FULL));
     }
 
     /** A cluster that was restored on a single host would otherwise be taken for a stray member, and be replaced. */
-    private static ClusterState unsplit(HostAccess host, MemberAccessByHost connections)
+    private static ClusterState unsplit(HostAccess host, MemberAccessByHost connections, Wait wait)
             throws Failure, InterruptedException {
-        ClusterState state = DefaultMembers.ignoringEmpty(includingDefaultMembers(host, connections));
+        ClusterState state = DefaultMembers.ignoringEmpty(of(host.partitionHosts(), connections, wait));
         if (state.isOneCluster()) {
             return state;
         }
@@ -72,15 +89,9 @@ public final class ClusterQuery {
      */
     public static boolean runsEmptyDefaultMember(HostAccess host, MemberAccessByHost connections)
             throws Failure, InterruptedException {
-        ClusterState state = includingDefaultMembers(host, connections);
+        ClusterState state = of(host.partitionHosts(), connections);
         return state.on(host.name()).isPresent()
                 && DefaultMembers.ignoringEmpty(state).on(host.name()).isEmpty();
-    }
-
-    /** Like {@link #at}, but reports the empty member started by a distribution's etcd package as a separate cluster. */
-    static ClusterState includingDefaultMembers(HostAccess host, MemberAccessByHost connections)
-            throws Failure, InterruptedException {
-        return of(host.partitionHosts(), connections);
     }
 
     /**
@@ -100,18 +111,41 @@ public final class ClusterQuery {
     /** Queries the members on these hosts. Several members are always asked together, so that their answers compare. */
     public static ClusterState of(List<HostAccess> hosts, MemberAccessByHost connections)
             throws Failure, InterruptedException {
+        return of(hosts, connections, Wait.FULL);
+    }
+
+    /** Like {@link #of(List, MemberAccessByHost)}, but waits only briefly for a member that has been silent. */
+    public static ClusterState ofBriefly(List<HostAccess> hosts, MemberAccessByHost connections)
+            throws Failure, InterruptedException {
+        return of(hosts, connections, Wait.BRIEF);
+    }
+
+    private static ClusterState of(List<HostAccess> hosts, MemberAccessByHost connections, Wait wait)
+            throws Failure, InterruptedException {
+        ClusterState state = shared(hosts, connections, wait, LIFETIME);
+        // Both kinds of query share their answers, so a full one may have found a brief one's.
+        boolean insists = wait == Wait.FULL || !state.hasQuorum();
+        return insists && state.unresponsive().stream().anyMatch(MemberReport.Unresponsive::brief)
+                ? shared(hosts, connections, Wait.FULL, Duration.ZERO)
+                : state;
+    }
+
+    private static ClusterState shared(
+            List<HostAccess> hosts, MemberAccessByHost connections, Wait wait, Duration lifetime)
+            throws Failure, InterruptedException {
         Map<String, String> units = hosts.stream()
                 .collect(toMap(HostAccess::name, h -> connections.of(h).unit()));
         if (hosts.size() <= 1) {
-            return new ClusterState(Parallel.all(hosts, h -> report(h, connections, LIFETIME)), units);
+            return new ClusterState(Parallel.all(hosts, h -> report(h, connections, wait, lifetime)), units);
         }
         List<Question> questions =
                 hosts.stream().map(h -> Question.of(REPORT, h, connections)).toList();
         return hosts.getFirst()
                 .share(
                         questions,
-                        LIFETIME,
-                        () -> new ClusterState(Parallel.all(hosts, h -> report(h, connections, Duration.ZERO)), units));
+                        lifetime,
+                        () -> new ClusterState(
+                                Parallel.all(hosts, h -> report(h, connections, wait, Duration.ZERO)), units));
     }
 
     /** Returns the status of the host's member, which needs no quorum. */
@@ -149,27 +183,48 @@ public final class ClusterQuery {
         }
     }
 
-    private static MemberReport report(HostAccess host, MemberAccessByHost connections, Duration lifetime)
+    private static MemberReport report(HostAccess host, MemberAccessByHost connections, Wait wait, Duration lifetime)
             throws Failure, InterruptedException {
+        Parallel.Piece<MemberReport> query = () -> queryMember(
+                host.name(),
+                () -> MemberConnector.open(host, connections),
+                rpc -> host.share(Question.of(STATUS, host, connections), Duration.ZERO, rpc::status),
+                rpc -> host.share(Question.of(VERSION, host, connections), Duration.ZERO, rpc::clusterVersion));
+        String peer = connections.of(host).unit() + " on " + host.name();
         return host.share(
                 Question.of(REPORT, host, connections),
                 lifetime,
-                () -> queryMember(
-                        host.name(),
-                        () -> MemberConnector.open(host, connections),
-                        rpc -> host.share(Question.of(STATUS, host, connections), Duration.ZERO, rpc::status),
-                        rpc -> host.share(
-                                Question.of(VERSION, host, connections), Duration.ZERO, rpc::clusterVersion)));
+                () -> unlessSilent(host.silences(), peer, host.name(), wait, query));
     }
 
     /** Queries another member at its client URL, through the connection to a host of its cluster. */
-    static MemberReport remote(HostAccess via, MemberAccess access, String name, String url, String clusterVersion)
+    static MemberReport remote(
+            HostAccess via, MemberAccess access, String name, String url, String clusterVersion, Wait wait)
             throws Failure, InterruptedException {
+        Parallel.Piece<MemberReport> query = () -> queryMember(
+                name, () -> MemberConnector.remote(via, access, url), EtcdClient::status, _ -> clusterVersion);
         return via.share(
-                List.of(Question.of(REPORT, via, access), name, url, clusterVersion),
+                List.of(Question.of(REPORT, via, access), name, url, clusterVersion, wait),
                 LIFETIME,
-                () -> queryMember(
-                        name, () -> MemberConnector.remote(via, access, url), EtcdClient::status, _ -> clusterVersion));
+                () -> unlessSilent(via.silences(), name + " at " + url, name, wait, query));
+    }
+
+    /** Returns an {@link MemberReport.Unresponsive} instead of throwing if the query fails. */
+    private static MemberReport unlessSilent(
+            Silences silences, String peer, String host, Wait wait, Parallel.Piece<MemberReport> query)
+            throws InterruptedException {
+        Optional<Failure> silence = wait == Wait.BRIEF ? silences.checkBriefly(peer, query) : Optional.empty();
+        try {
+            return silence.isPresent() ? unresponsive(host, silence.get(), true) : silences.await(peer, query);
+        } catch (Failure e) {
+            return unresponsive(host, e, false);
+        }
+    }
+
+    private static MemberReport unresponsive(String host, Failure e, boolean brief) {
+        // Without the host's name, so that members that are down for one cause are reported together.
+        String why = e.is(MemberReason.NOT_RUNNING) ? "etcd is not running: " + e.why() : e.getMessage();
+        return new MemberReport.Unresponsive(host, MemberReason.of(e), why, e.help(), brief);
     }
 
     /**
@@ -182,15 +237,12 @@ public final class ClusterQuery {
                 .isPresent();
     }
 
-    /**
-     * Queries one member, returning a {@link MemberReport.Unresponsive} instead of throwing if it fails.
-     */
     private static MemberReport queryMember(
             String host,
             Parallel.Piece<EtcdClient> connector,
             Parallel.Work<EtcdClient, MemberStatus> askStatus,
             Parallel.Work<EtcdClient, String> askVersion)
-            throws InterruptedException {
+            throws Failure, InterruptedException {
         try (EtcdClient rpc = connector.run();
                 Parallel.Pending<String> clusterVersion = Parallel.start(() -> askVersion.of(rpc));
                 Parallel.Pending<List<ListedMember>> listed = Parallel.start(() -> {
@@ -221,10 +273,6 @@ public final class ClusterQuery {
                         new MemberReport.ReadFailure(MemberReason.of(e), e.why().isEmpty() ? e.what() : e.why()));
             }
             return new MemberReport.Answered(host, status, version, members, alarms, readFailure);
-        } catch (Failure e) {
-            // Without the host's name, so that members that are down for one cause are reported together.
-            String why = e.is(MemberReason.NOT_RUNNING) ? "etcd is not running: " + e.why() : e.getMessage();
-            return new MemberReport.Unresponsive(host, MemberReason.of(e), why, e.help());
         }
     }
 }

@@ -15,7 +15,8 @@ import java.util.function.Predicate;
 /**
  * Queries every member of one host's cluster, regardless of which hosts are in the play. Members on hosts of the play
  * are reached over SSH. Other members, such as those excluded by {@code --limit}, are reached at their client URLs
- * through this host. Members of other clusters are ignored.
+ * through this host. Members of other clusters are ignored. A member that has been silent is waited for only briefly,
+ * except in {@link #ofAllMembers}.
  */
 public final class ClusterSurvey {
     /**
@@ -38,7 +39,7 @@ public final class ClusterSurvey {
                 return state;
             }
         }
-        ClusterState all = ClusterQuery.includingDefaultMembers(host, connections);
+        ClusterState all = ClusterQuery.ofBriefly(host.partitionHosts(), connections);
         Optional<Long> cluster = clusterOf(host, connections, all);
         List<MemberReport> own = all.reports().stream()
                 .filter(report -> report instanceof MemberReport.Answered answered
@@ -51,7 +52,7 @@ public final class ClusterSurvey {
     /** Like {@link ClusterQuery#at}, but also queries the members that have no host in the play. */
     public static ClusterState beyondPlay(HostAccess host, MemberAccessByHost connections)
             throws Failure, InterruptedException {
-        ClusterState state = ClusterQuery.at(host, connections);
+        ClusterState state = ClusterQuery.atBriefly(host, connections);
         return state.unresponsive().isEmpty() && state.isOneCluster()
                 ? withRemoteMembers(host, connections, state)
                 : state;
@@ -63,7 +64,18 @@ public final class ClusterSurvey {
      */
     public static ClusterState ofAllMembers(HostAccess host, MemberAccessByHost connections)
             throws Failure, InterruptedException {
-        ClusterState state = ClusterQuery.at(host, connections);
+        return ofAllMembers(host, connections, ClusterQuery.at(host, connections), ClusterQuery.Wait.FULL);
+    }
+
+    /** Like {@link #ofAllMembers}, but waits only briefly for a member that has been silent. */
+    public static ClusterState ofAllMembersBriefly(HostAccess host, MemberAccessByHost connections)
+            throws Failure, InterruptedException {
+        return ofAllMembers(host, connections, ClusterQuery.atBriefly(host, connections), ClusterQuery.Wait.BRIEF);
+    }
+
+    private static ClusterState ofAllMembers(
+            HostAccess host, MemberAccessByHost connections, ClusterState state, ClusterQuery.Wait wait)
+            throws Failure, InterruptedException {
         List<ListedMember> missing = missing(state);
         boolean unambiguous = state.unresponsive().stream()
                 .allMatch(report -> report.reason() == MemberReason.NOT_RUNNING
@@ -75,7 +87,7 @@ public final class ClusterSurvey {
                 .filter(member -> state.unresponsive().stream()
                         .noneMatch(report -> report.host().equals(member.name())))
                 .toList();
-        return withRemoteMembers(state.voterHost(host), connections, state, outsidePlay);
+        return withRemoteMembers(state.voterHost(host), connections, state, outsidePlay, wait);
     }
 
     /** Adds the members of other clusters that answer at the client URLs of this cluster's missing members. */
@@ -88,7 +100,9 @@ public final class ClusterSurvey {
         long own = state.answered().getFirst().status().cluster();
         Predicate<MemberStatus> foreign = status -> status.cluster() != own;
         List<MemberReport> reports = new ArrayList<>(state.reports());
-        Parallel.all(missing(state), member -> remote(via, connections.of(via), state, member, foreign))
+        Parallel.all(
+                        missing(state),
+                        member -> remote(via, connections.of(via), state, member, foreign, ClusterQuery.Wait.BRIEF))
                 .forEach(report -> report.ifPresent(reports::add));
         return new ClusterState(reports, state.units());
     }
@@ -146,11 +160,15 @@ public final class ClusterSurvey {
 
     private static ClusterState withRemoteMembers(HostAccess host, MemberAccessByHost connections, ClusterState state)
             throws Failure, InterruptedException {
-        return withRemoteMembers(host, connections, state, missing(state));
+        return withRemoteMembers(host, connections, state, missing(state), ClusterQuery.Wait.BRIEF);
     }
 
     private static ClusterState withRemoteMembers(
-            HostAccess host, MemberAccessByHost connections, ClusterState state, List<ListedMember> missing)
+            HostAccess host,
+            MemberAccessByHost connections,
+            ClusterState state,
+            List<ListedMember> missing,
+            ClusterQuery.Wait wait)
             throws Failure, InterruptedException {
         if (missing.isEmpty()) {
             return state;
@@ -159,8 +177,8 @@ public final class ClusterSurvey {
         // An advertised URL may lead to a load balancer, and so to any member.
         Parallel.all(
                         missing,
-                        member ->
-                                remote(host, connections.of(host), state, member, status -> status.id() == member.id()))
+                        member -> remote(
+                                host, connections.of(host), state, member, status -> status.id() == member.id(), wait))
                 .forEach(report -> report.ifPresent(reports::add));
         return new ClusterState(reports, state.units());
     }
@@ -170,12 +188,13 @@ public final class ClusterSurvey {
             MemberAccess access,
             ClusterState state,
             ListedMember member,
-            Predicate<MemberStatus> wanted)
+            Predicate<MemberStatus> wanted,
+            ClusterQuery.Wait wait)
             throws Failure, InterruptedException {
         String clusterVersion = state.answered().getFirst().clusterVersion();
         for (String url : member.clientUrls()) {
             if (!Endpoint.isLocalUrl(url)
-                    && ClusterQuery.remote(via, access, state.uniqueName(member), url, clusterVersion)
+                    && ClusterQuery.remote(via, access, state.uniqueName(member), url, clusterVersion, wait)
                             instanceof MemberReport.Answered answered
                     && wanted.test(answered.status())) {
                 return Optional.of(answered);

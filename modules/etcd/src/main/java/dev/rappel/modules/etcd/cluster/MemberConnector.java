@@ -1,5 +1,6 @@
 package dev.rappel.modules.etcd.cluster;
 
+import dev.rappel.engine.module.ForwardingHost;
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.module.Script;
 import dev.rappel.engine.text.Failure;
@@ -9,8 +10,11 @@ import dev.rappel.modules.etcd.rpc.EtcdClient;
 import dev.rappel.modules.etcd.rpc.EtcdClientTls;
 import dev.rappel.modules.etcd.rpc.EtcdCredentials;
 import dev.rappel.modules.etcd.rpc.EtcdError;
+import java.nio.channels.ByteChannel;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 
@@ -19,6 +23,9 @@ import java.util.Optional;
  * configuration.
  */
 public final class MemberConnector {
+    /** The kernel accepts a connection however busy the member is. This allows for two lost SYN packets. */
+    private static final Duration REMOTE_CONNECT_TIMEOUT = Duration.ofSeconds(5);
+
     private MemberConnector() {}
 
     /**
@@ -80,13 +87,20 @@ public final class MemberConnector {
                 : Optional.empty();
         Endpoint endpoint = new Endpoint(url.host(), url.port(), url.host(), tls, Optional.empty());
         Optional<EtcdCredentials> user = access.credentials();
+        HostAccess dialer = new ForwardingHost(via) {
+            @Override
+            public ByteChannel connect(String address, int port, Duration deadline)
+                    throws Failure, InterruptedException {
+                return super.connect(address, port, Collections.min(List.of(deadline, REMOTE_CONNECT_TIMEOUT)));
+            }
+        };
         try {
-            return EtcdClient.open(via, endpoint, user);
+            return EtcdClient.open(dialer, endpoint, user);
         } catch (Failure refused) {
             if (user.isEmpty() || !refused.is(EtcdError.NOT_SUPPORTED_FOR_LEARNER)) {
                 throw refused;
             }
-            return EtcdClient.open(via, endpoint, authenticateAtVoter(via, access, user.get(), refused));
+            return EtcdClient.open(dialer, endpoint, authenticateAtVoter(via, access, user.get(), refused));
         }
     }
 

@@ -43,8 +43,17 @@ public sealed interface MemberReport {
         }
     }
 
-    /** A member that did not answer. */
-    record Unresponsive(String host, MemberReason reason, String why, String help) implements MemberReport {}
+    /**
+     * A member that did not answer.
+     *
+     * @param brief whether it had been silent before, and was given only a brief wait
+     */
+    record Unresponsive(String host, MemberReason reason, String why, String help, boolean brief)
+            implements MemberReport {
+        public Unresponsive(String host, MemberReason reason, String why, String help) {
+            this(host, reason, why, help, false);
+        }
+    }
 
     /** A failed read on a member that did report its status. */
     record ReadFailure(MemberReason reason, String why) {}

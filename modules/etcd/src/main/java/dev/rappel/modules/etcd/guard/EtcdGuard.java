@@ -37,6 +37,11 @@ public final class EtcdGuard implements ServiceGuard {
     }
 
     @Override
+    public List<String> processWords() {
+        return List.of("etcd", "k3s");
+    }
+
+    @Override
     public Script detection(String host, List<Disruption.Target> targets, GuardSettings settings) throws Failure {
         return HostMembers.script(EtcdGuardSettings.unit(settings, host), targets);
     }

@@ -276,7 +276,7 @@ record GuardedMember(
         }
         List<HostAccess> hosts = host.partitionHosts();
         Parallel.Piece<Optional<ClusterProblem>> check =
-                () -> SplitCheck.of(host, connections, () -> ClusterQuery.of(hosts, connections))
+                () -> SplitCheck.of(host, connections, () -> ClusterQuery.ofBriefly(hosts, connections))
                         .split()
                         .map(ClusterSplit::problem);
         if (hosts.size() <= ClusterSurvey.MAX_HOSTS_AT_ONCE) {

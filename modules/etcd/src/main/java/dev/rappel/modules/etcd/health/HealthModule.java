@@ -91,7 +91,7 @@ public final class HealthModule implements ReadOnlyModule<HealthArguments, Healt
                 return cluster;
             }
         }
-        return ClusterQuery.at(host, connections(call));
+        return ClusterQuery.atBriefly(host, connections(call));
     }
 
     private static MemberAccessByHost connections(ModuleCall<HealthArguments> call) {

@@ -40,7 +40,7 @@ record StatusCollector(HostAccess host, MemberAccessByHost connections, MemberRe
         SplitCheck check = SplitCheck.of(
                 host,
                 connections,
-                () -> ElectionWait.settled(host, () -> ClusterSurvey.ofAllMembers(host, connections)));
+                () -> ElectionWait.settled(host, () -> ClusterSurvey.ofAllMembersBriefly(host, connections)));
         ClusterState cluster = check.cluster();
         List<HostAccess> running = host.partitionHosts().stream()
                 .filter(each -> mayBeRunning(cluster, each))

@@ -42,6 +42,11 @@ public final class PatroniGuard implements ServiceGuard {
     }
 
     @Override
+    public List<String> processWords() {
+        return List.of("patroni");
+    }
+
+    @Override
     public Script detection(String host, List<Disruption.Target> targets, GuardSettings settings) {
         return HostInstances.script(targets);
     }

@@ -124,7 +124,7 @@ public final class MemberRestartModule implements DisruptingModule<MemberRestart
     private static Optional<RestartNeed.Denial> denial(
             HostAccess host, DiscoveredMember member, MemberAccessByHost connections)
             throws Failure, InterruptedException {
-        ClusterState cluster = ClusterQuery.at(host, connections);
+        ClusterState cluster = ClusterQuery.atBriefly(host, connections);
         Optional<HostProblem> storage = RestartGuard.newerStorage(cluster, host.name(), member.installedMinor());
         if (storage.isPresent() || !cluster.hasQuorum()) {
             // An earlier task may enable the downgrade, on any host.
@@ -402,7 +402,7 @@ public final class MemberRestartModule implements DisruptingModule<MemberRestart
         if (configured.isPresent()) {
             return configured.get();
         }
-        return ClusterQuery.at(host, connections(call)).alarms()::contains;
+        return ClusterQuery.atBriefly(host, connections(call)).alarms()::contains;
     }
 
     /**
@@ -419,7 +419,8 @@ public final class MemberRestartModule implements DisruptingModule<MemberRestart
         } catch (Failure refused) {
             // Look for an alarm below. Without one, this may be a learner, which rejects writes.
         }
-        List<ClusterProblem> newAlarms = ClusterHealthCheck.alarms(ClusterQuery.at(host, connections), known.negate());
+        List<ClusterProblem> newAlarms =
+                ClusterHealthCheck.alarms(ClusterQuery.atBriefly(host, connections), known.negate());
         if (!newAlarms.isEmpty()) {
             throw ClusterProblem.failure(
                     Failure.Kind.FAILED, "an alarm was raised after " + host.name() + " was restarted", newAlarms);

@@ -19,7 +19,7 @@ final class PodProbeCheck {
         Optional<String> probe = member.manifest().flatMap(ParsedPodManifest::probeFailingUnderNoSpace);
         if (probe.isEmpty()
                 || member.process().isEmpty()
-                || ClusterQuery.at(host, connections).alarms().stream().noneMatch(MemberAlarm::isNoSpace)) {
+                || ClusterQuery.atBriefly(host, connections).alarms().stream().noneMatch(MemberAlarm::isNoSpace)) {
             return Optional.empty();
         }
         return Optional.of(new HostProblem(

@@ -1,0 +1,37 @@
+package dev.rappel.engine.plan.observe;
+
+import dev.rappel.engine.module.HostAccess;
+import dev.rappel.engine.module.Script;
+import dev.rappel.engine.module.ScriptResult;
+import dev.rappel.engine.module.ServiceGuard;
+import dev.rappel.engine.module.ShellResource;
+import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.value.Value;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** One scan of a host's processes, which shows for all guards whether they may have a running member there. */
+public final class ProcessScan {
+    private static final String SCRIPT = ShellResource.text(ProcessScan.class, "scan.sh");
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
+
+    private ProcessScan() {}
+
+    /** Returns the services of the guards that the scan does not rule out. */
+    public static Set<String> candidates(HostAccess host, List<ServiceGuard> guards)
+            throws Failure, InterruptedException {
+        String words =
+                guards.stream().flatMap(guard -> guard.processWords().stream()).collect(Collectors.joining("\n"));
+        ScriptResult scan = words.isEmpty()
+                ? new ScriptResult(0, "", "")
+                : host.run(Script.of(SCRIPT, TIMEOUT, new Value.Text(words)).withImpact(Script.Impact.NONE));
+        return guards.stream()
+                .filter(guard -> !scan.ok()
+                        || guard.processWords().isEmpty()
+                        || guard.processWords().stream().anyMatch(scan.out()::contains))
+                .map(ServiceGuard::service)
+                .collect(Collectors.toSet());
+    }
+}
