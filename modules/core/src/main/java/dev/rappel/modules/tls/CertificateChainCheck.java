@@ -82,7 +82,7 @@ public final class CertificateChainCheck {
      * Whether a CA certificate is allowed to sign. This check matches Go, which verifies the validity period and
      * constraints of a root, whereas Java accepts any trust anchor.
      */
-    private static boolean canSign(X509Certificate ca) {
+    public static boolean canSign(X509Certificate ca) {
         Instant now = Instant.now();
         boolean[] keyUsage = ca.getKeyUsage();
         return !now.isBefore(ca.getNotBefore().toInstant())

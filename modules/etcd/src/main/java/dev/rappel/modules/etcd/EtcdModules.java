@@ -4,10 +4,15 @@ import dev.rappel.engine.module.ModuleRegistration;
 import dev.rappel.engine.module.ModuleSource;
 import dev.rappel.engine.platform.UserCacheDirectory;
 import dev.rappel.modules.etcd.availability.AvailabilityModule;
+import dev.rappel.modules.etcd.certificates.AddCertificatesModule;
 import dev.rappel.modules.etcd.certificates.CertificateFilesModule;
 import dev.rappel.modules.etcd.certificates.ExpiredCaRestartModule;
+import dev.rappel.modules.etcd.certificates.IssueModule;
 import dev.rappel.modules.etcd.certificates.RenewalPreflightModule;
 import dev.rappel.modules.etcd.consistency.CompareModule;
+import dev.rappel.modules.etcd.creation.BootstrapModule;
+import dev.rappel.modules.etcd.creation.CreationPreflightModule;
+import dev.rappel.modules.etcd.creation.InstallModule;
 import dev.rappel.modules.etcd.downgrade.DowngradeModule;
 import dev.rappel.modules.etcd.downgrade.RaftSnapshotModule;
 import dev.rappel.modules.etcd.health.CertificateExpiryModule;
@@ -40,6 +45,8 @@ import dev.rappel.modules.etcd.status.StatusModule;
 import dev.rappel.modules.etcd.tuning.MeasureModule;
 import dev.rappel.modules.etcd.tuning.PeerTrafficPriorityModule;
 import dev.rappel.modules.etcd.tuning.PriorityModule;
+import dev.rappel.modules.etcd.urls.AddressPlanModule;
+import dev.rappel.modules.etcd.urls.TlsPlanModule;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -77,6 +84,15 @@ public final class EtcdModules implements ModuleSource {
                 new ModuleRegistration(CertificateFilesModule.SPEC, () -> new CertificateFilesModule(host.discovery())),
                 new ModuleRegistration(
                         RestorePreflightModule.SPEC, () -> new RestorePreflightModule(host.discovery(), snapshots)),
+                new ModuleRegistration(IssueModule.SPEC, () -> new IssueModule(host.discovery())),
+                new ModuleRegistration(AddCertificatesModule.SPEC, () -> new AddCertificatesModule(host.discovery())),
+                new ModuleRegistration(
+                        CreationPreflightModule.SPEC,
+                        () -> new CreationPreflightModule(host.discovery(), host.releases())),
+                new ModuleRegistration(InstallModule.SPEC, () -> new InstallModule(host.discovery(), host.releases())),
+                new ModuleRegistration(BootstrapModule.SPEC, () -> new BootstrapModule(host.discovery())),
+                new ModuleRegistration(TlsPlanModule.SPEC, () -> new TlsPlanModule(host.discovery())),
+                new ModuleRegistration(AddressPlanModule.SPEC, () -> new AddressPlanModule(host.discovery())),
                 new ModuleRegistration(ServingModule.SPEC, ServingModule::new),
                 new ModuleRegistration(RestoreModule.SPEC, () -> new RestoreModule(host.discovery(), snapshots)),
                 new ModuleRegistration(CompactionModule.SPEC, CompactionModule::new),

@@ -36,6 +36,14 @@ public record LocalCertificateDirectory(Optional<Path> directory) {
                 .findFirst();
     }
 
+    /** Like {@link #find}, for a file that the host needs. */
+    public Path require(String host, String name) throws Failure {
+        return find(host, name)
+                .orElseThrow(() -> Failure.of(Failure.Kind.REFUSED, "there are no certificates for " + host)
+                        .why(expectedPath(host, name) + " is missing")
+                        .help("run etcd-issue-certificates.yml first, or set etcd_certificates to their directory"));
+    }
+
     /** Returns the files that are not among {@code used}, relative to the directory. Hidden files are omitted. */
     List<String> unusedFiles(Set<Path> used) throws Failure {
         Path root = directory.orElseThrow();

@@ -6,10 +6,15 @@ import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.Value;
 import dev.rappel.modules.ResultBuilder;
+import dev.rappel.modules.etcd.cluster.ClusterQuery;
 import dev.rappel.modules.etcd.cluster.ClusterState;
 import dev.rappel.modules.etcd.cluster.ClusterSurvey;
+import dev.rappel.modules.etcd.cluster.MemberAccessByHost;
 import dev.rappel.modules.etcd.cluster.MemberReport;
+import dev.rappel.modules.etcd.rpc.ListedMember;
 import dev.rappel.modules.etcd.snapshot.BackendProgress;
+import dev.rappel.modules.etcd.snapshot.BackendSummary;
+import dev.rappel.modules.etcd.snapshot.HostDatabase;
 import dev.rappel.modules.etcd.version.MinorVersion;
 import java.util.ArrayList;
 import java.util.List;
@@ -43,14 +48,18 @@ record HostCheckpoint(List<MemberCheckpoint> members) {
             throws Failure, InterruptedException {
         HostMembers.Member member = HostMembers.query(host, before.unit()).findOrStopped(before.unit());
         MemberCheckpoint now = MemberCheckpoint.observe(host, member, EtcdGuardSettings.unit(settings, host.name()));
+        MemberAccessByHost connections = EtcdGuardSettings.connections(settings, host, member, members.size() == 1);
+        Optional<GuardVerdict.Denied> unlisted = checkPeerSetup(host, connections, before, now);
+        if (unlisted.isPresent()) {
+            return unlisted;
+        }
         boolean runsSameMinor = now.isUp()
                 && now.running().map(MinorVersion::of).equals(before.installed().map(MinorVersion::of))
                 && now.readsNextMinor() == before.readsNextMinor();
         if (now.isUntouchedSince(before) || (runsSameMinor && !DirectoryCheck.isNeeded(before, now))) {
             return Optional.empty();
         }
-        ClusterState cluster =
-                ClusterSurvey.of(host, EtcdGuardSettings.connections(settings, host, member, members.size() == 1));
+        ClusterState cluster = ClusterSurvey.of(host, connections);
         boolean serving =
                 cluster.on(host.name()).filter(MemberReport.Answered::isHealthy).isPresent();
         Optional<GuardVerdict.Denied> moved = new DirectoryCheck(host, before, now, serving).evaluate();
@@ -61,6 +70,32 @@ record HostCheckpoint(List<MemberCheckpoint> members) {
                 ? Optional.empty()
                 : DirectoryCheck.progress(host, before.database().get().path()).flatMap(BackendProgress::version);
         return VersionRules.evaluate(before, now, stored, cluster);
+    }
+
+    private static Optional<GuardVerdict.Denied> checkPeerSetup(
+            HostAccess host, MemberAccessByHost connections, MemberCheckpoint before, MemberCheckpoint now)
+            throws Failure, InterruptedException {
+        if (before.peer().isEmpty() || now.peer().isEmpty() || before.peer().equals(now.peer())) {
+            return Optional.empty();
+        }
+        ClusterState cluster = ClusterQuery.of(host.partitionHosts(), connections);
+        Optional<MemberReport.Answered> self = cluster.on(host.name());
+        List<ListedMember> listed = self.map(MemberReport.Answered::members).orElse(List.of());
+        if (listed.isEmpty() && cluster.isOneCluster()) {
+            listed = cluster.listed();
+        }
+        if (listed.isEmpty() && now.database().isPresent()) {
+            listed = HostDatabase.read(host, now.database().get().path() + "/db", BackendSummary::read)
+                    .map(BackendSummary::members)
+                    .orElse(List.of());
+        }
+        return before.peer()
+                .get()
+                .whyNotFrom(
+                        now.peer().get(),
+                        listed,
+                        self.map(answered -> answered.status().id()),
+                        self.filter(MemberReport.Answered::isHealthy).isPresent());
     }
 
     Value.MapValue toValue() {

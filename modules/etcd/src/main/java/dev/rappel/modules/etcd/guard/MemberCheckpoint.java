@@ -25,6 +25,7 @@ import java.util.Optional;
  * @param readsNextMinor whether it is a 3.4 that is configured to read the data of 3.5
  * @param database the directory of its database, {@code member/snap}; empty if it has none or that is unknown
  * @param wal its WAL directory, likewise
+ * @param peer empty if its options are unknown, as in the journals of earlier releases
  */
 record MemberCheckpoint(
         String unit,
@@ -34,7 +35,8 @@ record MemberCheckpoint(
         Optional<VersionNumber> installed,
         boolean readsNextMinor,
         Optional<MemberDirectory> database,
-        Optional<MemberDirectory> wal) {
+        Optional<MemberDirectory> wal,
+        Optional<PeerSetup> peer) {
     static final String DATABASE_DIRECTORY = "/member/snap";
 
     /**
@@ -57,7 +59,7 @@ record MemberCheckpoint(
         Optional<VersionNumber> running =
                 member.hasProcess() ? versionOf(host, member.pids().getFirst()) : Optional.empty();
         return new MemberCheckpoint(
-                member.unit(), "", pid, running, running, false, Optional.empty(), Optional.empty());
+                member.unit(), "", pid, running, running, false, Optional.empty(), Optional.empty(), Optional.empty());
     }
 
     private static MemberCheckpoint ofDiscovered(HostAccess host, String unit, String pid, DiscoveredMember member)
@@ -77,7 +79,8 @@ record MemberCheckpoint(
                 member.installed(),
                 readsNextMinor(member),
                 directories.getFirst(),
-                directories.getLast());
+                directories.getLast(),
+                PeerSetup.of(member));
     }
 
     private static Optional<VersionNumber> versionOf(HostAccess host, String pid) throws Failure, InterruptedException {
@@ -140,6 +143,7 @@ record MemberCheckpoint(
         installed.ifPresent(version -> value.put("installed", version));
         database.ifPresent(directory -> value.put("database", directory.toValue()));
         wal.ifPresent(directory -> value.put("wal", directory.toValue()));
+        peer.ifPresent(setup -> value.put("peer", setup.toValue()));
         return value.fields();
     }
 
@@ -152,7 +156,10 @@ record MemberCheckpoint(
                 VersionNumber.parse(text(value, "installed")),
                 value.fields().get("reads_next_minor") instanceof Value.Bool(boolean truth, var _) && truth,
                 directory(value, "database"),
-                directory(value, "wal"));
+                directory(value, "wal"),
+                value.fields().get("peer") instanceof Value.MapValue peer
+                        ? Optional.of(PeerSetup.of(peer))
+                        : Optional.empty());
     }
 
     private static Optional<MemberDirectory> directory(Value.MapValue value, String field) {

@@ -15,7 +15,9 @@ import dev.rappel.engine.value.Value;
 import dev.rappel.modules.ReadOnlyModule;
 import dev.rappel.modules.etcd.cluster.ClusterProblem;
 import dev.rappel.modules.etcd.cluster.MemberAccess;
+import dev.rappel.modules.etcd.cluster.MemberConnector;
 import dev.rappel.modules.etcd.health.Poller;
+import dev.rappel.modules.etcd.rpc.EtcdClient;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -28,6 +30,11 @@ public final class ServingModule implements ReadOnlyModule<ServingModule.Argumen
     public record Arguments(
             @Doc("How long to wait.") @DefaultValue("60s") @ExampleValue("5m")
             Duration timeout,
+
+            @Doc("Also commit a write through the member: a lease that is revoked at once. That needs the credentials.")
+            @DefaultValue("false")
+            @ExampleValue("true")
+            boolean write,
 
             @FlattenedRecord MemberAccess access) {}
 
@@ -55,7 +62,13 @@ public final class ServingModule implements ReadOnlyModule<ServingModule.Argumen
     public Change<Boolean> diff(Boolean serves, ModuleCall<Arguments> call) {
         return serves
                 ? new Change.None<>()
-                : new Change.Some<>(List.of(Act.quiet(Act.Kind.CHECK, "member", "serves")), true, Set.of());
+                : new Change.Some<>(
+                        List.of(Act.quiet(
+                                Act.Kind.CHECK,
+                                "member",
+                                call.args().write() ? "serves, and commits a write" : "serves")),
+                        true,
+                        Set.of());
     }
 
     @Override
@@ -68,6 +81,11 @@ public final class ServingModule implements ReadOnlyModule<ServingModule.Argumen
                             ? List.of()
                             : List.of(new ClusterProblem(host.name(), probe.detail(), "see etcd-health.yml"));
                 });
+        if (call.args().write()) {
+            try (EtcdClient rpc = MemberConnector.open(host, call.args().access())) {
+                rpc.leases().nudge();
+            }
+        }
         return ModuleCall.nothing();
     }
 

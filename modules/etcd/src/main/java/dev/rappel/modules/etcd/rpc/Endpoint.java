@@ -2,6 +2,8 @@ package dev.rappel.modules.etcd.rpc;
 
 import dev.rappel.engine.text.Failure;
 import java.net.URI;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -49,6 +51,30 @@ public record Endpoint(String address, int port, String name, Optional<EtcdClien
          * accepts.
          */
         private static final Pattern SERVER = Pattern.compile("(?:\\[([^]]+)]|([A-Za-z0-9._-]+))(?::([0-9]{1,5}))?");
+
+        /** Returns the URL as an option has it. */
+        public String written() {
+            return (tls ? "https://" : "http://") + (host.contains(":") ? "[" + host + "]" : host) + ":" + port;
+        }
+
+        public Url withHost(String other) {
+            return new Url(tls, other, port);
+        }
+
+        public Url withTls() {
+            return new Url(true, host, port);
+        }
+
+        /** Returns the HTTP and HTTPS URLs of an option's list. It may also name Unix sockets. */
+        public static List<Url> allIn(String list) throws Failure {
+            List<Url> urls = new ArrayList<>();
+            for (String entry : list.split(",", -1)) {
+                if (entry.strip().startsWith("http")) {
+                    urls.add(parse(entry));
+                }
+            }
+            return urls;
+        }
 
         public static Url parse(String text) throws Failure {
             try {

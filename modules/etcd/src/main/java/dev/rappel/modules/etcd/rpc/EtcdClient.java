@@ -17,6 +17,7 @@ import io.etcd.jetcd.api.MemberAddRequest;
 import io.etcd.jetcd.api.MemberListRequest;
 import io.etcd.jetcd.api.MemberPromoteRequest;
 import io.etcd.jetcd.api.MemberRemoveRequest;
+import io.etcd.jetcd.api.MemberUpdateRequest;
 import io.etcd.jetcd.api.MoveLeaderRequest;
 import io.etcd.jetcd.api.PutRequest;
 import io.etcd.jetcd.api.RangeRequest;
@@ -220,6 +221,15 @@ public final class EtcdClient implements AutoCloseable {
         MemberPromoteRequest request =
                 MemberPromoteRequest.newBuilder().setID(learner).build();
         var _ = callCluster("promote the learner", stub -> stub.memberPromote(request));
+    }
+
+    /** Replaces a member's peer URLs in the member list. etcd does not check that they lead anywhere. */
+    public void updatePeerUrls(long member, List<String> peerUrls) throws Failure, InterruptedException {
+        MemberUpdateRequest request = MemberUpdateRequest.newBuilder()
+                .setID(member)
+                .addAllPeerURLs(peerUrls)
+                .build();
+        var _ = callCluster("update the member " + MemberStatus.hex(member), stub -> stub.memberUpdate(request));
     }
 
     /** Removes a member from the cluster permanently. */

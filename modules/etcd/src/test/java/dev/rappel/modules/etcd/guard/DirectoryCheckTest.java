@@ -59,6 +59,7 @@ final class DirectoryCheckTest {
     private MemberCheckpoint at(String name) throws Exception {
         Optional<MemberDirectory> wal =
                 MemberDirectory.at(host, root.resolve(name).toString()).getFirst();
-        return new MemberCheckpoint("etcd", "", "", Optional.empty(), Optional.empty(), false, Optional.empty(), wal);
+        return new MemberCheckpoint(
+                "etcd", "", "", Optional.empty(), Optional.empty(), false, Optional.empty(), wal, Optional.empty());
     }
 }

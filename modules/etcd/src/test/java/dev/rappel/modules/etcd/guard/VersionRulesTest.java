@@ -88,7 +88,8 @@ final class VersionRulesTest {
         Optional<MemberDirectory> directory = Optional.of(new MemberDirectory("/var/lib/etcd/member/snap", "/", "12"));
         Optional<VersionNumber> version = VersionNumber.parse("3.4.45");
         HostCheckpoint checkpoint = new HostCheckpoint(List.of(
-                new MemberCheckpoint("etcd.service", "a", "7", version, version, true, directory, directory),
+                new MemberCheckpoint(
+                        "etcd.service", "a", "7", version, version, true, directory, directory, Optional.empty()),
                 stopped("3.6.14", "")));
 
         Value stored = ValueJson.read(new ValueJson(new KnownSecrets()).write(checkpoint.toValue()));
@@ -119,6 +120,7 @@ final class VersionRulesTest {
                 installed.filter(_ -> !pid.isEmpty()),
                 installed,
                 readsNextMinor,
+                Optional.empty(),
                 Optional.empty(),
                 Optional.empty());
     }

@@ -9,6 +9,11 @@ import java.util.Map;
 public final class LocalReleaseCache {
     private final Map<String, LocalRelease> byDigest = new HashMap<>();
 
+    /** Returns the extracted binaries of an archive, by name. */
+    public Map<String, FileContent.Local> binaries(FileContent.Local archive) throws Failure {
+        return of(archive).binaries();
+    }
+
     /** Returns the binaries of an archive. Concurrent callers wait for the extraction. */
     synchronized LocalRelease of(FileContent.Local archive) throws Failure {
         LocalRelease release = byDigest.get(archive.sha256());

@@ -5,6 +5,7 @@ import dev.rappel.modules.NameValueParser;
 import dev.rappel.modules.etcd.cluster.EtcdContainer;
 import dev.rappel.modules.etcd.cluster.OtherEtcdInstances;
 import dev.rappel.modules.etcd.cluster.ProcessOptionsReader;
+import dev.rappel.modules.etcd.config.BootstrapFile;
 import dev.rappel.modules.etcd.config.ConfigSources;
 import dev.rappel.modules.etcd.config.MemberConfig;
 import dev.rappel.modules.etcd.config.ParsedPodManifest;
@@ -123,6 +124,11 @@ public record DiscoveredMember(
      * @param changed when it was last modified or replaced, in seconds since the epoch
      */
     public record FoundText(Role role, String path, String text, String mode, String owner, double changed) {
+        /** Whether a process that was started at this time has missed a change that matters to it. */
+        boolean isNewerThan(double started) {
+            return changed > started && BootstrapFile.parse(text).isEmpty();
+        }
+
         /** Returns a copy with new content and modification time. */
         FoundText with(String now, double when) {
             return new FoundText(role, path, now, mode, owner, when);
@@ -529,7 +535,7 @@ public record DiscoveredMember(
     /** Returns the files that changed after the process started. */
     public List<String> newer() {
         return process.stream()
-                .flatMap(p -> texts.stream().filter(t -> t.changed() > p.started()))
+                .flatMap(p -> texts.stream().filter(t -> t.isNewerThan(p.started())))
                 .map(FoundText::path)
                 .distinct()
                 .toList();
@@ -571,7 +577,7 @@ public record DiscoveredMember(
         return process.isPresent()
                 && (property("NeedDaemonReload").equals("yes")
                         || texts.stream()
-                                .anyMatch(t -> t.changed() > process.get().started()));
+                                .anyMatch(t -> t.isNewerThan(process.get().started())));
     }
 
     /** Returns this member as it will be once it is stopped. */

@@ -20,6 +20,16 @@ public sealed class SystemdUnit implements Supervisor permits ContainerUnit {
     /** Extra time for systemd itself, on top of the member's timeouts. */
     private static final Duration MARGIN = Duration.ofSeconds(60);
 
+    /** Refuses a static pod or a container for a job that only a unit with its own binary supports. */
+    public static void requireUnlessAbsent(DiscoveredMember member, String job) throws Failure {
+        MemberContainer.requireNone(member, job);
+        if (member.isPod()) {
+            throw Failure.of(Failure.Kind.REFUSED, job + " is not supported for a static pod")
+                    .why("the kubelet runs the member on " + member.node())
+                    .help("use kubeadm");
+        }
+    }
+
     @Override
     public Optional<HostProblem> refusal(DiscoveredMember member) {
         if (!member.isUnit()) {

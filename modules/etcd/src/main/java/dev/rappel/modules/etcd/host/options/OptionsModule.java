@@ -65,7 +65,8 @@ public final class OptionsModule implements ResultlessModule<OptionsArguments, O
     /** The checks that {@code etcd.start} makes on the host. */
     @FunctionalInterface
     public interface StartCheck {
-        Optional<HostProblem> blocker(HostAccess host, DiscoveredMember member, MemberAccessByHost connections)
+        Optional<HostProblem> blocker(
+                HostAccess host, DiscoveredMember member, MemberAccessByHost connections, List<String> peerUrls)
                 throws Failure, InterruptedException;
     }
 
@@ -121,7 +122,9 @@ public final class OptionsModule implements ResultlessModule<OptionsArguments, O
         MemberAccessByHost connections = MemberAccessByHost.of(call, OptionsArguments::access);
         return new State(
                 member,
-                options.containsKey(PeerUrlCheck.OPTION) ? PeerUrlCheck.listed(host, connections) : Optional.empty(),
+                options.containsKey(PeerUrlCheck.OPTION)
+                        ? PeerUrlCheck.listed(host, connections, call.args().wantedPeerUrls())
+                        : Optional.empty(),
                 RestartBlockers.rejection(
                         host,
                         Objects.requireNonNull(member.binaries().get("etcd")).path(),
@@ -129,7 +132,10 @@ public final class OptionsModule implements ResultlessModule<OptionsArguments, O
                 NextStart.of(
                         options,
                         startCheck.blocker(
-                                host, ConfigFileInstaller.promised(member, translation.get()), connections)));
+                                host,
+                                ConfigFileInstaller.promised(member, translation.get()),
+                                connections,
+                                call.args().wantedPeerUrls())));
     }
 
     @Override

@@ -13,7 +13,6 @@ import dev.rappel.modules.etcd.host.member.RestartBlockers;
 import dev.rappel.modules.etcd.rpc.Endpoint;
 import dev.rappel.modules.etcd.rpc.EtcdClient;
 import dev.rappel.modules.etcd.rpc.ListedMember;
-import dev.rappel.modules.etcd.rpc.MemberStatus;
 import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,15 +28,23 @@ public final class PeerUrlCheck {
 
     private PeerUrlCheck() {}
 
-    /** The host's member as the cluster lists it; empty if it has no peers or cannot be queried. */
-    static Optional<ListedMember> listed(HostAccess host, MemberAccessByHost connections)
+    /**
+     * The host's member as the cluster lists it; empty if it has no peers or cannot be queried.
+     *
+     * @param wanted the peer URLs that its next start puts into the list; empty if it keeps them
+     */
+    static Optional<ListedMember> listed(HostAccess host, MemberAccessByHost connections, List<String> wanted)
             throws Failure, InterruptedException {
         try (EtcdClient rpc = MemberConnector.open(host, connections)) {
             long id = rpc.status().id();
             List<ListedMember> members = rpc.members();
             return members.stream()
                     .filter(member -> member.id() == id && members.size() > 1)
-                    .findFirst();
+                    .findFirst()
+                    .map(member -> wanted.isEmpty()
+                            ? member
+                            : new ListedMember(
+                                    member.id(), member.name(), wanted, member.clientUrls(), member.learner()));
         } catch (Failure failure) {
             Failures.throwIfUnreachable(failure);
             return Optional.empty();
@@ -46,7 +53,11 @@ public final class PeerUrlCheck {
 
     /** Compares the flags and variables of the running process with the configuration on disk. */
     public static Optional<HostProblem> ofPendingConfig(
-            HostAccess host, DiscoveredMember member, MemberConfig config, MemberAccessByHost connections)
+            HostAccess host,
+            DiscoveredMember member,
+            MemberConfig config,
+            MemberAccessByHost connections,
+            List<String> wanted)
             throws Failure, InterruptedException {
         String next = listenUrls(config);
         Optional<String> running = member.process()
@@ -57,7 +68,7 @@ public final class PeerUrlCheck {
                 .filter(urls -> !urls.equals(next));
         return running.isEmpty()
                 ? Optional.empty()
-                : listed(host, connections).flatMap(listed -> problem(listed, running.get(), next));
+                : listed(host, connections, wanted).flatMap(listed -> problem(listed, running.get(), next));
     }
 
     /** Returns the value of {@code listen-peer-urls}, or its default. */
@@ -75,11 +86,11 @@ public final class PeerUrlCheck {
                 || serves(after, member.peerUrls())) {
             return Optional.empty();
         }
-        return Optional.of(new HostProblem(
-                "with %s=%s the member would no longer listen at %s, its peer URL in the member list: its peers could not reach it"
-                        .formatted(OPTION, after, String.join(",", member.peerUrls())),
-                "move one member at a time: run `etcdctl member update %s --peer-urls=NEW_URL`, then this playbook with the option set for that host only. Before moving to https, give all members their peer TLS options"
-                        .formatted(MemberStatus.hex(member.id()))));
+        return Optional.of(
+                new HostProblem(
+                        "with %s=%s the member would no longer listen at %s, its peer URL in the member list: its peers could not reach it"
+                                .formatted(OPTION, after, String.join(",", member.peerUrls())),
+                        "use etcd-change-address.yml or etcd-enable-tls.yml; for another port, give etcd.options and etcd.start the new `peer_urls`"));
     }
 
     /** Whether a member with these listeners accepts connections at one of the peer URLs. */

@@ -5,6 +5,7 @@ import dev.rappel.engine.value.DefaultValue;
 import dev.rappel.engine.value.Doc;
 import dev.rappel.engine.value.ExampleValue;
 import dev.rappel.engine.value.FlattenedRecord;
+import dev.rappel.modules.CommaSeparated;
 import dev.rappel.modules.etcd.cluster.MemberAccess;
 import dev.rappel.modules.etcd.cluster.WithMemberAccess;
 import dev.rappel.modules.etcd.rpc.MemberAlarm;
@@ -42,8 +43,30 @@ public record MemberRestartArguments(
         @ExampleValue("\"{{health.alarms}}\"")
         Optional<String> alarms,
 
+        @Doc(
+                "The member's peer URLs, separated by commas. If the member list has others, the member is restarted, and the"
+                        + " list is updated once its peers can connect at these. Default: the list is left alone.")
+        @DefaultValue("\"\"")
+        @ExampleValue("https://10.0.0.14:2380")
+        String peerUrls,
+
         @FlattenedRecord MemberAccess access)
         implements WithMemberAccess {
+
+    /** Creates the arguments of a start that leaves the member list alone. */
+    public MemberRestartArguments(
+            Optional<Duration> deadline,
+            boolean readOnly,
+            boolean always,
+            Optional<Duration> quorumTimeout,
+            Optional<String> alarms,
+            MemberAccess access) {
+        this(deadline, readOnly, always, quorumTimeout, alarms, "", access);
+    }
+
+    List<String> wantedPeerUrls() {
+        return CommaSeparated.split(List.of(peerUrls));
+    }
     /** Returns a predicate for the tolerated alarms; empty if {@code alarms} is not set. */
     Optional<Predicate<MemberAlarm>> known() {
         return alarms.map(names -> List.of(names.split(",", -1)))

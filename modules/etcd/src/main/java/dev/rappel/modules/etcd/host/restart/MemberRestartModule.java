@@ -55,6 +55,7 @@ import dev.rappel.modules.systemd.DependentUnits;
 import dev.rappel.modules.systemd.PlannedUnitState;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -110,7 +111,8 @@ public final class MemberRestartModule implements DisruptingModule<MemberRestart
     }
 
     RestartNeed inspect(HostAccess host, ModuleCall<MemberRestartArguments> call) throws Failure, InterruptedException {
-        RestartNeed state = inspect(host, connections(call), call.args().always());
+        RestartNeed state = inspect(
+                host, connections(call), call.args().always(), call.args().wantedPeerUrls());
         boolean restarts = !call.args().readOnly()
                 && state.member().process().isPresent()
                 && (!state.isFresh() || call.args().always());
@@ -141,13 +143,13 @@ public final class MemberRestartModule implements DisruptingModule<MemberRestart
 
     /** Returns what would block the restart of a member whose new configuration is not written yet. */
     public static Optional<HostProblem> plannedBlocker(
-            HostAccess host, DiscoveredMember member, MemberAccessByHost connections)
+            HostAccess host, DiscoveredMember member, MemberAccessByHost connections, List<String> peerUrls)
             throws Failure, InterruptedException {
         // A run makes these queries once the files are written.
         if (!host.isPlanning()) {
             return Optional.empty();
         }
-        Optional<HostProblem> found = blocker(host, member, connections);
+        Optional<HostProblem> found = blocker(host, member, connections, peerUrls);
         return found.isPresent() || member.process().isEmpty()
                 ? found
                 : denial(host, member, connections).map(RestartNeed.Denial::problem);
@@ -155,26 +157,30 @@ public final class MemberRestartModule implements DisruptingModule<MemberRestart
 
     /** Returns whether the member needs a restart, and what would block it. Changes nothing. */
     public RestartNeed inspect(HostAccess host, MemberAccessByHost connections) throws Failure, InterruptedException {
-        return inspect(host, connections, false);
+        return inspect(host, connections, false, List.of());
     }
 
-    private RestartNeed inspect(HostAccess host, MemberAccessByHost connections, boolean always)
+    private RestartNeed inspect(HostAccess host, MemberAccessByHost connections, boolean always, List<String> peerUrls)
             throws Failure, InterruptedException {
         DiscoveredMember member = discovery.on(host, connections.of(host).unit());
         RestartNeed state = RestartNeed.of(member);
+        // A run that was killed between the restart and the update repeats both, so that one guard check covers them.
+        if (state.isFresh() && new PeerUrlUpdate(host, connections, member, peerUrls).isNeeded()) {
+            state = new RestartNeed(member, false, true, state.blocker());
+        }
         boolean upToDate = state.isFresh() && !always;
         if (upToDate || state.blocker().isPresent()) {
             return state;
         }
         return state.with(host.share(
-                List.of(RestartNeed.class, host.name(), member, connections.of(host)),
+                List.of(RestartNeed.class, host.name(), member, connections.of(host), peerUrls),
                 MemberDiscovery.LIFETIME,
-                () -> blocker(host, member, connections)));
+                () -> blocker(host, member, connections, peerUrls)));
     }
 
     /** Runs the checks that need to query the binary, the files or the other members. */
     private static Optional<HostProblem> blocker(
-            HostAccess host, DiscoveredMember member, MemberAccessByHost connections)
+            HostAccess host, DiscoveredMember member, MemberAccessByHost connections, List<String> peerUrls)
             throws Failure, InterruptedException {
         StartupFilesCheck.prefetch(host, member, connections, RestartBlockers.refusalQuery(member));
         Optional<HostProblem> found = RestartBlockers.refusal(host, member);
@@ -196,7 +202,7 @@ public final class MemberRestartModule implements DisruptingModule<MemberRestart
                     .findFirst();
         }
         if (found.isEmpty() && minor.isPresent()) {
-            found = PeerUrlCheck.ofPendingConfig(host, member, member.config(minor.get()), connections);
+            found = PeerUrlCheck.ofPendingConfig(host, member, member.config(minor.get()), connections, peerUrls);
         }
         return found.isPresent()
                 ? found
@@ -307,6 +313,10 @@ public final class MemberRestartModule implements DisruptingModule<MemberRestart
                         new PlannedMemberStart(member.supervisor(), member.installed(), timeouts.start()),
                         runs ? new Disruption(target, Disruption.Extent.TEMPORARY) : new ServiceStart(target),
                         new PlannedUnitState(member.unit(), true)));
+        String peerUrls = call.args().peerUrls();
+        if (!peerUrls.isEmpty()) {
+            act = act.withNote("peer URL in the member list: " + peerUrls).withDetails(Map.of("peer_urls", peerUrls));
+        }
         return new Change.Some<>(
                 List.of(act),
                 new RestartNeed(member, false, false, Optional.empty()),
@@ -339,14 +349,19 @@ public final class MemberRestartModule implements DisruptingModule<MemberRestart
         host.reportProgress("waiting up to %s until %s has caught up and is serving"
                 .formatted(DurationText.print(PlannedMemberStart.of(act).time()), act.subject()));
         StringBuilder notes = new StringBuilder();
-        host.prefetchAfter(
-                act.steps().getLast(),
-                List.of(MemberConnector.firstQuery(call.args().access())));
-        for (Step step : act.steps()) {
-            run(host, act, step).forEach(note -> notes.append("; ").append(note));
-        }
         Step watch = PlannedMemberStart.of(act).supervisor().watch(act.subject());
-        String version = awaitServing(host, act, call.args(), () -> run(host, act, watch));
+        Parallel.Piece<String> start = () -> {
+            host.prefetchAfter(
+                    act.steps().getLast(),
+                    List.of(MemberConnector.firstQuery(call.args().access())));
+            for (Step step : act.steps()) {
+                run(host, act, step).forEach(note -> notes.append("; ").append(note));
+            }
+            return awaitServing(host, act, call.args(), () -> run(host, act, watch));
+        };
+        String version = call.args().peerUrls().isEmpty()
+                ? start.run()
+                : peerUrlUpdate(host, call).around(start);
         host.reportOutcome(
                 act.subject() + (act.startsService() ? " started" : " restarted") + ", serving " + version + notes);
         requireNoNewAlarm(host, call, known);
@@ -355,6 +370,15 @@ public final class MemberRestartModule implements DisruptingModule<MemberRestart
                     .verify(host, call.args().quorumTimeout().orElse(RestartGuard.DEFAULT_QUORUM_TIMEOUT));
         }
         return ModuleCall.nothing();
+    }
+
+    private PeerUrlUpdate peerUrlUpdate(HostAccess host, ModuleCall<MemberRestartArguments> call)
+            throws Failure, InterruptedException {
+        return new PeerUrlUpdate(
+                host,
+                connections(call),
+                discovery.on(host, call.args().access().unit()),
+                call.args().wantedPeerUrls());
     }
 
     /** Starts a member that has no clients yet, as a step of another module. */
@@ -564,6 +588,12 @@ public final class MemberRestartModule implements DisruptingModule<MemberRestart
     @Override
     public GuardVerdict guard(HostAccess host, ModuleCall<MemberRestartArguments> call, Act act)
             throws Failure, InterruptedException {
+        Optional<HostProblem> obstacle = call.args().peerUrls().isEmpty()
+                ? Optional.empty()
+                : peerUrlUpdate(host, call).obstacle(discovery);
+        if (obstacle.isPresent()) {
+            return new GuardVerdict.Denied(obstacle.get().what(), obstacle.get().help(), ModuleCall.nothing());
+        }
         return RestartGuard.of(call.args(), PlannedMemberStart.of(act).next())
                 .evaluate(host, () -> ClusterSurvey.beyondPlay(host, connections(call)));
     }

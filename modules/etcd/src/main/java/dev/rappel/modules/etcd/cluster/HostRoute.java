@@ -1,4 +1,4 @@
-package dev.rappel.modules.etcd.membership;
+package dev.rappel.modules.etcd.cluster;
 
 import dev.rappel.engine.module.HostAccess;
 import dev.rappel.engine.text.Failure;
@@ -13,9 +13,9 @@ import java.util.Optional;
  * @param source the address that the host connects from; empty if there is no route or the {@code ip} command is
  *     missing
  */
-record HostRoute(String address, boolean local, Optional<String> source) {
+public record HostRoute(String address, boolean local, Optional<String> source) {
     /** Resolves a name or address on a host; empty if it does not resolve. */
-    static List<HostRoute> to(HostAccess host, String name) throws Failure, InterruptedException {
+    public static List<HostRoute> to(HostAccess host, String name) throws Failure, InterruptedException {
         String script = ScriptFactory.text(HostRoute.class, "routes.sh");
         return host.run(ScriptFactory.reading(script, name))
                 .out()
@@ -34,7 +34,7 @@ record HostRoute(String address, boolean local, Optional<String> source) {
     }
 
     /** Whether the address is known to belong to another host. */
-    boolean isRemote() {
+    public boolean isRemote() {
         return !local && source.isPresent();
     }
 }

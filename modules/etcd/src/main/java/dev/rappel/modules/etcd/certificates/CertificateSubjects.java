@@ -1,0 +1,221 @@
+package dev.rappel.modules.etcd.certificates;
+
+import dev.rappel.engine.module.HostAccess;
+import dev.rappel.engine.module.ModuleCall;
+import dev.rappel.engine.module.Parallel;
+import dev.rappel.engine.text.Failure;
+import dev.rappel.modules.CommaSeparated;
+import dev.rappel.modules.etcd.cluster.AddressSettings;
+import dev.rappel.modules.etcd.host.member.DiscoveredMember;
+import dev.rappel.modules.etcd.host.member.MemberDiscovery;
+import dev.rappel.modules.etcd.host.member.RestartBlockers;
+import dev.rappel.modules.etcd.host.member.SystemdUnit;
+import dev.rappel.modules.etcd.rpc.Endpoint;
+import dev.rappel.modules.tls.CertificateChainCheck;
+import dev.rappel.modules.tls.CertificateNames;
+import java.nio.file.Path;
+import java.security.cert.X509Certificate;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.SequencedSet;
+import java.util.stream.Stream;
+import javax.security.auth.x500.X500Principal;
+
+/** Finds the certificates that the hosts of a play need, and the names under which their members expect them. */
+final class CertificateSubjects {
+    private static final List<String> URL_OPTIONS =
+            List.of("advertise-client-urls", "initial-advertise-peer-urls", "listen-client-urls", "listen-peer-urls");
+
+    /**
+     * @param addresses those that it has, and those that the inventory gives it
+     * @param peerAddresses those among them at which peers connect
+     */
+    private record Subject(HostAccess host, MemberTlsFiles tls, List<String> addresses, List<String> peerAddresses) {}
+
+    private final List<Subject> subjects;
+    private final Path folder;
+
+    private CertificateSubjects(List<Subject> subjects, Path folder) {
+        this.subjects = subjects;
+        this.folder = folder;
+    }
+
+    static CertificateSubjects of(HostAccess host, ModuleCall<IssueArguments> call, MemberDiscovery discovery)
+            throws Failure, InterruptedException {
+        return new CertificateSubjects(
+                Parallel.all(host.partitionHosts(), each -> subject(each, call.on(each.name()), discovery)),
+                call.args().folder());
+    }
+
+    private static Subject subject(HostAccess host, IssueArguments args, MemberDiscovery discovery)
+            throws Failure, InterruptedException {
+        DiscoveredMember member = discovery.on(host, args.unit());
+        SystemdUnit.requireUnlessAbsent(member, "issuing certificates");
+        List<String> peer = new ArrayList<>(routableHosts(member, "initial-advertise-peer-urls"));
+        peer.addAll(routableHosts(member, "listen-peer-urls"));
+        if (peer.isEmpty() || args.addresses().address().isPresent()) {
+            peer.add(args.addresses().ofNewMember(host));
+        }
+        List<String> all = new ArrayList<>(peer);
+        for (String option : URL_OPTIONS) {
+            all.addAll(routableHosts(member, option));
+        }
+        args.addresses().clientAddress().ifPresent(all::add);
+        all.addAll(args.names().orElse(List.of()));
+        return new Subject(host, MemberTlsFiles.on(host, discovery, args.unit()), all, peer);
+    }
+
+    private static List<String> routableHosts(DiscoveredMember member, String option) throws Failure {
+        return Endpoint.Url.allIn(
+                        member.option(option).filter(RestartBlockers::isLiteral).orElse(""))
+                .stream()
+                .map(Endpoint.Url::host)
+                .filter(name -> !Endpoint.isLocal(name))
+                .toList();
+    }
+
+    /** Returns the hosts whose member uses TLS, and would not accept a certificate of this CA or be replaced by one. */
+    List<String> distrusting(Optional<SigningCa> ca) throws Failure {
+        List<String> hosts = new ArrayList<>();
+        for (Subject subject : subjects) {
+            for (MemberCertificate.Side side : MemberCertificate.Side.values()) {
+                if (!trusts(subject.tls(), side, ca)) {
+                    hosts.add(subject.host().name());
+                    break;
+                }
+            }
+        }
+        return hosts;
+    }
+
+    /** Without a CA file, a member's own certificate shows which CA its clients trust. */
+    private static boolean trusts(MemberTlsFiles tls, MemberCertificate.Side side, Optional<SigningCa> ca)
+            throws Failure {
+        Optional<HostFile> trusted = tls.file(side.option("trusted-ca-file"));
+        Optional<HostFile> own = tls.file(side.option("cert-file"));
+        if (ca.isEmpty() || (trusted.isEmpty() && own.isEmpty())) {
+            return trusted.isEmpty() && own.isEmpty();
+        }
+        if (trusted.isPresent()) {
+            return CertificateChainCheck.of(ca.get().chain(), trusted.get().certificates());
+        }
+        X500Principal issuer = own.get().certificates().getFirst().getIssuerX500Principal();
+        return issuer.equals(ca.get().certificate().getSubjectX500Principal());
+    }
+
+    /** Returns the files that must hold the CA's certificate: one for all hosts, and one for each other name in use. */
+    List<Path> caFiles() {
+        SequencedSet<Path> files = new LinkedHashSet<>(List.of(folder.resolve(MemberCertificate.CA)));
+        for (Subject subject : subjects) {
+            MemberTlsFiles.CA_OPTIONS.stream()
+                    .flatMap(option -> subject.tls().option(option).stream())
+                    .forEach(path -> files.add(folder.resolve(fileName(path))));
+        }
+        return List.copyOf(files);
+    }
+
+    List<WantedCertificate> wanted() throws Failure, InterruptedException {
+        return Parallel.all(subjects, this::wanted).stream()
+                .flatMap(List::stream)
+                .toList();
+    }
+
+    private List<WantedCertificate> wanted(Subject subject) throws Failure, InterruptedException {
+        Map<String, String> paths = paths(subject);
+        SequencedSet<String> names = new LinkedHashSet<>(subject.addresses());
+        names.addAll(AddressSettings.sourcesTowards(
+                subject.host(),
+                subjects.stream()
+                        .filter(other -> !other.equals(subject))
+                        .flatMap(other -> other.peerAddresses().stream())
+                        .distinct()
+                        .toList()));
+        Stream.of(subject.host().name(), subject.tls().member().node(), "localhost", "127.0.0.1")
+                .filter(name -> name.matches(IssueArguments.DNS_NAME))
+                .forEach(names::add);
+        names.add("::1");
+        SequencedMap<Path, WantedCertificate> byKey = new LinkedHashMap<>();
+        for (String prefix : MemberTlsFiles.KEY_PAIR_PREFIXES) {
+            String certificate = paths.get(prefix + "cert-file");
+            String key = paths.get(prefix + "key-file");
+            if (certificate == null || key == null) {
+                continue;
+            }
+            Path keyFile = localFile(subject, key, paths.values());
+            SequencedSet<Path> files = new LinkedHashSet<>(List.of(localFile(subject, certificate, paths.values())));
+            SequencedSet<String> own = new LinkedHashSet<>(names);
+            Optional<HostFile> present = subject.tls().file(prefix + "cert-file");
+            X500Principal name = newSubject(subject, prefix);
+            // Clients may use any name of the present certificate, and its subject may be a user's name.
+            if (present.isPresent()) {
+                X509Certificate leaf = present.get().certificates().getFirst();
+                own.addAll(CertificateNames.of(leaf).names());
+                name = leaf.getSubjectX500Principal().getName().isEmpty() ? name : leaf.getSubjectX500Principal();
+            }
+            WantedCertificate sharing = byKey.get(keyFile);
+            if (sharing != null) {
+                files.addAll(sharing.files());
+                own.addAll(sharing.names());
+            }
+            byKey.put(keyFile, new WantedCertificate(List.copyOf(files), keyFile, name, List.copyOf(own)));
+        }
+        return List.copyOf(byKey.values());
+    }
+
+    private X500Principal newSubject(Subject subject, String prefix) {
+        String commonName = subjects.stream()
+                .filter(_ -> prefix.startsWith("peer-"))
+                .flatMap(other ->
+                        CommaSeparated.split(other.tls().option("peer-cert-allowed-cn").stream()
+                                        .toList())
+                                .stream())
+                .findFirst()
+                .orElse(subject.host().name());
+        return new X500Principal("CN=" + commonName.replaceAll("[^\\w .:@-]", "\\\\$0"));
+    }
+
+    /** Returns the paths of a host's certificates and keys by option. A joining host gets those of a member. */
+    private Map<String, String> paths(Subject subject) {
+        Subject model = subject.tls().member().isUnit()
+                ? subject
+                : subjects.stream()
+                        .filter(other -> !other.tls().files().isEmpty())
+                        .findFirst()
+                        .orElse(subject);
+        Map<String, String> paths = new HashMap<>();
+        for (MemberCertificate.Side side : MemberCertificate.Side.values()) {
+            paths.put(side.option("cert-file"), MemberCertificate.DIRECTORY + side.certificateName());
+            paths.put(side.option("key-file"), MemberCertificate.DIRECTORY + side.keyName());
+        }
+        for (String prefix : MemberTlsFiles.KEY_PAIR_PREFIXES) {
+            for (String option : List.of(prefix + "cert-file", prefix + "key-file")) {
+                model.tls()
+                        .option(option)
+                        .map(path ->
+                                path.replace(model.host().name(), subject.host().name()))
+                        .ifPresent(path -> paths.put(option, path));
+            }
+        }
+        return paths;
+    }
+
+    /** Files that have one name in two directories are stored under their whole paths. */
+    private Path localFile(Subject subject, String path, Collection<String> all) {
+        boolean ambiguous = all.stream()
+                .anyMatch(other -> !other.equals(path) && fileName(other).equals(fileName(path)));
+        Path whole = Path.of("/").resolve(path).normalize();
+        return folder.resolve(subject.host().name())
+                .resolve(ambiguous ? whole.toString().substring(1) : fileName(path));
+    }
+
+    private static String fileName(String path) {
+        return path.substring(path.lastIndexOf('/') + 1);
+    }
+}

@@ -1,0 +1,242 @@
+package dev.rappel.modules.etcd.certificates;
+
+import dev.rappel.engine.module.Act;
+import dev.rappel.engine.module.Change;
+import dev.rappel.engine.module.ControlMachineWrite;
+import dev.rappel.engine.module.Effect;
+import dev.rappel.engine.module.HostAccess;
+import dev.rappel.engine.module.LocalFileWriter;
+import dev.rappel.engine.module.ModuleCall;
+import dev.rappel.engine.module.ModuleSpec;
+import dev.rappel.engine.module.ObservationMethod;
+import dev.rappel.engine.module.Sha256;
+import dev.rappel.engine.module.Undo;
+import dev.rappel.engine.platform.AtomicFile;
+import dev.rappel.engine.platform.DirectoryDeleter;
+import dev.rappel.engine.platform.PemReader;
+import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.value.PlannedFiles;
+import dev.rappel.engine.value.Value;
+import dev.rappel.modules.ResultlessModule;
+import dev.rappel.modules.etcd.host.member.HostProblem;
+import dev.rappel.modules.etcd.host.member.MemberDiscovery;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+
+/** Writes the local directory of certificates that the other etcd modules install. */
+public record IssueModule(MemberDiscovery discovery)
+        implements ResultlessModule<IssueArguments, IssueModule.State>,
+                LocalFileWriter<IssueArguments, IssueModule.State> {
+
+    /** @param left the acts that remain, each with its {@link Work} */
+    record State(List<Act> left, Optional<HostProblem> blocker) {}
+
+    /** What an act writes. Keys are generated during the act, so none enters a plan or a journal. */
+    private sealed interface Work extends Effect {}
+
+    private record CreateCa() implements Work {}
+
+    private record CopyCa(Path file) implements Work {}
+
+    private record Issue(WantedCertificate certificate) implements Work {
+        @Override
+        public Map<String, String> details() {
+            return Map.of("names", String.join(",", new TreeSet<>(certificate.names())));
+        }
+    }
+
+    public static final ModuleSpec<IssueArguments> SPEC =
+            ModuleSpec.of("etcd.issue_certificates", IssueArguments.class, """
+                    Issues certificates for the hosts of the play, and one for clients, into a directory on the machine \
+                    that runs rappel. A member's files get the names that its options have. A certificate is issued only \
+                    if it is missing, does not cover the member's addresses, is from another CA, or expires soon; the \
+                    previous files are kept as `.NAME.DIGEST.rappel-before`. A CA is never replaced, and no host is changed.\
+                    """, """
+                    - name: Issue certificates
+                      etcd.issue_certificates:
+                        folder: certificates/prod
+                      become: true
+                      run_once: true
+                    """);
+
+    @Override
+    public ModuleSpec<IssueArguments> spec() {
+        return SPEC;
+    }
+
+    @Override
+    public boolean writesOnlyLocally() {
+        return true;
+    }
+
+    @Override
+    public Optional<Path> localOutput(ModuleCall<IssueArguments> call) {
+        return Optional.of(call.args().folder());
+    }
+
+    @Override
+    public ObservationMethod<State> observe(ModuleCall<IssueArguments> call) {
+        return new ObservationMethod.Direct<>(host -> {
+            IssueArguments args = call.args();
+            boolean exists = args.caCert().isPresent() || Files.exists(args.caDirectory());
+            Optional<SigningCa> ca =
+                    exists ? Optional.of(SigningCa.read(args.caCertFile(), args.caKeyFile())) : Optional.empty();
+            CertificateSubjects subjects = CertificateSubjects.of(host, call, discovery);
+            Optional<HostProblem> blocker = blocker(args, ca, subjects);
+            return new State(blocker.isPresent() ? List.of() : acts(args, ca, subjects), blocker);
+        });
+    }
+
+    private static Optional<HostProblem> blocker(
+            IssueArguments args, Optional<SigningCa> ca, CertificateSubjects subjects) throws Failure {
+        if (PlannedFiles.canonical(args.caKeyFile().toAbsolutePath().normalize())
+                .startsWith(
+                        PlannedFiles.canonical(args.folder().toAbsolutePath().normalize()))) {
+            return Optional.of(new HostProblem(
+                    "the CA's key is inside " + args.folder() + ", from which files are sent to the hosts",
+                    "move " + args.caKeyFile() + " elsewhere"));
+        }
+        if (args.rotate()) {
+            return Optional.empty();
+        }
+        String which = ca.map(_ -> "the CA in " + args.caCertFile()).orElse("a new CA");
+        String help =
+                "set etcd_ca_cert and etcd_ca_key to the CA in use; or, to replace that CA, add -e etcd_rotate_ca=true";
+        List<String> distrusting = subjects.distrusting(ca);
+        if (!distrusting.isEmpty()) {
+            return Optional.of(new HostProblem(
+                    "etcd on %s uses TLS, and does not trust %s".formatted(String.join(", ", distrusting), which),
+                    help));
+        }
+        for (Path file : subjects.caFiles()) {
+            if (Files.exists(file) && !holds(file, ca)) {
+                return Optional.of(new HostProblem(file + " holds another CA than " + which, help));
+            }
+        }
+        return Optional.empty();
+    }
+
+    private static boolean holds(Path file, Optional<SigningCa> ca) throws Failure {
+        return ca.isPresent()
+                && Files.exists(file)
+                && PemReader.read(file).certificates().contains(ca.get().certificate());
+    }
+
+    private static List<Act> acts(IssueArguments args, Optional<SigningCa> ca, CertificateSubjects subjects)
+            throws Failure, InterruptedException {
+        List<Act> acts = new ArrayList<>();
+        if (ca.isEmpty()) {
+            acts.add(act(args.caDirectory(), "a new CA; keep this directory secret, and back it up", new CreateCa()));
+        }
+        for (Path file : subjects.caFiles()) {
+            if (!holds(file, ca)) {
+                acts.add(act(file, "the CA's certificate", new CopyCa(file)));
+            }
+        }
+        List<WantedCertificate> wanted = new ArrayList<>(subjects.wanted());
+        wanted.add(WantedCertificate.ofClient(args.folder()));
+        Instant renewUntil = Instant.now().plus(args.renewBefore());
+        for (WantedCertificate certificate : wanted) {
+            String names = certificate.names().isEmpty() ? "clients" : String.join(", ", certificate.names());
+            ca.map(signer -> certificate.whyDue(signer, renewUntil))
+                    .orElse(Optional.of("new"))
+                    .ifPresent(why -> acts.add(act(
+                            certificate.files().getFirst(),
+                            why + "; with a key, for " + names,
+                            new Issue(certificate))));
+        }
+        return acts;
+    }
+
+    private static Act act(Path file, String description, Work work) {
+        return Act.quiet(Files.exists(file) ? Act.Kind.CHANGE : Act.Kind.CREATE, file.toString(), description)
+                .withEffects(List.of(work, new ControlMachineWrite()));
+    }
+
+    @Override
+    public Change<State> diff(State state, ModuleCall<IssueArguments> call) {
+        if (state.blocker().isPresent()) {
+            return state.blocker().get().blocked();
+        }
+        return state.left().isEmpty()
+                ? new Change.None<>()
+                : new Change.Some<>(state.left(), new State(List.of(), Optional.empty()), Set.of());
+    }
+
+    @Override
+    public Value.MapValue act(HostAccess host, ModuleCall<IssueArguments> call, Act act) throws Failure {
+        IssueArguments args = call.args();
+        try {
+            switch (act.effects(Work.class).findFirst().orElseThrow()) {
+                case CreateCa() -> createCa(args);
+                case CopyCa(Path file) -> replace(file, ca(args).certificatesAsPem(), AtomicFile.PUBLIC);
+                case Issue(WantedCertificate wanted) -> {
+                    SigningCa.Issued issued =
+                            ca(args).issue(wanted.subject(), wanted.names(), Instant.now(), args.validity());
+                    for (Path file : wanted.files()) {
+                        if (!file.equals(wanted.key())) {
+                            replace(file, issued.certificate(), AtomicFile.PUBLIC);
+                        }
+                    }
+                    String combined = wanted.files().contains(wanted.key()) ? issued.certificate() : "";
+                    replace(wanted.key(), combined + issued.key(), AtomicFile.PRIVATE);
+                }
+            }
+        } catch (IOException e) {
+            throw Failure.of(Failure.Kind.FAILED, "cannot write " + act.subject())
+                    .because(e);
+        }
+        return ModuleCall.nothing();
+    }
+
+    private static SigningCa ca(IssueArguments args) throws Failure {
+        return SigningCa.read(args.caCertFile(), args.caKeyFile());
+    }
+
+    /** One rename publishes both files. It fails if another run has created the CA, which is then used instead. */
+    private static void createCa(IssueArguments args) throws Failure, IOException {
+        Path directory = args.caDirectory();
+        Path parent = Files.createDirectories(directory.resolveSibling(""));
+        Path draft = Files.createTempDirectory(parent, "." + directory.getFileName());
+        try {
+            SigningCa.Issued ca = SigningCa.generate(Instant.now());
+            AtomicFile.writeSecret(draft.resolve(args.caKeyFile().getFileName()), ca.key());
+            AtomicFile.writePublic(draft.resolve(args.caCertFile().getFileName()), ca.certificate());
+            Files.move(draft, directory, StandardCopyOption.ATOMIC_MOVE);
+        } catch (IOException e) {
+            if (!Files.exists(args.caKeyFile())) {
+                throw e;
+            }
+        } finally {
+            DirectoryDeleter.delete(draft);
+        }
+    }
+
+    /** The previous file may be the operator's own, and the only copy of a key. */
+    private static void replace(Path file, String text, String mode) throws IOException {
+        if (Files.exists(file)) {
+            byte[] before = Files.readAllBytes(file);
+            AtomicFile.write(
+                    file.resolveSibling(".%s.%.8s.rappel-before".formatted(file.getFileName(), Sha256.of(before))),
+                    before,
+                    mode);
+        }
+        AtomicFile.write(file, text.getBytes(StandardCharsets.US_ASCII), mode);
+    }
+
+    /** Members may already use these certificates, and the CA cannot be created again. */
+    @Override
+    public Undo undo(State before, ModuleCall<IssueArguments> call, Change.Some<State> change) {
+        return new Undo.Nothing();
+    }
+}

@@ -1,0 +1,127 @@
+package dev.rappel.modules.etcd.certificates;
+
+import dev.rappel.engine.module.HostAccess;
+import dev.rappel.engine.platform.PemReader;
+import dev.rappel.engine.text.Failure;
+import dev.rappel.modules.etcd.cluster.AddressSettings;
+import dev.rappel.modules.etcd.cluster.HostRoute;
+import dev.rappel.modules.tls.CertificateChainCheck;
+import dev.rappel.modules.tls.CertificateNames;
+import dev.rappel.modules.tls.KeyPairCheck;
+import java.security.cert.X509Certificate;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A member's certificate with its key, as PEM.
+ *
+ * <p>Rappel installs new ones in {@link #DIRECTORY}, under the same names that {@code etcd_certificates} has them.
+ */
+public record MemberCertificate(PemReader certificate, PemReader key) {
+    public static final String DIRECTORY = "/etc/etcd/pki/";
+    public static final String CA = "ca.pem";
+
+    private static final String SERVER_AUTH = "1.3.6.1.5.5.7.3.1";
+    private static final String CLIENT_AUTH = "1.3.6.1.5.5.7.3.2";
+
+    /** The two ends at which a member listens. */
+    public enum Side {
+        CLIENT("", "server"),
+        PEER("peer-", "peer");
+
+        private final String optionPrefix;
+        private final String baseName;
+
+        Side(String optionPrefix, String baseName) {
+            this.optionPrefix = optionPrefix;
+            this.baseName = baseName;
+        }
+
+        /** Returns this side's variant of an option such as {@code cert-file}. */
+        public String option(String name) {
+            return optionPrefix + name;
+        }
+
+        public String certificateName() {
+            return baseName + ".pem";
+        }
+
+        public String keyName() {
+            return baseName + "-key.pem";
+        }
+    }
+
+    /**
+     * Returns why a member could not use it.
+     *
+     * @param cas those that must accept it; empty if none is known
+     * @param names the names and addresses that it must cover; empty for a certificate that only a client uses
+     * @param asClient whether the member also dials with it
+     */
+    public Optional<String> problem(List<X509Certificate> cas, Collection<String> names, boolean asClient)
+            throws Failure {
+        List<X509Certificate> chain = certificate.certificates();
+        X509Certificate leaf = chain.getFirst();
+        List<String> uncovered = names.stream()
+                .filter(name -> !CertificateNames.of(leaf).has(name))
+                .toList();
+        Instant now = Instant.now();
+        if (!KeyPairCheck.of(key.privateKey(), leaf.getPublicKey())) {
+            return Optional.of("does not match its key");
+        } else if (now.isAfter(leaf.getNotAfter().toInstant())) {
+            return Optional.of("expired on " + leaf.getNotAfter().toInstant());
+        } else if (now.isBefore(leaf.getNotBefore().toInstant())) {
+            return Optional.of("is not valid before " + leaf.getNotBefore().toInstant());
+        } else if (!cas.isEmpty() && !CertificateChainCheck.of(chain, cas)) {
+            return Optional.of(
+                    "is signed by another CA, " + leaf.getIssuerX500Principal().getName());
+        } else if (!uncovered.isEmpty()) {
+            return Optional.of("is not valid for " + String.join(", ", uncovered));
+        } else if (!names.isEmpty() && !CertificateChainCheck.permits(leaf, SERVER_AUTH)) {
+            return Optional.of("is not valid for servers");
+        } else if (asClient && !CertificateChainCheck.permits(leaf, CLIENT_AUTH)) {
+            return Optional.of("is not valid for clients, and a member acts as one");
+        }
+        return Optional.empty();
+    }
+
+    /**
+     * Returns why a peer would reject a connection with this certificate.
+     *
+     * @param peerAddress where the host dials the peer, which selects the connection's source address
+     * @param cas those that the peer trusts; empty if it verifies nothing
+     */
+    public Optional<String> problemAsPeer(
+            HostAccess host, HostAccess peer, String peerAddress, List<X509Certificate> cas)
+            throws Failure, InterruptedException {
+        if (cas.isEmpty()) {
+            return Optional.empty();
+        } else if (!CertificateChainCheck.of(certificate.certificates(), cas)) {
+            return Optional.of("is signed by a CA that " + peer.name() + " does not trust");
+        }
+        return uncoveredSources(peer, AddressSettings.sourcesTowards(host, List.of(peerAddress))).stream()
+                .findFirst()
+                .map(source -> "is not valid for " + source + ", the source address that the peers see");
+    }
+
+    /**
+     * etcd accepts a connection from one of the certificate's IP addresses, or from one that the peer associates with
+     * one of its DNS names (client/pkg/transport/listener_tls.go).
+     */
+    private List<String> uncoveredSources(HostAccess peer, List<String> sources) throws Failure, InterruptedException {
+        CertificateNames names = CertificateNames.of(certificate.certificates().getFirst());
+        List<String> uncovered = new ArrayList<>(
+                sources.stream().filter(source -> !names.has(source)).toList());
+        for (String name : names.names()) {
+            if (name.startsWith("*.")) {
+                return List.of(); // That depends on reverse DNS, which the restart's own checks find out.
+            } else if (!uncovered.isEmpty()) {
+                HostRoute.to(peer, name).forEach(route -> uncovered.remove(route.address()));
+            }
+        }
+        return names.names().isEmpty() ? List.of() : uncovered;
+    }
+}

@@ -1,0 +1,129 @@
+package dev.rappel.modules.etcd.creation;
+
+import dev.rappel.engine.module.Act;
+import dev.rappel.engine.module.Change;
+import dev.rappel.engine.module.HostAccess;
+import dev.rappel.engine.module.ModuleCall;
+import dev.rappel.engine.module.ModuleSpec;
+import dev.rappel.engine.module.ObservationMethod;
+import dev.rappel.engine.module.ScriptResult;
+import dev.rappel.engine.module.StepRunner;
+import dev.rappel.engine.module.Undo;
+import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.value.DefaultFromVariable;
+import dev.rappel.engine.value.DefaultValue;
+import dev.rappel.engine.value.Doc;
+import dev.rappel.engine.value.ExampleValue;
+import dev.rappel.engine.value.Value;
+import dev.rappel.modules.ResultlessModule;
+import dev.rappel.modules.ScriptFactory;
+import dev.rappel.modules.etcd.cluster.JournalExplainer;
+import dev.rappel.modules.etcd.cluster.MemberAccess;
+import dev.rappel.modules.etcd.config.BootstrapFile;
+import dev.rappel.modules.etcd.host.member.ConfigFileInstaller;
+import dev.rappel.modules.etcd.host.member.DiscoveredMember;
+import dev.rappel.modules.etcd.host.member.MemberDiscovery;
+import dev.rappel.modules.etcd.host.member.Supervisor;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** Starts a new member for the first time. */
+public record BootstrapModule(MemberDiscovery discovery)
+        implements ResultlessModule<BootstrapModule.Arguments, BootstrapModule.State> {
+    private static final Duration SCRIPT_MARGIN = Duration.ofMinutes(1);
+
+    /** Arguments of {@code etcd.bootstrap}. */
+    public record Arguments(
+            @Doc("How long the member may take to write its first data.")
+            @DefaultFromVariable("etcd_start_deadline")
+            @DefaultValue("3m")
+            @ExampleValue("15m")
+            Duration deadline,
+
+            @Doc("The systemd unit of the member.")
+            @DefaultFromVariable(MemberAccess.UNIT_VARIABLE)
+            @DefaultValue("etcd")
+            @ExampleValue("etcd-main")
+            String unit) {}
+
+    /** @param file empty unless {@code etcd.install} has installed the member */
+    record State(Optional<BootstrapFile> file, String walDirectory) {}
+
+    public static final ModuleSpec<Arguments> SPEC = ModuleSpec.of("etcd.bootstrap", Arguments.class, """
+            Enables and starts a member that `etcd.install` has installed, without waiting for a quorum. As soon as \
+            the member has data, its `initial-cluster-state` becomes `existing`, so that it cannot form an empty \
+            cluster after losing that data. Install all members before starting the first.\
+            """, """
+            - name: Start the member
+              etcd.bootstrap:
+              become: true
+            """);
+
+    @Override
+    public ModuleSpec<Arguments> spec() {
+        return SPEC;
+    }
+
+    @Override
+    public ObservationMethod<State> observe(ModuleCall<Arguments> call) {
+        return new ObservationMethod.Direct<>(host -> {
+            DiscoveredMember member = discovery.on(host, call.args().unit());
+            return new State(
+                    ConfigFileInstaller.found(member, BootstrapFile.PATH)
+                            .flatMap(found -> BootstrapFile.parse(found.text())),
+                    member.option("wal-dir").orElse(member.option("data-dir").orElse("") + "/member/wal"));
+        });
+    }
+
+    @Override
+    public State predict(State observed, ModuleCall<Arguments> call, List<Act> earlier) {
+        return earlier.stream()
+                .flatMap(act -> act.effects(InstallModule.Installed.class))
+                .findFirst()
+                .map(installed -> new State(Optional.of(new BootstrapFile("later", true)), installed.walDirectory()))
+                .orElse(observed);
+    }
+
+    @Override
+    public Change<State> diff(State state, ModuleCall<Arguments> call) {
+        if (state.file().isEmpty()) {
+            return new Change.Blocked<>("no new member is installed", "run `etcd.install` first");
+        } else if (!state.file().get().isNew()) {
+            return new Change.None<>();
+        }
+        String unit = MemberDiscovery.fullName(call.args().unit());
+        BootstrapFile started = new BootstrapFile(state.file().get().token(), false);
+        Act act = Act.quiet(
+                        Act.Kind.CHANGE,
+                        unit,
+                        "start, and at every boot; then initial-cluster-state=existing",
+                        ScriptFactory.step(
+                                ScriptFactory.text(BootstrapModule.class, "bootstrap.sh"),
+                                call.args().deadline().plus(SCRIPT_MARGIN),
+                                unit,
+                                state.walDirectory(),
+                                BootstrapFile.PATH,
+                                started.text(),
+                                Long.toString(call.args().deadline().toSeconds())))
+                .withDetails(Map.of("action", "bootstrap"));
+        return new Change.Some<>(List.of(act), new State(Optional.of(started), state.walDirectory()), Set.of());
+    }
+
+    @Override
+    public Value.MapValue act(HostAccess host, ModuleCall<Arguments> call, Act act)
+            throws Failure, InterruptedException {
+        ScriptResult reply = StepRunner.run(host, act.steps().getFirst());
+        if (!reply.ok()) {
+            throw JournalExplainer.failure(host.name(), act.subject(), Supervisor.UNIT.log(act.subject()), reply);
+        }
+        return ModuleCall.nothing();
+    }
+
+    @Override
+    public Undo undo(State before, ModuleCall<Arguments> call, Change.Some<State> change) {
+        return new Undo.Impossible("clients may have written to the cluster");
+    }
+}

@@ -1,0 +1,18 @@
+package dev.rappel.modules.etcd.creation;
+
+import dev.rappel.engine.module.ArgumentTextKind;
+import dev.rappel.engine.module.InterpretedAs;
+import dev.rappel.engine.value.Doc;
+import dev.rappel.engine.value.ExampleValue;
+import dev.rappel.engine.value.FlattenedRecord;
+import dev.rappel.modules.etcd.cluster.MemberAccess;
+
+/** Arguments of {@code etcd.create_preflight}. */
+public record CreationPreflightArguments(
+        @Doc("The official release `.tar.gz` on the control machine.")
+        @ExampleValue("etcd-v3.6.14-linux-amd64.tar.gz")
+        @InterpretedAs(ArgumentTextKind.FILE)
+        String archive,
+
+        @FlattenedRecord NewMemberSettings member,
+        @FlattenedRecord MemberAccess access) {}

@@ -1,0 +1,179 @@
+package dev.rappel.modules.etcd.creation;
+
+import dev.rappel.engine.module.Change;
+import dev.rappel.engine.module.HostAccess;
+import dev.rappel.engine.module.LocalFileReader;
+import dev.rappel.engine.module.ModuleCall;
+import dev.rappel.engine.module.ModuleSpec;
+import dev.rappel.engine.module.ObservationMethod;
+import dev.rappel.engine.module.Parallel;
+import dev.rappel.engine.platform.RandomHex;
+import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.value.Value;
+import dev.rappel.modules.Outputs;
+import dev.rappel.modules.ReadOnlyModule;
+import dev.rappel.modules.ResultBuilder;
+import dev.rappel.modules.etcd.cluster.ClusterProblem;
+import dev.rappel.modules.etcd.cluster.ClusterQuery;
+import dev.rappel.modules.etcd.cluster.ClusterState;
+import dev.rappel.modules.etcd.cluster.InitialCluster;
+import dev.rappel.modules.etcd.cluster.MemberAccessByHost;
+import dev.rappel.modules.etcd.host.binary.LocalReleaseCache;
+import dev.rappel.modules.etcd.host.member.HostProblem;
+import dev.rappel.modules.etcd.host.member.MemberDiscovery;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/** Decides whether the hosts of a play get a new cluster, and checks all that its members will need. */
+public record CreationPreflightModule(MemberDiscovery discovery, LocalReleaseCache releases)
+        implements ReadOnlyModule<CreationPreflightArguments, CreationPreflightModule.State>,
+                LocalFileReader<CreationPreflightArguments, CreationPreflightModule.State> {
+    private static final int MAX_MEMBERS = 9;
+
+    /**
+     * @param members the value of {@code initial-cluster}; empty if there is nothing to create
+     * @param endpoints the members' client URLs
+     */
+    record State(String members, String token, String endpoints, Optional<HostProblem> blocker) {
+        static final State EXISTS = new State("", "", "", Optional.empty());
+
+        static State refused(HostProblem problem) {
+            return new State("", "", "", Optional.of(problem));
+        }
+    }
+
+    public static final ModuleSpec<CreationPreflightArguments> SPEC = ModuleSpec.of(
+                    "etcd.create_preflight", CreationPreflightArguments.class, """
+                    Checks that a cluster can be created on the hosts of the play: their addresses, ports, free space, \
+                    options and certificates. Data or a member on any host blocks it, unless that belongs to the same \
+                    unfinished creation, or all hosts are already members of one cluster.\
+                    """, """
+                    - name: Check the hosts
+                      etcd.create_preflight:
+                        archive: etcd-v3.6.14-linux-amd64.tar.gz
+                      become: true
+                      run_once: true
+                      register: creation
+                    """)
+            .results(
+                    Outputs.bool("needed", "Whether members have yet to be installed or started."),
+                    Outputs.text("members", "The value of `initial-cluster`."),
+                    Outputs.text("token", "The token of the unfinished creation, or a new one."),
+                    Outputs.text("endpoints", "The client URLs of the new members."));
+
+    @Override
+    public ModuleSpec<CreationPreflightArguments> spec() {
+        return SPEC;
+    }
+
+    @Override
+    public Optional<Path> localInput(ModuleCall<CreationPreflightArguments> call) {
+        NewMemberSettings member = call.args().member();
+        return Optional.of(member.certificates()).filter(_ -> member.tls());
+    }
+
+    @Override
+    public boolean readsGeneratedFiles() {
+        return false;
+    }
+
+    @Override
+    public ObservationMethod<State> observe(ModuleCall<CreationPreflightArguments> call) {
+        return new ObservationMethod.Direct<>(host -> observe(host, call));
+    }
+
+    private State observe(HostAccess host, ModuleCall<CreationPreflightArguments> call)
+            throws Failure, InterruptedException {
+        Set<String> excluded = call.excludedHosts().get().keySet();
+        List<HostAccess> hosts = host.partitionHosts();
+        if (!excluded.isEmpty()) {
+            return State.refused(new HostProblem(
+                    "a cluster is created on all hosts of its group, but the play leaves out "
+                            + String.join(", ", excluded),
+                    "run it without -l"));
+        } else if (hosts.size() > MAX_MEMBERS) {
+            return State.refused(new HostProblem(
+                    "a cluster of %d members is too large".formatted(hosts.size()), "use three or five hosts"));
+        }
+        List<HostTraces> traces = Parallel.all(hosts, each -> {
+            CreationPreflightArguments args = call.on(each.name());
+            return HostTraces.on(each, discovery, args.access().unit(), args.member());
+        });
+        List<CreationRules.Host> summaries = IntStream.range(0, hosts.size())
+                .mapToObj(i -> traces.get(i).summary(hosts.get(i).name()))
+                .toList();
+        return switch (CreationRules.decide(summaries)) {
+            case CreationRules.Finished() -> State.EXISTS;
+            case CreationRules.Refused(HostProblem problem) ->
+                formOneCluster(host, call) ? State.EXISTS : State.refused(problem);
+            case CreationRules.Proceed(Optional<String> token) ->
+                check(hosts, traces, call, token.orElseGet(() -> "rappel-" + RandomHex.of(8)));
+        };
+    }
+
+    private static boolean formOneCluster(HostAccess host, ModuleCall<CreationPreflightArguments> call)
+            throws Failure, InterruptedException {
+        ClusterState cluster = ClusterQuery.at(host, MemberAccessByHost.of(call, CreationPreflightArguments::access));
+        // Single members with default settings share a cluster ID and a member ID.
+        long distinct = cluster.answered().stream()
+                .map(member -> member.status().id())
+                .distinct()
+                .count();
+        return cluster.isOneCluster()
+                && !cluster.listed().isEmpty()
+                && distinct == cluster.reports().size();
+    }
+
+    private State check(
+            List<HostAccess> hosts, List<HostTraces> traces, ModuleCall<CreationPreflightArguments> call, String token)
+            throws Failure, InterruptedException {
+        NewRelease release = NewRelease.of(call, releases);
+        List<NewClusterCheck.Candidate> candidates = Parallel.all(hosts, each -> {
+            CreationPreflightArguments args = call.on(each.name());
+            return new NewClusterCheck.Candidate(
+                    each,
+                    traces.get(hosts.indexOf(each)),
+                    NewMember.on(each, args.access().unit(), args.member()));
+        });
+        NewClusterCheck check =
+                new NewClusterCheck(candidates, release.minor(), release.architecture(), release.binaries());
+        List<ClusterProblem> problems = check.problems();
+        if (!problems.isEmpty()) {
+            return State.refused(new HostProblem(ClusterProblem.seen(problems), ClusterProblem.help(problems)));
+        }
+        String endpoints = candidates.stream()
+                .map(candidate -> candidate.member().clientUrl().written())
+                .collect(Collectors.joining(","));
+        return new State(check.members(), token, endpoints, Optional.empty());
+    }
+
+    @Override
+    public Change<State> diff(State state, ModuleCall<CreationPreflightArguments> call) {
+        return state.blocker().isPresent() ? state.blocker().get().blocked() : new Change.None<>();
+    }
+
+    @Override
+    public Optional<Message> message(State state, ModuleCall<CreationPreflightArguments> call) {
+        int size = InitialCluster.peerUrls(state.members()).size();
+        return Optional.of(
+                        size == 0
+                                ? "these hosts already have a cluster; change its options with etcd-tune.yml"
+                                : "%d members tolerate no more failures than %d do".formatted(size, size - 1))
+                .filter(_ -> state.blocker().isEmpty() && size % 2 == 0)
+                .map(text -> new Message(new Value.Text(text), 0));
+    }
+
+    @Override
+    public Value.MapValue result(State state, ModuleCall<CreationPreflightArguments> call) {
+        return new ResultBuilder()
+                .put("needed", !state.members().isEmpty())
+                .put("members", state.members())
+                .put("token", state.token())
+                .put("endpoints", state.endpoints())
+                .fields();
+    }
+}

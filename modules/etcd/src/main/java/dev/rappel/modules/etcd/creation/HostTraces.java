@@ -1,0 +1,106 @@
+package dev.rappel.modules.etcd.creation;
+
+import dev.rappel.engine.module.HostAccess;
+import dev.rappel.engine.text.Failure;
+import dev.rappel.modules.KeywordLines;
+import dev.rappel.modules.ScriptFactory;
+import dev.rappel.modules.etcd.cluster.OtherEtcdInstances;
+import dev.rappel.modules.etcd.config.BootstrapFile;
+import dev.rappel.modules.etcd.host.member.DiscoveredMember;
+import dev.rappel.modules.etcd.host.member.MemberDiscovery;
+import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * What a host has of etcd, before or during a creation.
+ *
+ * @param data the directories that hold a member's data
+ * @param files the SHA-256 of the files that exist among those that a creation writes, by path
+ * @param freeBytes the free space for the data directory and for the binaries, by directory
+ * @param isPrepared whether the account and the directories exist
+ * @param isRappels whether {@code etcd.install} has written the configuration
+ */
+record HostTraces(
+        DiscoveredMember member,
+        List<String> data,
+        Map<String, String> files,
+        Map<String, Long> freeBytes,
+        boolean isPrepared,
+        boolean isRappels,
+        Optional<BootstrapFile> bootstrap) {
+    private static final long MAX_FILE_BYTES = 1 << 20;
+    private static final long KIB = 1024;
+
+    static HostTraces on(HostAccess host, MemberDiscovery discovery, String unit, NewMemberSettings settings)
+            throws Failure, InterruptedException {
+        DiscoveredMember member = discovery.on(host, unit);
+        if (!member.isRoot()) {
+            throw Failure.of(Failure.Kind.REFUSED, "only root may create a member")
+                    .help("add `become: true` to the task");
+        }
+        Optional<String> wal = settings.option("wal-dir");
+        KeywordLines lines = KeywordLines.read(
+                host.run(ScriptFactory.reading(
+                        ScriptFactory.text(HostTraces.class, "traces.sh"),
+                        Stream.concat(Stream.of(settings.dataDir(), wal.orElse("")), NewMember.paths(unit))
+                                .toArray(String[]::new))),
+                "cannot determine whether " + host.name() + " has etcd data");
+        Map<String, String> files = byPath(lines.all("file"));
+        Map<String, Long> free = new HashMap<>();
+        byPath(lines.all("free")).forEach((path, kib) -> free.put(path, Long.parseLong(kib) * KIB));
+        return new HostTraces(
+                member,
+                Stream.concat(
+                                lines.all("data").stream(),
+                                member.data().stream()
+                                        .filter(directory -> directory.dbBytes() > 0)
+                                        .map(DiscoveredMember.DataDirectory::path))
+                        .distinct()
+                        .toList(),
+                files,
+                free,
+                lines.first("user").isPresent() && lines.all("directory").size() == (wal.isPresent() ? 3 : 2),
+                text(host, files, NewMember.ENVIRONMENT_FILE).startsWith(NewMember.HEADING),
+                BootstrapFile.parse(text(host, files, BootstrapFile.PATH)));
+    }
+
+    private static Map<String, String> byPath(List<String> lines) {
+        return lines.stream()
+                .map(line -> line.split(" ", 2))
+                .collect(Collectors.toMap(fields -> fields[1], fields -> fields[0], (first, _) -> first));
+    }
+
+    private static String text(HostAccess host, Map<String, String> files, String path)
+            throws Failure, InterruptedException {
+        return files.containsKey(path)
+                ? new String(host.read(path, MAX_FILE_BYTES).orElseGet(() -> new byte[0]), StandardCharsets.UTF_8)
+                : "";
+    }
+
+    /** Returns what {@link CreationRules} decide on. */
+    CreationRules.Host summary(String name) {
+        OtherEtcdInstances others = member.otherInstances();
+        Optional<String> foreign = Optional.empty();
+        if (!others.units().isEmpty()
+                || !others.users().isEmpty()
+                || others.container()
+                || others.managed().isPresent()) {
+            foreign = Optional.of("another etcd runs there");
+        } else if (member.isPod() || member.container().isPresent()) {
+            foreign = Optional.of("it has a member in a container");
+        } else if (!isRappels && member.isUnit()) {
+            foreign = Optional.of("it has the unit " + member.unit());
+        } else if (!isRappels && !data.isEmpty()) {
+            foreign = Optional.of("it has etcd data in " + data.getFirst());
+        } else if (isRappels && files.containsKey(BootstrapFile.PATH) && bootstrap.isEmpty()) {
+            foreign = Optional.of("its " + BootstrapFile.PATH + " was edited");
+        }
+        return new CreationRules.Host(
+                name, foreign, !data.isEmpty(), member.process().isPresent(), bootstrap.filter(_ -> isRappels));
+    }
+}

@@ -1,0 +1,171 @@
+package dev.rappel.modules.etcd.creation;
+
+import dev.rappel.engine.module.Act;
+import dev.rappel.engine.module.Approval;
+import dev.rappel.engine.module.Change;
+import dev.rappel.engine.module.Effect;
+import dev.rappel.engine.module.HostAccess;
+import dev.rappel.engine.module.LocalFileReader;
+import dev.rappel.engine.module.ModuleCall;
+import dev.rappel.engine.module.ModuleSpec;
+import dev.rappel.engine.module.ObservationMethod;
+import dev.rappel.engine.module.Step;
+import dev.rappel.engine.module.Undo;
+import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.value.Value;
+import dev.rappel.modules.ResultlessModule;
+import dev.rappel.modules.ScriptFactory;
+import dev.rappel.modules.etcd.config.BootstrapFile;
+import dev.rappel.modules.etcd.host.binary.LocalReleaseCache;
+import dev.rappel.modules.etcd.host.member.ConfigFileInstaller;
+import dev.rappel.modules.etcd.host.member.HostProblem;
+import dev.rappel.modules.etcd.host.member.MemberDiscovery;
+import dev.rappel.modules.etcd.host.member.MemberScripts;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Puts the account, binaries, certificates, options and unit of a new member on a host without etcd data. */
+public record InstallModule(MemberDiscovery discovery, LocalReleaseCache releases)
+        implements ResultlessModule<InstallArguments, InstallModule.State>,
+                LocalFileReader<InstallArguments, InstallModule.State> {
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
+
+    /** @param left the acts that remain */
+    record State(List<Act> left, Optional<HostProblem> blocker) {
+        static final State DONE = new State(List.of(), Optional.empty());
+    }
+
+    /** Declares that the member will be ready for its first start. */
+    record Installed(String walDirectory) implements Effect {}
+
+    public static final ModuleSpec<InstallArguments> SPEC =
+            ModuleSpec.of("etcd.install", InstallArguments.class, """
+            Installs a member of a new cluster without starting it: the user `etcd`, the binaries in \
+            `/usr/local/bin`, the options and certificates in `/etc/etcd`, and a hardened unit. A member that has \
+            already started with this token is left as it is; any other etcd on the host blocks the task.\
+            """, """
+            - name: Install the member
+              etcd.install:
+                archive: etcd-v3.6.14-linux-amd64.tar.gz
+                members: etcd1=https://10.0.0.11:2380
+                token: prod-1
+              become: true
+            """);
+
+    @Override
+    public ModuleSpec<InstallArguments> spec() {
+        return SPEC;
+    }
+
+    @Override
+    public Optional<Path> localInput(ModuleCall<InstallArguments> call) {
+        NewMemberSettings member = call.args().member();
+        return Optional.of(member.certificates()).filter(_ -> member.tls());
+    }
+
+    @Override
+    public boolean readsGeneratedFiles() {
+        return false;
+    }
+
+    @Override
+    public ObservationMethod<State> observe(ModuleCall<InstallArguments> call) {
+        return new ObservationMethod.Direct<>(host -> {
+            InstallArguments args = call.args();
+            HostTraces traces = HostTraces.on(host, discovery, args.unit(), args.member());
+            CreationRules.Host summary = traces.summary(host.name());
+            if (summary.foreign().isEmpty() && !summary.hasStarted()) {
+                return new State(acts(host, traces, call), Optional.empty());
+            }
+            boolean isOwn = summary.foreign().isEmpty()
+                    && summary.bootstrap().map(BootstrapFile::token).equals(Optional.of(args.token()));
+            return isOwn
+                    ? State.DONE
+                    : new State(
+                            List.of(),
+                            Optional.of(new HostProblem(
+                                    summary.foreign().orElse("it has run a member of another cluster"),
+                                    "a member is installed only on a host without etcd")));
+        });
+    }
+
+    private List<Act> acts(HostAccess host, HostTraces traces, ModuleCall<InstallArguments> call)
+            throws Failure, InterruptedException {
+        InstallArguments args = call.args();
+        NewRelease release = NewRelease.of(call, releases);
+        NewMember member = NewMember.on(host, args.unit(), args.member());
+        String dataDir = args.member().dataDir();
+        Optional<String> walDir = args.member().option("wal-dir");
+        List<Act> acts = new ArrayList<>();
+        if (!traces.isPrepared() || !traces.isRappels()) {
+            acts.add(Act.quiet(
+                    Act.Kind.CREATE,
+                    dataDir,
+                    "0700, for the user etcd",
+                    ScriptFactory.step(
+                            ScriptFactory.text(InstallModule.class, "prepare.sh"), dataDir, walDir.orElse(""))));
+        }
+        for (NewMember.File file : member.files(args.members(), args.token(), release.binaries())) {
+            if (!file.upload()
+                    .content()
+                    .sha256()
+                    .equals(traces.files().get(file.upload().target()))) {
+                acts.add(write(file, traces));
+            }
+        }
+        if (!acts.isEmpty()) {
+            Stream<String> flags = member.options(args.members()).entrySet().stream()
+                    .map(option -> "--" + option.getKey() + "=" + option.getValue());
+            acts.add(Act.quiet(
+                            Act.Kind.CHECK,
+                            "etcd " + release.version().written(),
+                            "runs, and accepts the options",
+                            MemberScripts.run(
+                                    "oracle.sh",
+                                    TIMEOUT,
+                                    Stream.concat(Stream.of(NewMember.BINARIES + "/etcd"), flags)
+                                            .toArray(String[]::new)))
+                    .withEffects(List.of(new Installed(walDir.orElse(dataDir + "/member/wal")))));
+        }
+        return acts;
+    }
+
+    private static Act write(NewMember.File file, HostTraces traces) {
+        String path = file.upload().target();
+        Act act = new Act(
+                traces.files().containsKey(path) ? Act.Kind.CHANGE : Act.Kind.CREATE,
+                path,
+                file.description(),
+                file.text().map(text -> new Act.Difference(new Value.Text(""), ConfigFileInstaller.text(text))),
+                false,
+                List.of(new Step.Put(file.upload()), MemberScripts.run("settle.sh", TIMEOUT, path))
+                        .subList(0, path.endsWith(".service") ? 2 : 1));
+        // A plan and its run each draw a token, until one of them is on a host.
+        return path.equals(BootstrapFile.PATH) ? act.withEffects(List.of(Approval.CONTENT_KNOWN_LATER)) : act;
+    }
+
+    @Override
+    public Change<State> diff(State state, ModuleCall<InstallArguments> call) {
+        if (state.blocker().isPresent()) {
+            return state.blocker().get().blocked();
+        }
+        return state.left().isEmpty() ? new Change.None<>() : new Change.Some<>(state.left(), State.DONE, Set.of());
+    }
+
+    @Override
+    public Value.MapValue act(HostAccess host, ModuleCall<InstallArguments> call, Act act)
+            throws Failure, InterruptedException {
+        return ConfigFileInstaller.act(host, act);
+    }
+
+    @Override
+    public Undo undo(State before, ModuleCall<InstallArguments> call, Change.Some<State> change) {
+        return new Undo.Impossible(
+                "the other members may already count on this one; run the playbook again to finish the cluster");
+    }
+}

@@ -1,0 +1,234 @@
+package dev.rappel.modules.etcd.creation;
+
+import dev.rappel.engine.module.FileContent;
+import dev.rappel.engine.module.HostAccess;
+import dev.rappel.engine.module.ShellResource;
+import dev.rappel.engine.module.Upload;
+import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.value.Value;
+import dev.rappel.modules.etcd.certificates.LocalCertificateDirectory;
+import dev.rappel.modules.etcd.certificates.MemberCertificate;
+import dev.rappel.modules.etcd.cluster.AddressSettings;
+import dev.rappel.modules.etcd.config.BootstrapFile;
+import dev.rappel.modules.etcd.config.ConfigSources;
+import dev.rappel.modules.etcd.config.EnvironmentText;
+import dev.rappel.modules.etcd.config.MemberConfig;
+import dev.rappel.modules.etcd.host.member.ConfigFileInstaller;
+import dev.rappel.modules.etcd.host.member.HostProblem;
+import dev.rappel.modules.etcd.host.member.MemberDiscovery;
+import dev.rappel.modules.etcd.host.member.OptionConflicts;
+import dev.rappel.modules.etcd.rpc.Endpoint;
+import dev.rappel.modules.etcd.version.MinorVersion;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The addresses, options and files of a member that is to be created.
+ *
+ * @param peerUrl where its peers reach it
+ * @param urls its four URL options
+ */
+record NewMember(
+        String name,
+        String unit,
+        NewMemberSettings settings,
+        Endpoint.Url peerUrl,
+        Endpoint.Url clientUrl,
+        SequencedMap<String, String> urls) {
+    static final String ENVIRONMENT_FILE = "/etc/etcd/etcd.env";
+    static final String HEADING = "# Written by rappel for a new cluster.\n";
+    static final String BINARIES = "/usr/local/bin";
+
+    /** The options that a creation sets itself, or that would defeat it. */
+    private static final Pattern RESERVED = Pattern.compile(
+            "name|initial-(cluster|advertise).*|discovery.*|config-file"
+                    + "|(listen|advertise)-(client|peer)-urls|force-new-cluster|(peer-)?((cert|key|trusted-ca)-file|client-cert-auth|auto-tls)");
+
+    /** The unit's sandbox hides these directories, or makes them read-only. */
+    private static final Pattern UNUSABLE =
+            Pattern.compile("/(home|root|run|tmp|var/tmp|usr|boot|etc|dev|proc|sys)(/.*)?|/var(/lib)?|/[^/]*/*");
+
+    /** A file on the host. {@code text} is empty if a plan must not show the content. */
+    record File(Upload upload, String description, Optional<String> text) {}
+
+    static NewMember on(HostAccess host, String unit, NewMemberSettings settings) throws Failure, InterruptedException {
+        Endpoint.Url peer =
+                new Endpoint.Url(settings.tls(), settings.addresses().ofNewMember(host), settings.peerPort());
+        Endpoint.Url client = new Endpoint.Url(
+                settings.tls(), settings.addresses().clientAddress().orElse(peer.host()), settings.clientPort());
+        String peerListener = AddressSettings.listenAddress(host, peer.host());
+        String clientListener =
+                client.host().equals(peer.host()) ? peerListener : AddressSettings.listenAddress(host, client.host());
+        SequencedMap<String, String> urls = new LinkedHashMap<>();
+        urls.put("listen-peer-urls", peer.withHost(peerListener).written());
+        urls.put("initial-advertise-peer-urls", peer.written());
+        urls.put(
+                "listen-client-urls",
+                Stream.of(clientListener, "127.0.0.1")
+                        .distinct()
+                        .map(address -> client.withHost(address).written())
+                        .collect(Collectors.joining(",")));
+        urls.put("advertise-client-urls", client.written());
+        return new NewMember(host.name(), MemberDiscovery.fullName(unit), settings, peer, client, urls);
+    }
+
+    /** Returns every path that {@link #files} may have. */
+    static Stream<String> paths(String unit) {
+        return Stream.of(
+                        Stream.of(ENVIRONMENT_FILE, BootstrapFile.PATH, unitFile(unit)),
+                        Stream.of("etcd", "etcdctl", "etcdutl").map(binary -> BINARIES + "/" + binary),
+                        certificateNames().map(MemberCertificate.DIRECTORY::concat))
+                .flatMap(paths -> paths);
+    }
+
+    private static String unitFile(String unit) {
+        return "/etc/systemd/system/" + MemberDiscovery.fullName(unit);
+    }
+
+    private static Stream<String> certificateNames() {
+        return Stream.concat(
+                Stream.of(MemberCertificate.CA),
+                Stream.of(MemberCertificate.Side.values())
+                        .flatMap(side -> Stream.of(side.certificateName(), side.keyName())));
+    }
+
+    /** Returns what is wrong with its name and the operator's options. Performs no I/O. */
+    Optional<HostProblem> settingsProblem(MinorVersion minor) {
+        if (!name.matches("[\\w.:@-]+") || !unit.matches("[\\w.:-]+")) {
+            return Optional.of(new HostProblem(
+                    "a member cannot be named %s in the unit %s".formatted(name, unit),
+                    "use only letters, digits, `.`, `_` and `-` in the host's name and in etcd_unit"));
+        }
+        for (Map.Entry<String, String> option :
+                settings.options().orElse(Map.of()).entrySet()) {
+            String key = option.getKey();
+            String value = option.getValue();
+            Optional<HostProblem> problem = RESERVED.matcher(key).matches()
+                    ? Optional.of(new HostProblem(
+                            "etcd_options cannot set " + key + " in a new cluster",
+                            "use etcd_address, etcd_client_address, etcd_client_port, etcd_peer_port and etcd_tls"))
+                    : EnvironmentText.rejection(minor, key, value)
+                            .map(why -> new HostProblem(key + ": " + why, "correct etcd_options"));
+            if (problem.isPresent()) {
+                return problem;
+            }
+            String owned = key.equals("wal-dir") ? value.replaceFirst("/[^/]*$", "") : value;
+            if (key.matches("(data|wal)-dir") && (!value.matches("(/[\\w@+-][\\w.@+-]*)+") || isUnusable(owned))) {
+                return Optional.of(new HostProblem(
+                        "%s: the member cannot have %s to itself".formatted(key, owned.isEmpty() ? value : owned),
+                        "use a directory of its own, such as /srv/etcd" + (key.equals("wal-dir") ? "-wal/wal" : "")));
+            }
+        }
+        return OptionConflicts.of(config("", minor), minor).findFirst();
+    }
+
+    private static boolean isUnusable(String directory) {
+        // A top-level directory that is named after etcd is a disk of its own.
+        return directory.isEmpty() || (UNUSABLE.matcher(directory).matches() && !directory.matches("/[^/]*etcd[^/]*"));
+    }
+
+    /** @param members the value of {@code initial-cluster} */
+    SequencedMap<String, String> options(String members) {
+        SequencedMap<String, String> options = new LinkedHashMap<>();
+        options.put("name", name);
+        options.put("data-dir", settings.dataDir());
+        options.putAll(urls);
+        options.put("initial-cluster", members);
+        for (MemberCertificate.Side side :
+                settings.tls() ? MemberCertificate.Side.values() : new MemberCertificate.Side[0]) {
+            options.put(side.option("cert-file"), MemberCertificate.DIRECTORY + side.certificateName());
+            options.put(side.option("key-file"), MemberCertificate.DIRECTORY + side.keyName());
+            options.put(side.option("trusted-ca-file"), MemberCertificate.DIRECTORY + MemberCertificate.CA);
+            options.put(side.option("client-cert-auth"), "true");
+        }
+        // etcd 3.4 logs plain text by default, in which Rappel could not find why a start has failed.
+        options.put("logger", "zap");
+        options.putAll(new TreeMap<>(settings.options().orElse(Map.of())));
+        return options;
+    }
+
+    MemberConfig config(String members, MinorVersion minor) {
+        return MemberConfig.of(
+                new ConfigSources(
+                        unit,
+                        List.of(new ConfigSources.TextFile(unitFile(unit), unitText())),
+                        List.of(new ConfigSources.TextFile(ENVIRONMENT_FILE, environment(members))),
+                        Map.of(),
+                        Optional.empty(),
+                        Map.of(),
+                        Map.of(),
+                        Map.of(),
+                        Optional.empty(),
+                        Optional.empty()),
+                minor);
+    }
+
+    private String environment(String members) {
+        return HEADING + EnvironmentText.of(options(members));
+    }
+
+    private String unitText() {
+        return ShellResource.text(NewMember.class, "etcd.service")
+                .replace(
+                        "DIRECTORIES",
+                        (settings.dataDir() + " " + settings.option("wal-dir").orElse("")).strip());
+    }
+
+    Path localCertificate(String fileName) throws Failure {
+        return new LocalCertificateDirectory(Optional.of(settings.certificates())).require(name, fileName);
+    }
+
+    /**
+     * Returns the files in the order in which they are written. The environment file comes first, because it marks the
+     * others as Rappel's; the unit comes last, because it needs them all.
+     */
+    List<File> files(String members, String token, Map<String, FileContent.Local> binaries) throws Failure {
+        List<File> files = new ArrayList<>();
+        files.add(textFile(ENVIRONMENT_FILE, environment(members)));
+        new TreeMap<>(binaries)
+                .forEach((binary, content) ->
+                        files.add(file(content, BINARIES + "/" + binary, "755", "root:root", "from the archive")));
+        for (String fileName : settings.tls() ? certificateNames().toList() : List.<String>of()) {
+            Path local = localCertificate(fileName);
+            boolean isKey = fileName.endsWith("-key.pem");
+            files.add(file(
+                    LocalCertificateDirectory.content(local),
+                    MemberCertificate.DIRECTORY + fileName,
+                    isKey ? "600" : "644",
+                    isKey ? "etcd:etcd" : "root:root",
+                    "from " + local));
+        }
+        files.add(file(
+                FileContent.Inline.of(new Value.Text(new BootstrapFile(token, true).text())),
+                BootstrapFile.PATH,
+                "644",
+                "root:root",
+                "the cluster's own token"));
+        files.add(textFile(unitFile(unit), unitText()));
+        return files;
+    }
+
+    private static File file(FileContent content, String path, String mode, String owner, String description) {
+        return new File(
+                new Upload(content, path, mode, Optional.of(owner)),
+                "%s, 0%s, %s".formatted(description, mode, owner),
+                Optional.empty());
+    }
+
+    private static File textFile(String path, String text) {
+        return new File(
+                new Upload(
+                        FileContent.Inline.of(ConfigFileInstaller.text(text)), path, "644", Optional.of("root:root")),
+                "0644, root:root",
+                Optional.of(text));
+    }
+}

@@ -1,0 +1,169 @@
+package dev.rappel.modules.etcd.urls;
+
+import dev.rappel.engine.module.HostAccess;
+import dev.rappel.engine.module.Parallel;
+import dev.rappel.engine.platform.PemReader;
+import dev.rappel.engine.text.Failure;
+import dev.rappel.modules.etcd.certificates.MemberCertificate;
+import dev.rappel.modules.etcd.cluster.ClusterProblem;
+import dev.rappel.modules.etcd.cluster.ClusterState;
+import dev.rappel.modules.etcd.cluster.HostRoute;
+import dev.rappel.modules.etcd.cluster.ProcessOptionsReader;
+import dev.rappel.modules.etcd.host.restart.PeerReachability;
+import dev.rappel.modules.etcd.host.restart.PeerUrlUpdate;
+import dev.rappel.modules.etcd.rpc.Endpoint;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** Finds what would cut a member or a known client off when members move. */
+record AddressCheck(ClusterState cluster, List<AddressMove> moves) {
+    private static final String RENEW =
+            "issue certificates with etcd-issue-certificates.yml, and install them with etcd-renew-certificates.yml";
+
+    List<ClusterProblem> problems() throws Failure, InterruptedException {
+        boolean anyMoves = false;
+        for (AddressMove move : moves) {
+            anyMoves |= move.changesPeerUrls() || !move.options().isEmpty();
+        }
+        return Parallel.all(anyMoves ? moves : List.<AddressMove>of(), this::ofMember).stream()
+                .flatMap(List::stream)
+                .toList();
+    }
+
+    private List<ClusterProblem> ofMember(AddressMove move) throws Failure, InterruptedException {
+        MemberUrls member = move.member();
+        List<ClusterProblem> problems = new ArrayList<>();
+        if (move.changesPeerUrls()) {
+            member.entry()
+                    .flatMap(entry -> PeerUrlUpdate.promotion(cluster, entry))
+                    .ifPresent(problem -> problems.add(member.problem(problem.what(), problem.help())));
+            ofReachability(move).ifPresent(problems::add);
+        }
+        ofCertificates(move).ifPresent(why -> problems.add(member.problem(why, RENEW)));
+        for (DependentClient client : DependentClient.on(member.host())) {
+            if (losesAllEndpoints(client, member.host())) {
+                problems.add(new ClusterProblem(
+                        client.toString(),
+                        "would lose all its endpoints: " + MemberUrls.written(client.endpoints()),
+                        "add the new addresses to its endpoints first, and restart it"));
+            }
+        }
+        return problems;
+    }
+
+    private List<AddressMove> others(AddressMove move) {
+        return moves.stream().filter(other -> !other.equals(move)).toList();
+    }
+
+    private Optional<ClusterProblem> ofReachability(AddressMove move) throws Failure, InterruptedException {
+        List<String> urls = move.peerUrls().stream().map(Endpoint.Url::written).toList();
+        for (AddressMove other : others(move)) {
+            if (!Collections.disjoint(other.peerUrls(), move.peerUrls())
+                    || !Collections.disjoint(other.member().peerUrls(), move.peerUrls())) {
+                return Optional.of(move.member()
+                        .problem(
+                                "%s has or gets %s too".formatted(other.member().name(), urls.getFirst()),
+                                "give each member its own etcd_address"));
+            }
+        }
+        return Parallel.all(
+                        others(move),
+                        other -> PeerReachability.ofStopped(other.member().host(), urls)
+                                .map(
+                                        why -> move.member()
+                                                .problem(
+                                                        "%s cannot reach %s"
+                                                                .formatted(
+                                                                        other.member()
+                                                                                .name(),
+                                                                        why),
+                                                        "add a route, or open the peer port for the new address in the firewall")))
+                .stream()
+                .flatMap(Optional::stream)
+                .findFirst();
+    }
+
+    private Optional<String> ofCertificates(AddressMove move) throws Failure, InterruptedException {
+        MemberUrls member = move.member();
+        Optional<String> problem = uncovered(
+                member.certificate(""),
+                move.urlsAfter(MemberUrls.ADVERTISE_CLIENTS),
+                member.urls(MemberUrls.ADVERTISE_CLIENTS));
+        if (problem.isEmpty()) {
+            problem = uncovered(member.certificate("peer-"), move.peerUrls(), member.peerUrls());
+        }
+        Optional<MemberCertificate> dialing =
+                member.certificate(member.has("peer-client-cert-file") ? "peer-client-" : "peer-");
+        for (AddressMove other : others(move)) {
+            MemberUrls peer = other.member();
+            Optional<PemReader> cas = peer.pem("peer-trusted-ca-file");
+            boolean verifiesSource = cas.isPresent()
+                    && other.peerUrls().getFirst().tls()
+                    && Stream.of("", "experimental-")
+                            .noneMatch(prefix -> ProcessOptionsReader.isOn(
+                                    peer.value(prefix + "peer-skip-client-san-verification")));
+            // The route to a peer's new address may select another source address.
+            if (problem.isEmpty() && dialing.isPresent() && verifiesSource && other.changesPeerUrls()) {
+                problem = dialing.get()
+                        .problemAsPeer(
+                                member.host(),
+                                peer.host(),
+                                other.peerUrls().getFirst().host(),
+                                cas.get().certificates())
+                        .map(why -> dialing.get().certificate().name() + " " + why);
+            }
+        }
+        return problem;
+    }
+
+    private static Optional<String> uncovered(
+            Optional<MemberCertificate> certificate, List<Endpoint.Url> after, List<Endpoint.Url> before)
+            throws Failure {
+        List<String> names = after.stream()
+                .filter(url -> url.tls() && !before.contains(url))
+                .map(Endpoint.Url::host)
+                .toList();
+        return certificate.isEmpty() || names.isEmpty()
+                ? Optional.empty()
+                : certificate
+                        .get()
+                        .problem(List.of(), names, false)
+                        .map(why -> certificate.get().certificate().name() + " " + why);
+    }
+
+    /** An endpoint that leads to no member, such as a proxy's, is taken to stay. */
+    private boolean losesAllEndpoints(DependentClient client, HostAccess from) throws Failure, InterruptedException {
+        for (Endpoint.Url endpoint : client.endpoints()) {
+            if (!isLost(endpoint, from)) {
+                return false;
+            }
+        }
+        return !client.endpoints().isEmpty();
+    }
+
+    private boolean isLost(Endpoint.Url endpoint, HostAccess from) throws Failure, InterruptedException {
+        List<String> addresses = HostRoute.to(from, endpoint.host()).stream()
+                .map(HostRoute::address)
+                .toList();
+        for (AddressMove move : moves) {
+            List<Endpoint.Url> after = move.urlsAfter(MemberUrls.LISTEN_CLIENTS);
+            // A member that listens on all addresses still answers at its old one, but only until that is removed.
+            boolean isAbandoned = move.member().urls(MemberUrls.ADVERTISE_CLIENTS).stream()
+                            .anyMatch(url -> url.host().equals(endpoint.host()) && url.port() == endpoint.port())
+                    && move.urlsAfter(MemberUrls.ADVERTISE_CLIENTS).stream()
+                            .noneMatch(url -> url.host().equals(endpoint.host()));
+            Predicate<Endpoint.Url> listens = url -> url.port() == endpoint.port() && addresses.contains(url.host());
+            if (after.stream().noneMatch(listens)
+                    && (isAbandoned
+                            || move.member().urls(MemberUrls.LISTEN_CLIENTS).stream()
+                                    .anyMatch(listens))) {
+                return true;
+            }
+        }
+        return false;
+    }
+}

@@ -1,0 +1,113 @@
+package dev.rappel.modules.etcd.urls;
+
+import dev.rappel.engine.module.HostAccess;
+import dev.rappel.engine.module.ScriptResult;
+import dev.rappel.engine.text.Failure;
+import dev.rappel.modules.KeywordLines;
+import dev.rappel.modules.NameValueParser;
+import dev.rappel.modules.ScriptFactory;
+import dev.rappel.modules.etcd.rpc.Endpoint;
+import dev.rappel.modules.systemd.ProcessFinder;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.yaml.snakeyaml.LoaderOptions;
+import org.yaml.snakeyaml.Yaml;
+import org.yaml.snakeyaml.constructor.SafeConstructor;
+import org.yaml.snakeyaml.error.YAMLException;
+
+/**
+ * An API server or a Patroni on a member's host, and how it connects to etcd.
+ *
+ * @param certificate the path of its client certificate
+ */
+record DependentClient(String name, String host, List<Endpoint.Url> endpoints, Optional<String> certificate) {
+    private static final String SCRIPT = ProcessFinder.SCRIPT + ScriptFactory.text(DependentClient.class, "clients.sh");
+
+    static List<DependentClient> on(HostAccess host) throws Failure, InterruptedException {
+        ScriptResult reply = host.run(ScriptFactory.reading(SCRIPT));
+        if (!reply.ok()) {
+            // Its standard output may contain passwords.
+            throw Failure.of(Failure.Kind.FAILED, "cannot look for clients of etcd on " + host.name())
+                    .evidence(reply.err().lines().toList());
+        }
+        return parse(host.name(), KeywordLines.parse(reply.out()));
+    }
+
+    static List<DependentClient> parse(String host, KeywordLines lines) throws Failure {
+        List<DependentClient> clients = new ArrayList<>();
+        Map<String, String> flags = NameValueParser.pairs(lines.all("apiserver"));
+        if (flags.containsKey("etcd-servers")) {
+            clients.add(new DependentClient(
+                    "the API server",
+                    host,
+                    urls(flags.get("etcd-servers"), "http"),
+                    Optional.ofNullable(flags.get("etcd-certfile"))));
+        }
+        Map<String, Map<String, String>> settingsByPid = new TreeMap<>();
+        for (String line : lines.all("patroni")) {
+            String[] fields = line.split(" ", 2);
+            settingsByPid.computeIfAbsent(fields[0], _ -> new HashMap<>()).putAll(etcdSection(fields[1]));
+        }
+        for (String line : lines.all("variable")) {
+            String[] fields = line.split("[ =]", 3);
+            settingsByPid
+                    .computeIfAbsent(fields[0], _ -> new HashMap<>())
+                    .put(fields[1].toLowerCase(Locale.ROOT), fields[2]);
+        }
+        for (Map<String, String> settings : settingsByPid.values()) {
+            // Patroni takes the first of these that is set.
+            Optional<String> endpoints = Stream.of("proxy", "url", "hosts", "host")
+                    .flatMap(key -> Stream.ofNullable(settings.get(key)))
+                    .findFirst();
+            if (endpoints.isPresent()) {
+                clients.add(new DependentClient(
+                        "Patroni",
+                        host,
+                        urls(endpoints.get(), settings.getOrDefault("protocol", "http")),
+                        Optional.ofNullable(settings.get("cert"))));
+            }
+        }
+        return clients;
+    }
+
+    private static Map<String, String> etcdSection(String base64) {
+        Map<String, String> settings = new HashMap<>();
+        try {
+            Object tree = new Yaml(new SafeConstructor(new LoaderOptions()))
+                    .load(new String(Base64.getDecoder().decode(base64), StandardCharsets.UTF_8));
+            for (String section : List.of("etcd", "etcd3")) {
+                if (tree instanceof Map<?, ?> top && top.get(section) instanceof Map<?, ?> etcd) {
+                    etcd.forEach((key, value) -> settings.put(
+                            String.valueOf(key),
+                            value instanceof List<?> list
+                                    ? list.stream().map(String::valueOf).collect(Collectors.joining(","))
+                                    : String.valueOf(value)));
+                }
+            }
+        } catch (YAMLException notPatronis) {
+            // Patroni could not have started with it either.
+        }
+        return settings;
+    }
+
+    private static List<Endpoint.Url> urls(String list, String scheme) throws Failure {
+        return Endpoint.Url.allIn(Stream.of(
+                        list.replaceAll("[\"' ]|^\\[(?=[\"'\\w]+[.\"'])|]$", "").split(","))
+                .map(entry -> entry.contains("://") ? entry : scheme + "://" + entry)
+                .collect(Collectors.joining(",")));
+    }
+
+    @Override
+    public String toString() {
+        return name + " on " + host;
+    }
+}

@@ -1,0 +1,214 @@
+package dev.rappel.modules.etcd.urls;
+
+import dev.rappel.engine.module.HostAccess;
+import dev.rappel.engine.module.Parallel;
+import dev.rappel.engine.platform.PemReader;
+import dev.rappel.engine.text.Failure;
+import dev.rappel.engine.value.Value;
+import dev.rappel.modules.CommaSeparated;
+import dev.rappel.modules.ResultBuilder;
+import dev.rappel.modules.etcd.certificates.MemberCertificate;
+import dev.rappel.modules.etcd.cluster.ClusterHealthCheck;
+import dev.rappel.modules.etcd.cluster.ClusterProblem;
+import dev.rappel.modules.etcd.cluster.ClusterState;
+import dev.rappel.modules.etcd.cluster.HostRoute;
+import dev.rappel.modules.etcd.cluster.InitialCluster;
+import dev.rappel.modules.etcd.cluster.MemberAccessByHost;
+import dev.rappel.modules.etcd.host.member.DiscoveredMember;
+import dev.rappel.modules.etcd.host.member.HostProblem;
+import dev.rappel.modules.etcd.host.member.MemberDiscovery;
+import dev.rappel.modules.etcd.host.member.RestartBlockers;
+import dev.rappel.modules.etcd.host.member.SystemdUnit;
+import dev.rappel.modules.etcd.host.restart.PeerUrlUpdate;
+import dev.rappel.modules.etcd.rpc.Endpoint;
+import dev.rappel.modules.etcd.rpc.ListedMember;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.SequencedSet;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/**
+ * The options of one member, and its entry in the member list.
+ *
+ * @param entry empty if the cluster has no quorum
+ */
+record MemberUrls(HostAccess host, DiscoveredMember member, Optional<ListedMember> entry) {
+    static final String LISTEN_CLIENTS = "listen-client-urls";
+    static final String LISTEN_HTTP = "listen-client-http-urls";
+    static final String ADVERTISE_CLIENTS = "advertise-client-urls";
+    static final String LISTEN_PEERS = "listen-peer-urls";
+    static final String ADVERTISE_PEERS = "initial-advertise-peer-urls";
+    static final String INITIAL_CLUSTER = "initial-cluster";
+
+    private static final long MAX_FILE_BYTES = 1 << 20;
+    private static final Map<String, String> DEFAULTS = Map.of(
+            LISTEN_CLIENTS, "http://localhost:2379",
+            ADVERTISE_CLIENTS, "http://localhost:2379",
+            LISTEN_PEERS, "http://localhost:2380",
+            ADVERTISE_PEERS, "http://localhost:2380");
+
+    /**
+     * Observes the members on all hosts of the play.
+     *
+     * @param job names the job in refusals, such as {@code enabling TLS}
+     * @throws Failure of kind REFUSED unless those are exactly the members of one cluster, or that has no quorum
+     */
+    static List<MemberUrls> ofPlay(
+            HostAccess host,
+            ClusterState cluster,
+            MemberAccessByHost connections,
+            MemberDiscovery discovery,
+            String job)
+            throws Failure, InterruptedException {
+        List<MemberUrls> members = Parallel.all(host.partitionHosts(), each -> {
+            DiscoveredMember member = discovery.on(each, connections.of(each).unit());
+            SystemdUnit.requireUnlessAbsent(member, job);
+            Optional<HostProblem> problem = member.supervisor().refusal(member);
+            if (problem.isPresent()) {
+                throw Failure.of(
+                                Failure.Kind.REFUSED,
+                                each.name() + ": " + problem.get().what())
+                        .help(problem.get().help());
+            }
+            return new MemberUrls(each, member, PeerUrlUpdate.entry(cluster, each.name(), member));
+        });
+        List<ClusterProblem> problems =
+                new ArrayList<>(cluster.isOneCluster() ? List.of() : ClusterHealthCheck.findings(cluster));
+        for (MemberUrls member : cluster.listed().isEmpty() ? List.<MemberUrls>of() : members) {
+            if (member.entry().isEmpty()) {
+                problems.add(member.problem("it is not in the member list", "check it with etcd-health.yml"));
+            }
+        }
+        for (ListedMember listed : cluster.listed()) {
+            if (members.stream().noneMatch(member -> member.entry().equals(Optional.of(listed)))) {
+                problems.add(new ClusterProblem(
+                        cluster.uniqueName(listed),
+                        "its host is not in the play",
+                        "run it on all members' hosts, without -l"));
+            }
+        }
+        if (!problems.isEmpty()) {
+            throw ClusterProblem.failure(
+                    Failure.Kind.REFUSED, job + " needs the hosts of exactly one cluster", problems);
+        }
+        return members;
+    }
+
+    String name() {
+        return host.name();
+    }
+
+    ClusterProblem problem(String seen, String help) {
+        return new ClusterProblem(name(), seen, help);
+    }
+
+    /** Returns an option's value, or etcd's default for a URL. */
+    String value(String option) {
+        return member.option(option).orElse(DEFAULTS.getOrDefault(option, ""));
+    }
+
+    boolean has(String option) {
+        return member.option(option).isPresent();
+    }
+
+    List<Endpoint.Url> urls(String option) throws Failure {
+        if (!RestartBlockers.isLiteral(value(option))) {
+            throw Failure.of(Failure.Kind.REFUSED, "cannot change %s on %s".formatted(option, name()))
+                    .why("only systemd or a script can expand " + value(option))
+                    .help("write the URLs out in the member's configuration");
+        }
+        return Endpoint.Url.allIn(value(option));
+    }
+
+    /** Returns its peer URLs as the cluster has them, or as it is configured if that is unknown. */
+    List<Endpoint.Url> peerUrls() throws Failure {
+        return entry.isPresent()
+                ? Endpoint.Url.allIn(String.join(",", entry.get().peerUrls()))
+                : urls(ADVERTISE_PEERS);
+    }
+
+    /** Returns an option's list with each HTTP or HTTPS URL replaced. Unix sockets stay. */
+    String rewritten(String option, Function<Endpoint.Url, List<Endpoint.Url>> change) throws Failure {
+        SequencedSet<String> entries = new LinkedHashSet<>();
+        urls(option).stream().flatMap(url -> change.apply(url).stream()).forEach(url -> entries.add(url.written()));
+        CommaSeparated.split(List.of(value(option))).stream()
+                .filter(entry -> !entry.startsWith("http"))
+                .forEach(entries::add);
+        return String.join(",", entries);
+    }
+
+    /** Adds an option to those to set, unless it has that value. */
+    void set(Map<String, String> options, String option, String value) {
+        if (!value.equals(value(option))) {
+            options.put(option, value);
+        }
+    }
+
+    /** Rewrites {@code initial-cluster} for the members' new peer URLs. etcd ignores it, but an operator may not. */
+    void setInitialCluster(Map<String, String> options, Map<MemberUrls, List<Endpoint.Url>> peerUrls) {
+        SequencedMap<String, List<String>> entries = InitialCluster.peerUrls(value(INITIAL_CLUSTER));
+        SequencedMap<String, List<String>> before = new LinkedHashMap<>(entries);
+        peerUrls.forEach((other, urls) -> entries.computeIfPresent(
+                other.member().option("name").orElse("default"),
+                (_, _) -> urls.stream().map(Endpoint.Url::written).toList()));
+        if (!entries.equals(before) && RestartBlockers.isLiteral(value(INITIAL_CLUSTER))) {
+            options.put(
+                    INITIAL_CLUSTER,
+                    entries.entrySet().stream()
+                            .flatMap(entry -> entry.getValue().stream().map(url -> entry.getKey() + "=" + url))
+                            .collect(Collectors.joining(",")));
+        }
+    }
+
+    /** Reads the file that an option names. */
+    Optional<PemReader> pem(String option) throws Failure, InterruptedException {
+        return member.option(option).isEmpty() ? Optional.empty() : pemAt(member.locate(value(option)));
+    }
+
+    Optional<PemReader> pemAt(String path) throws Failure, InterruptedException {
+        return host.read(path, MAX_FILE_BYTES).map(bytes -> new PemReader(path, bytes));
+    }
+
+    /** Returns the certificate that it is configured with, if any. */
+    Optional<MemberCertificate> certificate(String prefix) throws Failure, InterruptedException {
+        Optional<PemReader> key = pem(prefix + "key-file");
+        return pem(prefix + "cert-file")
+                .flatMap(certificate -> key.map(own -> new MemberCertificate(certificate, own)));
+    }
+
+    /** Whether a client on the given host reaches this member at an endpoint. */
+    boolean isReachedAt(Endpoint.Url endpoint, HostAccess from) throws Failure, InterruptedException {
+        if (urls(LISTEN_CLIENTS).stream().noneMatch(url -> url.port() == endpoint.port())
+                && urls(LISTEN_HTTP).stream().noneMatch(url -> url.port() == endpoint.port())) {
+            return false;
+        } else if (urls(ADVERTISE_CLIENTS).stream()
+                .anyMatch(url -> !Endpoint.isLocal(url.host()) && url.host().equals(endpoint.host()))) {
+            return true;
+        }
+        for (HostRoute resolved : HostRoute.to(from, endpoint.host())) {
+            if (Endpoint.isLocal(resolved.address())
+                    ? from.name().equals(name())
+                    : HostRoute.to(host, resolved.address()).stream().anyMatch(HostRoute::local)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    static String written(List<Endpoint.Url> urls) {
+        return urls.stream().map(Endpoint.Url::written).collect(Collectors.joining(","));
+    }
+
+    /** Returns options as a task's result. */
+    static Value asResult(Map<String, String> options) {
+        ResultBuilder result = new ResultBuilder();
+        options.forEach(result::put);
+        return result.fields();
+    }
+}

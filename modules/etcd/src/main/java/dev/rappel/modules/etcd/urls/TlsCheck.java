@@ -1,0 +1,155 @@
+package dev.rappel.modules.etcd.urls;
+
+import dev.rappel.engine.module.Parallel;
+import dev.rappel.engine.platform.PemReader;
+import dev.rappel.engine.text.Failure;
+import dev.rappel.modules.etcd.certificates.MemberCertificate;
+import dev.rappel.modules.etcd.cluster.ClusterProblem;
+import dev.rappel.modules.etcd.cluster.ClusterState;
+import dev.rappel.modules.etcd.cluster.ProcessOptionsReader;
+import dev.rappel.modules.etcd.host.restart.PeerUrlUpdate;
+import dev.rappel.modules.etcd.rpc.Endpoint;
+import dev.rappel.modules.tls.CertificateChainCheck;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.SequencedMap;
+
+/**
+ * Finds what would cut a member or a known client off while TLS is enabled.
+ *
+ * @param closes whether this run closes plain HTTP
+ */
+record TlsCheck(ClusterState cluster, SequencedMap<MemberUrls, TlsSteps> steps, boolean closes) {
+    private static final String REISSUE = "issue it with etcd-issue-certificates.yml";
+
+    /** Returns what rules the member out, whatever its certificates are. */
+    static Optional<ClusterProblem> ofSetup(MemberUrls member, boolean closes) throws Failure {
+        for (String option : List.of("auto-tls", "peer-auto-tls")) {
+            if (member.member()
+                    .option(option)
+                    .filter(ProcessOptionsReader::isOn)
+                    .isPresent()) {
+                return Optional.of(member.problem(
+                        "it uses " + option + ", whose self-signed certificates no CA can verify",
+                        "replace that option with certificates by hand"));
+            }
+        }
+        return closes && !TlsSteps.offersTls(member)
+                ? Optional.of(member.problem(
+                        "it does not offer TLS to clients yet, so none can have moved",
+                        "run the playbook without etcd_require_tls first"))
+                : Optional.empty();
+    }
+
+    List<ClusterProblem> problems() throws Failure, InterruptedException {
+        return Parallel.all(List.copyOf(steps.keySet()), this::ofMember).stream()
+                .flatMap(List::stream)
+                .toList();
+    }
+
+    private TlsSteps stepsOf(MemberUrls member) {
+        return Objects.requireNonNull(steps.get(member));
+    }
+
+    private List<ClusterProblem> ofMember(MemberUrls member) throws Failure, InterruptedException {
+        List<ClusterProblem> problems = new ArrayList<>();
+        if (steps.values().stream().allMatch(TlsSteps::isEmpty)) {
+            return problems;
+        }
+        member.entry()
+                .filter(_ -> !stepsOf(member).peerUrls().isEmpty())
+                .flatMap(entry -> PeerUrlUpdate.promotion(cluster, entry))
+                .ifPresent(problem -> problems.add(member.problem(problem.what(), problem.help())));
+        for (MemberCertificate.Side side : MemberCertificate.Side.values()) {
+            ofCertificate(member, side).ifPresent(problems::add);
+        }
+        for (DependentClient client : closes ? DependentClient.on(member.host()) : List.<DependentClient>of()) {
+            ofClient(member, client).ifPresent(problems::add);
+        }
+        return problems;
+    }
+
+    private Optional<ClusterProblem> ofCertificate(MemberUrls member, MemberCertificate.Side side)
+            throws Failure, InterruptedException {
+        TlsSteps own = stepsOf(member);
+        Optional<PemReader> file = own.pem(member, side.option("cert-file"));
+        Optional<PemReader> key = own.pem(member, side.option("key-file"));
+        if (file.isEmpty() || key.isEmpty()) {
+            return Optional.of(member.problem(
+                    "its %s or its key does not exist".formatted(side.option("cert-file")), "restore the files"));
+        }
+        MemberCertificate certificate = new MemberCertificate(file.get(), key.get());
+        Optional<String> problem =
+                side == MemberCertificate.Side.PEER ? asPeer(member, certificate) : asServer(member, certificate);
+        return problem.map(why -> member.problem(
+                file.get().name() + " " + why,
+                member.has(side.option("cert-file"))
+                        ? REISSUE + ", and install it with etcd-renew-certificates.yml"
+                        : REISSUE));
+    }
+
+    private Optional<String> asServer(MemberUrls member, MemberCertificate certificate)
+            throws Failure, InterruptedException {
+        // Clients of an existing TLS listener may use other names than the advertised ones.
+        List<String> names = TlsSteps.offersTls(member)
+                ? List.of()
+                : member.urls(MemberUrls.ADVERTISE_CLIENTS).stream()
+                        .map(Endpoint.Url::host)
+                        .filter(name -> !name.matches("[0:.]+"))
+                        .toList();
+        // Once it requires client certificates, its own HTTP gateway and Rappel log in with this one.
+        boolean logsIn = stepsOf(member).requireTls().containsKey("trusted-ca-file") && !member.has("client-cert-file");
+        return certificate.problem(logsIn ? stepsOf(member).cas(member, "trusted-ca-file") : List.of(), names, logsIn);
+    }
+
+    private Optional<String> asPeer(MemberUrls member, MemberCertificate certificate)
+            throws Failure, InterruptedException {
+        boolean dials = !member.has("peer-client-cert-file");
+        Optional<String> problem = certificate.problem(
+                List.of(), member.peerUrls().stream().map(Endpoint.Url::host).toList(), dials);
+        for (MemberUrls peer : steps.keySet()) {
+            if (problem.isEmpty() && dials && !peer.equals(member)) {
+                problem = certificate.problemAsPeer(
+                        member.host(),
+                        peer.host(),
+                        peer.peerUrls().getFirst().host(),
+                        stepsOf(peer).cas(peer, "peer-trusted-ca-file"));
+            }
+        }
+        return problem;
+    }
+
+    private Optional<ClusterProblem> ofClient(MemberUrls on, DependentClient client)
+            throws Failure, InterruptedException {
+        for (Endpoint.Url endpoint : client.endpoints()) {
+            for (MemberUrls member : steps.keySet()) {
+                if (stepsOf(member).requireTls().isEmpty() || !member.isReachedAt(endpoint, on.host())) {
+                    continue;
+                }
+                Optional<PemReader> certificate = client.certificate().isEmpty()
+                        ? Optional.empty()
+                        : on.pemAt(client.certificate().get());
+                Optional<String> why = Optional.empty();
+                if (!endpoint.tls()) {
+                    why = Optional.of("it uses " + endpoint.written());
+                } else if (client.certificate().isEmpty()) {
+                    why = Optional.of("it has no client certificate");
+                } else if (certificate.isPresent()
+                        && !CertificateChainCheck.of(
+                                certificate.get().certificates(),
+                                stepsOf(member).cas(member, "trusted-ca-file"))) {
+                    why = Optional.of(certificate.get().name() + " is signed by another CA");
+                }
+                if (why.isPresent()) {
+                    return why.map(text -> new ClusterProblem(
+                            client.toString(),
+                            "would be locked out: " + text,
+                            "give it https:// endpoints, ca.pem and a client certificate first, and restart it"));
+                }
+            }
+        }
+        return Optional.empty();
+    }
+}

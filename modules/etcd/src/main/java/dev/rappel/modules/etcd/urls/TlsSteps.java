@@ -1,0 +1,149 @@
+package dev.rappel.modules.etcd.urls;
+
+import dev.rappel.engine.platform.PemReader;
+import dev.rappel.engine.text.Failure;
+import dev.rappel.modules.etcd.certificates.LocalCertificateDirectory;
+import dev.rappel.modules.etcd.certificates.MemberCertificate;
+import dev.rappel.modules.etcd.rpc.Endpoint;
+import java.nio.file.Path;
+import java.security.cert.X509Certificate;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SequencedMap;
+
+/**
+ * The changes that give one member TLS. Each roll of restarts takes one set of options. They only ever add TLS to a
+ * listener, so a half-converted member is completed and never weakened.
+ *
+ * @param files the local files to install, by their paths on the host
+ * @param offer the options with which it can dial peers over TLS, and offers it to clients beside plain HTTP
+ * @param encryptPeers those with which it listens for peers on HTTPS only
+ * @param peerUrls what the member list must have afterwards; empty if it already does
+ * @param requireTls those that close plain HTTP, and require client certificates
+ */
+record TlsSteps(
+        SequencedMap<String, String> files,
+        SequencedMap<String, String> offer,
+        SequencedMap<String, String> encryptPeers,
+        String peerUrls,
+        SequencedMap<String, String> requireTls) {
+    private static final List<String> CLIENT_OPTIONS =
+            List.of(MemberUrls.LISTEN_CLIENTS, MemberUrls.LISTEN_HTTP, MemberUrls.ADVERTISE_CLIENTS);
+
+    /** @param closes whether this run closes plain HTTP */
+    static TlsSteps of(MemberUrls member, List<MemberUrls> all, Path folder, boolean closes)
+            throws Failure, InterruptedException {
+        List<Endpoint.Url> secured = securedPeerUrls(member);
+        TlsSteps steps = new TlsSteps(
+                new LinkedHashMap<>(),
+                new LinkedHashMap<>(),
+                new LinkedHashMap<>(),
+                secured.equals(member.peerUrls()) ? "" : MemberUrls.written(secured),
+                new LinkedHashMap<>());
+        LocalCertificateDirectory local = new LocalCertificateDirectory(Optional.of(folder));
+        steps.addOffer(member, local);
+        steps.addPeerListener(member, all);
+        if (closes) {
+            steps.addClosing(member, local);
+        }
+        return steps;
+    }
+
+    private static List<Endpoint.Url> securedPeerUrls(MemberUrls member) throws Failure {
+        return member.peerUrls().stream().map(Endpoint.Url::withTls).distinct().toList();
+    }
+
+    static boolean offersTls(MemberUrls member) throws Failure {
+        return member.urls(MemberUrls.LISTEN_CLIENTS).stream().anyMatch(Endpoint.Url::tls);
+    }
+
+    private void addOffer(MemberUrls member, LocalCertificateDirectory local) throws Failure, InterruptedException {
+        for (MemberCertificate.Side side : MemberCertificate.Side.values()) {
+            if (!member.has(side.option("cert-file"))) {
+                offer.put(
+                        side.option("cert-file"),
+                        install(member, local, side.certificateName(), side.certificateName()));
+                offer.put(side.option("key-file"), install(member, local, side.keyName(), side.keyName()));
+            }
+        }
+        if (!member.has("peer-trusted-ca-file")) {
+            offer.put("peer-trusted-ca-file", installCa(member, local, "peer-ca.pem"));
+        }
+        for (String option : offersTls(member) ? List.<String>of() : CLIENT_OPTIONS) {
+            // etcd tells the two schemes apart on one port. Plain HTTP stays first, for clients that take the first
+            // URL.
+            List<Endpoint.Url> urls = member.urls(option);
+            String added = MemberUrls.written(urls.stream()
+                    .map(Endpoint.Url::withTls)
+                    .filter(url -> !urls.contains(url))
+                    .toList());
+            if (!added.isEmpty()) {
+                offer.put(option, member.value(option) + "," + added);
+            }
+        }
+    }
+
+    private void addPeerListener(MemberUrls member, List<MemberUrls> all) throws Failure {
+        if (peerUrls.isEmpty() && member.urls(MemberUrls.LISTEN_PEERS).stream().allMatch(Endpoint.Url::tls)) {
+            return;
+        }
+        member.set(
+                encryptPeers,
+                MemberUrls.LISTEN_PEERS,
+                member.rewritten(MemberUrls.LISTEN_PEERS, url -> List.of(url.withTls())));
+        member.set(encryptPeers, MemberUrls.ADVERTISE_PEERS, MemberUrls.written(securedPeerUrls(member)));
+        member.set(encryptPeers, "peer-client-cert-auth", "true");
+        Map<MemberUrls, List<Endpoint.Url>> urls = new HashMap<>();
+        for (MemberUrls other : all) {
+            urls.put(other, securedPeerUrls(other));
+        }
+        member.setInitialCluster(encryptPeers, urls);
+    }
+
+    private void addClosing(MemberUrls member, LocalCertificateDirectory local) throws Failure, InterruptedException {
+        for (String option : CLIENT_OPTIONS) {
+            if (!member.urls(option).stream().allMatch(Endpoint.Url::tls)) {
+                requireTls.put(option, member.rewritten(option, url -> List.of(url.withTls())));
+            }
+        }
+        if (!member.has("trusted-ca-file")) {
+            requireTls.put("trusted-ca-file", installCa(member, local, "client-ca.pem"));
+        }
+        member.set(requireTls, "client-cert-auth", "true");
+    }
+
+    /** The usual name may be taken by the CA of the other side. */
+    private String installCa(MemberUrls member, LocalCertificateDirectory local, String otherName)
+            throws Failure, InterruptedException {
+        PemReader wanted = PemReader.read(local.require(member.name(), MemberCertificate.CA));
+        boolean isTaken = member.pemAt(MemberCertificate.DIRECTORY + MemberCertificate.CA)
+                .filter(present -> !present.text().equals(wanted.text()))
+                .isPresent();
+        return install(member, local, MemberCertificate.CA, isTaken ? otherName : MemberCertificate.CA);
+    }
+
+    private String install(MemberUrls member, LocalCertificateDirectory local, String localName, String name)
+            throws Failure {
+        String path = MemberCertificate.DIRECTORY + name;
+        files.put(path, local.require(member.name(), localName).toString());
+        return path;
+    }
+
+    /** Reads the file that an option will name after all steps. */
+    Optional<PemReader> pem(MemberUrls member, String option) throws Failure, InterruptedException {
+        String local = files.get(offer.getOrDefault(option, requireTls.getOrDefault(option, "")));
+        return local == null ? member.pem(option) : Optional.of(PemReader.read(Path.of(local)));
+    }
+
+    List<X509Certificate> cas(MemberUrls member, String option) throws Failure, InterruptedException {
+        Optional<PemReader> file = pem(member, option);
+        return file.isEmpty() ? List.of() : file.get().certificates();
+    }
+
+    boolean isEmpty() {
+        return offer.isEmpty() && encryptPeers.isEmpty() && peerUrls.isEmpty() && requireTls.isEmpty();
+    }
+}

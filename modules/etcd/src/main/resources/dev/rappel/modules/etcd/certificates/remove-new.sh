@@ -1,0 +1,4 @@
+# shellcheck shell=sh
+# Removes a file that was not there before, and its directory if that is empty then. $1: the file
+rm -f -- "$1" || exit
+rmdir -- "${1%/*}" 2>/dev/null || :

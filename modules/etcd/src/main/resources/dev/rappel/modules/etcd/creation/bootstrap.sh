@@ -1,0 +1,29 @@
+# shellcheck shell=sh
+# Starts a new member without waiting for a quorum, and ends its right to bootstrap once it has a WAL
+# $1: its unit; $2: its WAL directory; $3: the bootstrap file; $4: that file's next text; $5: seconds to wait.
+unit=$1 wal=$2 file=$3
+has_wal() {
+  for segment in "$wal"/*.wal; do [ ! -f "$segment" ] || return 0; done
+  return 1
+}
+fail() {
+  systemctl --no-block stop -- "$unit"
+  timeout 10 journalctl --sync 2>/dev/null
+  printf 'why %s\n' "$1"
+  journalctl -q -o cat --no-pager -n 100 -u "$unit" 2>/dev/null
+  exit 3
+}
+systemctl daemon-reload && systemctl -q enable -- "$unit" || exit
+systemctl reset-failed -- "$unit" 2>/dev/null
+systemctl --no-block start -- "$unit" || exit
+tenths=$(($5 * 10))
+until has_wal; do
+  case $(systemctl show -p SubState -- "$unit") in
+  *=failed | *=auto-restart) fail "it exited right after starting" ;;
+  esac
+  [ "$tenths" -gt 0 ] || fail "it wrote no WAL within $5s"
+  tenths=$((tenths - 1))
+  sleep 0.1
+done
+umask 022
+printf %s "$4" >"$file.new" && sync -- "$file.new" && mv -f -- "$file.new" "$file" && sync -- "${file%/*}"

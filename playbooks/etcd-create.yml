@@ -1,0 +1,55 @@
+# Creates a cluster on hosts without etcd: the user, binaries, a hardened unit, the configuration and mutual TLS.
+#
+#   rappel run etcd-issue-certificates.yml -i INVENTORY
+#   rappel run etcd-create.yml -i INVENTORY -e etcd_archive=etcd-v3.6.14-linux-amd64.tar.gz
+#
+# -e etcd_tls=false needs no certificates. -e '{etcd_options: {quota-backend-bytes: 8589934592}}' adds options. A member
+# listens at its host's etcd_address, or else at ansible_host.
+#
+# It never bootstraps over or beside a cluster. If it is interrupted, run it again; nothing is rolled back or undone.
+
+- name: Create
+  hosts: etcd
+  become: true
+  tasks:
+    - name: Check the hosts
+      etcd.create_preflight:
+        archive: "{{etcd_archive}}"
+      run_once: true
+      register: creation
+
+    - name: Install the member
+      etcd.install:
+        archive: "{{etcd_archive}}"
+        members: "{{creation.members}}"
+        token: "{{creation.token}}"
+      when: creation.needed
+
+# A play of its own, so that no member starts unless all are installed.
+- name: Start
+  hosts: etcd
+  become: true
+  tasks:
+    - name: Start the member
+      etcd.bootstrap:
+      when: creation.needed
+
+- name: After
+  hosts: etcd
+  become: true
+  tasks:
+    - name: Verify a write
+      etcd.serving:
+        write: true
+      when: creation.needed
+
+    - name: Check the cluster health
+      etcd.health:
+        timeout: 60s
+      run_once: true
+
+    - name: Next step
+      debug:
+        msg: clients connect to {{creation.endpoints}}
+      run_once: true
+      when: creation.needed
