@@ -107,10 +107,15 @@
         timeout: 60s
       run_once: true
 
+    - name: Collect the endpoints # all hosts have the same list
+      set_fact:
+        tls_endpoints: "{{tls.endpoints}}"
+      run_once: true
+
     - name: Next step
       debug:
         msg: >-
           give each client ca.pem, client.pem and client-key.pem from the certificates' directory, and the endpoints
-          {{tls.endpoints}}; then run this playbook with -e etcd_require_tls=true
+          {{tls_endpoints}}; then run this playbook with -e etcd_require_tls=true
       run_once: true
-      when: tls.endpoints != ''
+      when: tls_endpoints != ''

@@ -99,7 +99,7 @@ public record BootstrapModule(MemberDiscovery discovery)
         Act act = Act.quiet(
                         Act.Kind.CHANGE,
                         unit,
-                        "start, and at every boot; then initial-cluster-state=existing",
+                        "start; enabled at boot; initial-cluster-state: existing",
                         ScriptFactory.step(
                                 ScriptFactory.text(BootstrapModule.class, "bootstrap.sh"),
                                 call.args().deadline().plus(SCRIPT_MARGIN),

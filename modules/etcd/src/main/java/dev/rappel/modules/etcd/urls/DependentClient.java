@@ -100,8 +100,10 @@ record DependentClient(String name, String host, List<Endpoint.Url> endpoints, O
     }
 
     private static List<Endpoint.Url> urls(String list, String scheme) throws Failure {
-        return Endpoint.Url.allIn(Stream.of(
-                        list.replaceAll("[\"' ]|^\\[(?=[\"'\\w]+[.\"'])|]$", "").split(","))
+        // A variable may hold a YAML list, whose brackets are not those of an IPv6 address.
+        String bare =
+                list.replaceAll("[\"' ]", "").replaceFirst("^\\[(?![0-9a-fA-F]*(?::[0-9a-fA-F]*){2,}]$)(.*)]$", "$1");
+        return Endpoint.Url.allIn(Stream.of(bare.split(","))
                 .map(entry -> entry.contains("://") ? entry : scheme + "://" + entry)
                 .collect(Collectors.joining(",")));
     }

@@ -345,6 +345,13 @@ public final class MemberRestartModule implements DisruptingModule<MemberRestart
             var _ = new LeadershipTransfer(connections(call), installed(host, call)).from(host);
             return ModuleCall.nothing();
         }
+        if (act.startsService() && !call.args().peerUrls().isEmpty()) { // a start passes no guard
+            Optional<HostProblem> obstacle = peerUrlUpdate(host, call).obstacle(discovery);
+            if (obstacle.isPresent()) {
+                throw Failure.of(Failure.Kind.REFUSED, obstacle.get().what())
+                        .help(obstacle.get().help());
+            }
+        }
         Predicate<MemberAlarm> known = toleratedAlarms(host, call);
         host.reportProgress("waiting up to %s until %s has caught up and is serving"
                 .formatted(DurationText.print(PlannedMemberStart.of(act).time()), act.subject()));

@@ -6,6 +6,7 @@ import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.value.VersionNumber;
 import dev.rappel.modules.Countdown;
 import dev.rappel.modules.etcd.cluster.ClusterProblem;
+import dev.rappel.modules.etcd.cluster.ClusterQuery;
 import dev.rappel.modules.etcd.cluster.ClusterState;
 import dev.rappel.modules.etcd.cluster.ClusterSurvey;
 import dev.rappel.modules.etcd.cluster.MemberAccessByHost;
@@ -72,7 +73,17 @@ public record PeerUrlUpdate(
     }
 
     boolean isNeeded() throws Failure, InterruptedException {
-        return !wanted.isEmpty() && !isListed(ownEntry(ClusterSurvey.of(host, connections)));
+        return !wanted.isEmpty() && !isListed(ownEntry(cluster()));
+    }
+
+    /** A stopped member cannot name its cluster, so that of the play's other hosts is taken. */
+    private ClusterState cluster() throws Failure, InterruptedException {
+        ClusterState own = ClusterSurvey.of(host, connections);
+        if (!own.listed().isEmpty()) {
+            return own;
+        }
+        ClusterState play = ClusterQuery.atBriefly(host, connections);
+        return play.isOneCluster() ? play : own;
     }
 
     private boolean isListed(ListedMember entry) {
@@ -89,13 +100,15 @@ public record PeerUrlUpdate(
 
     /** Returns why the list must not be updated now. */
     Optional<HostProblem> obstacle(MemberDiscovery discovery) throws Failure, InterruptedException {
-        ClusterState cluster = ClusterSurvey.of(host, connections);
+        ClusterState cluster = cluster();
         ListedMember entry = ownEntry(cluster);
         if (isListed(entry)) {
             return Optional.empty();
         }
         List<HostAccess> peers = peers(cluster);
-        if (peers.size() + 1 < cluster.listed().size()) {
+        // A member that is down has nothing to lose, and the others that are down may need the same repair.
+        if (cluster.on(host.name()).isPresent()
+                && peers.size() + 1 < cluster.listed().size()) {
             return Optional.of(new HostProblem(
                     "every other member must be able to connect at the new peer URL, but not all of them answer in this play",
                     "include the hosts of all members, and check them with etcd-health.yml"));
@@ -131,7 +144,7 @@ public record PeerUrlUpdate(
 
     /** Runs the member's start, and updates the list. If either fails, the list has the previous URLs. */
     <T> T around(Parallel.Piece<T> start) throws Failure, InterruptedException {
-        ClusterState cluster = ClusterSurvey.of(host, connections);
+        ClusterState cluster = cluster();
         ListedMember entry = ownEntry(cluster);
         if (isListed(entry)) {
             return start.run();
@@ -147,6 +160,7 @@ public record PeerUrlUpdate(
             try (Parallel.Pending<Boolean> _ = Parallel.start(() -> updateEarly(peers, update))) {
                 started = start.run();
             }
+            requireId(entry);
             Poller.until(
                     host,
                     TIMEOUT,
@@ -166,6 +180,18 @@ public record PeerUrlUpdate(
                 }
             }
             throw failure;
+        }
+    }
+
+    /** The entry of a member that was down has been matched only by its name. */
+    private void requireId(ListedMember entry) throws Failure, InterruptedException {
+        try (EtcdClient rpc = MemberConnector.open(host, connections)) {
+            if (rpc.status().id() != entry.id()) {
+                throw Failure.of(
+                                Failure.Kind.FAILED,
+                                host.name() + " runs another member than the listed " + entry.name())
+                        .help("check the inventory with etcd-health.yml");
+            }
         }
     }
 
