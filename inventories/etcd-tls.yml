@@ -41,7 +41,7 @@ etcd:
     # The next package upgrade will overwrite them.
     # etcd_allow_packaged: true
 
-    # For new members, with etcd-replace-member.yml:
+    # For new members, with etcd-create.yml or etcd-replace-member.yml:
     # etcd_certificates: certificates           # their certificates, as certificates/HOST/FILE
     # etcd_join_timeout: 2h                     # 30m: to catch up with the leader
     # etcd_address: 10.0.0.14                   # the address for etcd, if the host has several

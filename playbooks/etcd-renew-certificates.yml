@@ -1,5 +1,5 @@
 # Installs new certificates and keys, one member at a time. They are read from a local directory with one subdirectory
-# per host, in which files have the same names as on the host. Rappel does not sign certificates.
+# per host, in which files have the same names as on the host. etcd-issue-certificates.yml can write it.
 #
 #   rappel plan etcd-renew-certificates.yml -i INVENTORY -e etcd_certificates=certificates
 #

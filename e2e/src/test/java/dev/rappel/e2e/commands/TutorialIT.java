@@ -17,11 +17,12 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Follows docs/tutorial.md. A {@code yaml} block is saved under the name in its first line. An {@code sh} block is run,
+ * Follows the pages that lead a reader through a job. A {@code yaml} block is saved under the name in its first line. An {@code sh} block is run,
  * and must succeed unless a comment gives its exit code. A plain block is an excerpt of the preceding block's output.
  */
 @LabTest
@@ -40,12 +41,13 @@ final class TutorialIT {
         Launcher.run("lab", "down", "--name", LAB);
     }
 
-    @Test
-    void every_step_does_what_the_page_says() throws Exception {
-        List<MatchResult> blocks = BLOCK.matcher(Files.readString(Path.of("../docs/tutorial.md")))
+    @ParameterizedTest
+    @ValueSource(strings = {"tutorial.md", "etcd-create.md"})
+    void every_step_does_what_the_page_says(String page) throws Exception {
+        List<MatchResult> blocks = BLOCK.matcher(Files.readString(Path.of("../docs", page)))
                 .results()
                 .toList();
-        assertThat(blocks).extracting(block -> block.group(1)).containsOnly("yaml", "sh", "");
+        assertThat(blocks).extracting(block -> block.group(1)).contains("sh").isSubsetOf("yaml", "sh", "");
 
         String output = "";
         for (MatchResult block : blocks) {
@@ -60,10 +62,10 @@ final class TutorialIT {
 
     /** Runs the commands against the test's own lab, so that a reader's is left alone, and returns their output. */
     private String run(String commands) throws Exception {
-        String script = commands.replace("--name tutorial", "--name " + LAB)
+        String script = commands.replaceAll("(--name |/rappel/lab/)\\w+", "$1" + LAB)
                 .replace(
-                        "~/.cache/rappel/lab/tutorial",
-                        CacheDirectory.ofThisUser().labs().resolve(LAB).toString());
+                        "~/.cache/rappel",
+                        CacheDirectory.ofThisUser().labs().resolveSibling("").toString());
         Path bin = Path.of(Launcher.commandLine().getFirst()).getParent();
         LocalCommand.Result result = LocalCommand.of("sh", "-ec", "exec 2>&1\n" + script)
                 .in(directory)
