@@ -43,10 +43,13 @@ public final class TestRoll {
     private static final Set<String> NO_ARCHIVE = Set.of(
             CANCEL,
             "etcd-backup.yml",
+            "etcd-change-address.yml",
             "etcd-change-version.yml",
             "etcd-clean-up.yml",
             "etcd-defrag.yml",
+            "etcd-enable-tls.yml",
             "etcd-health.yml",
+            "etcd-issue-certificates.yml",
             "etcd-reboot-hosts.yml",
             "etcd-renew-certificates.yml",
             "etcd-restore.yml",

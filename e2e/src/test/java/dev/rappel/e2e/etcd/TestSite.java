@@ -6,7 +6,9 @@ import dev.rappel.lab.LabLifecycle;
 import dev.rappel.lab.LabSpec;
 import dev.rappel.lab.RunningLab;
 import dev.rappel.lab.cluster.ClusterSpec;
+import dev.rappel.lab.cluster.KeyFormat;
 import dev.rappel.lab.cluster.LabCluster;
+import dev.rappel.lab.cluster.TlsMode;
 import dev.rappel.lab.host.DockerCli;
 import dev.rappel.lab.host.HostOptions;
 import dev.rappel.lab.host.HostSpec;
@@ -103,6 +105,16 @@ public final class TestSite {
                 spec, members, release(spec.version()), hosts.directory().path(), ProgressListener.NO_OP);
         cluster.settle(Duration.ofSeconds(60));
         return new TestRoll(cluster, this, directory, inventory(members, directory));
+    }
+
+    /**
+     * Removes etcd from all hosts, and returns the first ones as the cluster that {@code etcd-create} will make of them.
+     * That has the URLs and certificate paths of the lab's own.
+     */
+    public TestRoll emptyHosts(int members) throws Failure, InterruptedException, IOException {
+        TestRoll own = cluster(ClusterSpec.of(members, NEW).tls(TlsMode.mutual(KeyFormat.PKCS8)));
+        LabCluster.wipe(hosts.targets());
+        return new TestRoll(own.cluster(), this, own.directory(), own.inventory());
     }
 
     /** Starts a second cluster, of a single member, beside that of {@link #cluster}. */

@@ -91,8 +91,9 @@ final class SweepScenarios {
             SweepScenario.of("etcd-backup", SweepScenarios::backup, REPEATS),
             SweepScenario.of("etcd-health", SweepScenarios::health));
 
-    static final List<SweepScenario> ALL =
-            Stream.of(RECOVERY, VERSIONS, MAINTENANCE).flatMap(List::stream).toList();
+    static final List<SweepScenario> ALL = Stream.of(RECOVERY, VERSIONS, MAINTENANCE, SetupScenarios.ALL)
+            .flatMap(List::stream)
+            .toList();
 
     private SweepScenarios() {}
 
