@@ -40,6 +40,7 @@ final class ManualFactsTest {
     private static final Pattern VARIABLE = Pattern.compile("\\betcd_[a-z_]+");
 
     private static final Pattern CLASS = Pattern.compile("`([A-Z][a-z]+[A-Za-z]*)[.`]");
+    private static final Pattern CLASS_IN_JAVADOC = Pattern.compile("\\{@code[\\s*]+([A-Z][a-z]+[A-Za-z]*)[.}]");
 
     /** Variables that the shipped playbooks give each other. */
     private static final Set<String> INNER = Set.of("etcd_from", "etcd_to", "etcd_step_version", "etcd_way_back");
@@ -129,11 +130,19 @@ final class ManualFactsTest {
                     .map(file -> file.getFileName().toString().replace(".java", ""))
                     .forEach(classes::add);
         }
-        String page = Files.readString(ManualTest.TOP.resolve("docs/developing.md"))
+        String page = Files.readString(ManualTest.TOP.resolve("docs/architecture.md"))
+                + Files.readString(ManualTest.TOP.resolve("docs/developing.md"))
                 + Files.readString(ManualTest.TOP.resolve("docs/extending.md"));
         assertThat(CLASS.matcher(page).results().map(found -> found.group(1)))
                 .hasSizeGreaterThan(10)
                 .isSubsetOf(classes);
+        for (String module : SOURCES) {
+            for (Path file : ManualTest.files(module + "/src", "package-info.java").toList()) {
+                assertThat(CLASS_IN_JAVADOC.matcher(Files.readString(file)).results().map(found -> found.group(1)))
+                        .as("classes in %s", file)
+                        .isSubsetOf(classes);
+            }
+        }
     }
 
     /** Operators look for the very words that they were shown. */

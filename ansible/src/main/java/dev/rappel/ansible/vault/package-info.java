@@ -1,4 +1,8 @@
-/** Decrypts files and values that ansible-vault has encrypted. */
+/**
+ * Decrypts files and values that ansible-vault has encrypted.
+ *
+ * <p>Code that reads the user's files runs inside {@code Vault.whileUnlocked}.
+ */
 @NullMarked
 package dev.rappel.ansible.vault;
 

@@ -1,8 +1,12 @@
 /**
  * The record of what a run and the runs before it have done, as plain data, and the pure rules that read it.
  *
- * <p>{@link dev.rappel.engine.ledger.Ledger} is the only source for rollback, {@code undo}, {@code resume}, approval
- * and handlers. It is folded from events, in the same way during a run and after a kill.
+ * <p>{@link dev.rappel.engine.ledger.Ledger} holds what rollback, {@code undo}, {@code resume}, approval and handlers
+ * need to know about earlier work. It is folded from events, in the same way during a run and after a kill.
+ *
+ * <p>It has a {@code TaskOutcome} for each iteration that has ended, and an {@code Entry} for each change. An entry's
+ * marks record whether it is still open, and what else was seen, such as that a service has served. {@code CallHistory}
+ * is the part of the ledger that concerns one call.
  *
  * <p>Must not depend on playbooks, plans, events or hosts.
  */

@@ -10,6 +10,10 @@
  * <p>One SSHJ class, {@code net.schmizz.sshj.transport.Reader}, is replaced to reduce memory use
  * with many hosts.
  *
+ * <p>Each host has one connection. The key exchange is curve25519-sha256, which costs the client a sixth of the CPU
+ * time of OpenSSH's default. Conscrypt computes it natively where it can, and otherwise the JDK does. Hosts that match
+ * the same patterns of the SSH configuration share the output of {@code ssh -G}, once two of them have had the same.
+ *
  * <p>Must not depend on playbooks, plans, inventories or specific modules.
  */
 @NullMarked

@@ -4,6 +4,9 @@
  * <p>{@link dev.rappel.engine.undo.ReversalPlanner} lists the steps. The decisions are pure functions in
  * {@code SubjectRules} and {@code UnitRules}; the classes around them gather their facts and carry out their results.
  *
+ * <p>{@code SubjectDecisions} and {@code UnitDecisions} gather the facts. {@code RoundTripIT} checks the whole reversal
+ * against an independent description of a real host.
+ *
  * <p>Must not depend on events or on a run.
  */
 @NullMarked

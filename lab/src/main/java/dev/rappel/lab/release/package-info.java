@@ -8,6 +8,8 @@
  * 3.5 on), and Debian's packages for 3.4.23. A source that lacks the release or is unreachable is
  * skipped. One that serves an invalid archive stops the search, so that tampering is never hidden.
  *
+ * <p>A second release that is built from source reuses the Go caches of the first.
+ *
  * <p>Must not depend on hosts, Docker or clusters.
  */
 @NullMarked

@@ -37,7 +37,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The table of {@code docs/developing.md}: the call writes a file, or only reads. */
+/** The table of {@code docs/architecture.md}: the call writes a file, or only reads. */
 final class ResumeRulesTest {
     private static final Place PLACE = new Place(0, 1, 0, "h1", "Write");
     private static final Act WRITE =
