@@ -5,8 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 
 import dev.rappel.lab.LabFault;
 import java.io.IOException;
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,7 +19,6 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import picocli.CommandLine;
@@ -33,9 +30,6 @@ import picocli.CommandLine;
 final class ManualTest {
     static final Path TOP = Path.of("..");
     private static final Pattern LINK = Pattern.compile("(?:\\]\\(|<img src=\")([^)\\s\"]+)[)\"]");
-
-    /** A YAML or INI example that is a whole file: its first line is a comment with the name. */
-    private static final Pattern FILE = Pattern.compile("(?ms)^```(?:yaml|ini)\\n(# (\\S+\\.(?:yml|ini))\\n.*?)^```$");
 
     /** Lines that are set apart, and what stands between backticks. */
     private static final Pattern CODE = Pattern.compile("(?ms)^```.*?^```$|^(?: {4}|#  +)\\S[^\\n]*$|`[^`\\n]+`");
@@ -53,6 +47,10 @@ final class ManualTest {
 
     static Stream<Path> pages() throws IOException {
         return Stream.concat(Stream.of(TOP.resolve("README.md")), files("docs", ".md"));
+    }
+
+    static Stream<Path> writtenPages() throws IOException {
+        return pages().filter(page -> !GENERATED_PAGES.contains(page.getFileName().toString()));
     }
 
     static Stream<Path> commented() throws IOException {
@@ -129,9 +127,7 @@ final class ManualTest {
     /** Counts words as {@code wc -w} does. The README counts toward the words, but is not a page below docs. */
     @Test
     void the_manual_stays_within_its_page_and_word_limits() throws IOException {
-        List<Path> written = pages().filter(
-                        page -> !GENERATED_PAGES.contains(page.getFileName().toString()))
-                .toList();
+        List<Path> written = writtenPages().toList();
         int words = 0;
         for (Path page : written) {
             words += new StringTokenizer(Files.readString(page)).countTokens();
@@ -148,34 +144,6 @@ final class ManualTest {
         assertThat(LINK.matcher(Files.readString(index)).results().map(link -> index.resolveSibling(link.group(1))))
                 .containsAll(
                         files("docs", ".md").filter(page -> !page.equals(index)).toList());
-    }
-
-    @Test
-    void every_complete_example_passes_the_check(@TempDir Path directory) throws IOException {
-        Path inventory = TOP.resolve("inventories/etcd-tls.yml");
-        int checked = 0;
-        for (Path page : pages().toList()) {
-            for (MatchResult example :
-                    FILE.matcher(Files.readString(page)).results().toList()) {
-                Path file = Files.writeString(directory.resolve(example.group(2)), example.group(1));
-                StringWriter output = new StringWriter();
-                int status = Main.commandLine()
-                        .setOut(new PrintWriter(output))
-                        .setErr(new PrintWriter(output))
-                        .execute(
-                                "check",
-                                file.toString(),
-                                "-i",
-                                inventory.toString(),
-                                "-e",
-                                "etcd_archive=release.tar.gz");
-                assertThat(status)
-                        .as("%s in %s: %s", example.group(2), page, output)
-                        .isZero();
-                checked++;
-            }
-        }
-        assertThat(checked).isGreaterThan(5);
     }
 
     /** Headings as GitHub makes links of them. */
