@@ -17,6 +17,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -27,6 +28,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Passes every YAML example and INI inventory of the written pages to {@code rappel check}. A fragment is first
  * completed according to its kind, and an example of no known kind fails.
  */
+@Tag("full")
 final class ManualExamplesTest {
     private static final Pattern BLOCK = Pattern.compile("(?ms)^( *)```(ya?ml|ini)\\n(.*?)^\\1```$");
     private static final Pattern OPENING_FENCE = Pattern.compile("(?i)(?:```|~~~) *(?:ya?ml|ini)");
@@ -63,7 +65,11 @@ final class ManualExamplesTest {
         }
 
         Set<String> keys() {
-            return TOP_LEVEL_KEY.matcher(text).results().map(key -> key.group(1)).collect(Collectors.toSet());
+            return TOP_LEVEL_KEY
+                    .matcher(text)
+                    .results()
+                    .map(key -> key.group(1))
+                    .collect(Collectors.toSet());
         }
 
         @Override
@@ -89,7 +95,8 @@ final class ManualExamplesTest {
             }
         }
         // The other INI blocks are systemd units, which Rappel does not read.
-        examples.removeIf(example -> example.language().equals("ini") && example.body().startsWith("[Unit]"));
+        examples.removeIf(
+                example -> example.language().equals("ini") && example.body().startsWith("[Unit]"));
         return examples;
     }
 
@@ -158,7 +165,8 @@ final class ManualExamplesTest {
             return checkPlaybook("- hosts: all\n  vars: {rappel_guards: [guards/ledger.yml]}\n" + TASKS);
         } else if (contains(body, "^  (hosts|vars|children):")) {
             // A group's variables are only evaluated if it has a host.
-            String groups = keys.stream().map(group -> "[" + group + "]\nweb1\n").collect(Collectors.joining());
+            String groups =
+                    keys.stream().map(group -> "[" + group + "]\nweb1\n").collect(Collectors.joining());
             return checkPlaybook(
                     "- hosts: all\n" + TASKS, "-i", write("hosts.yml", body), "-i", write("groups.ini", groups));
         } else if (!keys.isEmpty() && keys.stream().allMatch(key -> key.contains("_"))) {

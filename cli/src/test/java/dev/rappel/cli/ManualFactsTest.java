@@ -137,8 +137,12 @@ final class ManualFactsTest {
                 .hasSizeGreaterThan(10)
                 .isSubsetOf(classes);
         for (String module : SOURCES) {
-            for (Path file : ManualTest.files(module + "/src", "package-info.java").toList()) {
-                assertThat(CLASS_IN_JAVADOC.matcher(Files.readString(file)).results().map(found -> found.group(1)))
+            for (Path file :
+                    ManualTest.files(module + "/src", "package-info.java").toList()) {
+                assertThat(CLASS_IN_JAVADOC
+                                .matcher(Files.readString(file))
+                                .results()
+                                .map(found -> found.group(1)))
                         .as("classes in %s", file)
                         .isSubsetOf(classes);
             }

@@ -50,7 +50,8 @@ final class ManualTest {
     }
 
     static Stream<Path> writtenPages() throws IOException {
-        return pages().filter(page -> !GENERATED_PAGES.contains(page.getFileName().toString()));
+        return pages().filter(
+                        page -> !GENERATED_PAGES.contains(page.getFileName().toString()));
     }
 
     static Stream<Path> commented() throws IOException {

@@ -88,7 +88,8 @@ final class RollingExampleTest {
     void the_last_serving_host_does_not_restart() throws Exception {
         servers.get(1).stop(0);
         servers.get(2).stop(0);
-        assertThat(run().expect(ExitCode.REFUSED.number()).text()).contains("the play's guard \"The other hosts answer", HOSTS.get(1));
+        assertThat(run().expect(ExitCode.REFUSED.number()).text())
+                .contains("the play's guard \"The other hosts answer", HOSTS.get(1));
         assertThat(restarted()).isEmpty();
     }
 
@@ -120,12 +121,15 @@ final class RollingExampleTest {
         command.add(1, "-Duser.home=" + directory);
         command.addAll(List.of(options));
         Path output = directory.resolve("output");
-        ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(output.toFile());
+        ProcessBuilder builder =
+                new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(output.toFile());
         builder.environment().put("PATH", directory.resolve("bin") + ":" + System.getenv("PATH"));
         builder.environment().put("RAPPEL_STATE", directory.resolve("state").toString());
         Process process = builder.start();
         try {
-            assertThat(process.waitFor(2, TimeUnit.MINUTES)).as("the run has ended").isTrue();
+            assertThat(process.waitFor(2, TimeUnit.MINUTES))
+                    .as("the run has ended")
+                    .isTrue();
             return new Outcome(process.exitValue(), Files.readString(output), "");
         } finally {
             process.destroyForcibly();

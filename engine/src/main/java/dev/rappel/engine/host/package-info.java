@@ -14,6 +14,13 @@
  * <p>A module names its service with {@code service}, or with {@code process} if there is no unit; {@code ServiceQuery}
  * then asks the module for the status.
  *
+ * <p>All answers in {@code Observations} expire with an act, a pause, a prompt, a lookup, a new host lock and the end
+ * of an interruption, and right before the gate asks the guards. They also expire after a read-only command or a probe
+ * on any host, and after a task with {@code until}. Waits, retries and guards therefore get fresh answers; health
+ * checks call {@code expireObservations}. Only what a host has answered after an act's last change outlasts that act,
+ * so the act's last step can return the state for its verification. Independent queries use {@code Parallel.start}.
+ * {@code ObservationsIT} and {@code IdleRequestsTest} limit the number of requests.
+ *
  * <p>Must not depend on SSH, which implements it, or on playbooks and plans.
  */
 @NullMarked

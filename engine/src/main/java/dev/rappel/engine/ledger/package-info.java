@@ -8,6 +8,13 @@
  * marks record whether it is still open, and what else was seen, such as that a service has served. {@code CallHistory}
  * is the part of the ledger that concerns one call.
  *
+ * <p>A run that continues another journals the ledger that it starts from, so each journal is complete;
+ * {@code Alignment} translates it to an edited playbook.
+ *
+ * <p>The present journal format is 4. Format 3 lacks the hosts' states and the blocks whose {@code always} is due.
+ * Format 2 lacks the ledger's fields, and {@code FirstJournalFormat} reads format 1; {@code OldJournals} upgrades the
+ * ledgers of both.
+ *
  * <p>Must not depend on playbooks, plans, events or hosts.
  */
 @NullMarked

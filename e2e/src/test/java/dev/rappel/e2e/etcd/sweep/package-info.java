@@ -1,0 +1,11 @@
+/**
+ * The interruption sweep of the etcd playbooks.
+ *
+ * <p>{@code SweepSuite} runs each scenario of {@code SweepScenarios} once to find its acts. It then kills Rappel after
+ * each {@code act_started} and {@code act_ended}, on the first and the last host, and continues with the commands in
+ * {@code next} in turn. Every scenario has new hosts. Every trial has a new cluster and a counting client, and checks
+ * for lost writes, overlapping stops, disruptions that {@code resume} repeats, the end state, an empty second plan, and
+ * leftovers after {@code etcd-clean-up}. {@code RecoverySweepIT}, {@code VersionSweepIT} and {@code MaintenanceSweepIT}
+ * divide the scenarios. The shards run two seeded trials of each, and CI one trial of the downgrade.
+ */
+package dev.rappel.e2e.etcd.sweep;
