@@ -104,6 +104,7 @@ final class CreateIT {
         exec(roll, "etcd3", RecoveryIT.DESTROY);
         assertThat(run(roll, BLOCKED, CREATE)).contains("etcd-replace-member.yml");
         run(roll, 0, shipped("etcd-replace-member"), "-e", "etcd_remove=etcd3");
+        run(roll, 0, shipped("etcd-replace-member"));
         urls.assertPeersAt("https", 0);
 
         for (String host : roll.hosts()) {
