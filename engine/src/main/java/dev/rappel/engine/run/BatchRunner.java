@@ -29,7 +29,7 @@ record BatchRunner(
         RunLog log,
         RunControl control,
         RunPlaybook playbook,
-        BatchSchedule.Factory schedules,
+        BatchTaskRunner.Factory runners,
         RecoveryRunner recovery,
         StartedServicesCheck services,
         StateRecorder recorder) {
@@ -38,11 +38,11 @@ record BatchRunner(
     List<HostFailure> run(int play, List<String> batch) throws InterruptedException {
         control.beginBatch(batch);
         Set<String> crashed = crashedBeforeResume(play, batch);
-        BatchSchedule schedule = schedules.create(play, batch);
-        Optional<BatchSchedule.Failures> failures = schedule.run();
+        BatchTaskRunner runner = runners.create(play, batch);
+        Optional<BatchTaskRunner.Failures> failures = new BatchSchedule(log, playbook, runner).run();
         List<String> unfinished = batch.stream()
                 .filter(host -> failures.isPresent()
-                        && !(schedule.isDone(host) && log.ledger().awaited(host).isEmpty()))
+                        && !(runner.isDone(host) && log.ledger().awaited(host).isEmpty()))
                 .toList();
         List<Entry> open = open(unfinished);
         List<String> finished = batch.stream()
@@ -75,7 +75,7 @@ record BatchRunner(
                                 host,
                                 Optional.ofNullable(byHost.get(host)),
                                 crashed.contains(host) && byHost.containsKey(host),
-                                schedule.openBlocks(host, byHost.containsKey(host)))));
+                                runner.openBlocks(host, byHost.containsKey(host)))));
     }
 
     /**

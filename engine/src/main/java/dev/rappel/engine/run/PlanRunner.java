@@ -209,11 +209,11 @@ public final class PlanRunner {
             Function<Place, HostTaskRun> tasks =
                     place -> new HostTaskRun(log, control, playbook, precheck, pipeline, place);
             EarlyHandover handover = new EarlyHandover(gate, precheck, edits);
-            BatchSchedule.Factory schedules = (play, batch) -> new BatchSchedule(
+            BatchTaskRunner.Factory runners = (play, batch) -> new BatchTaskRunner(
                     log, control, playbook, tasks, handover, new BatchQueue(log, guards, playbook.plan(play), batch));
             recovery = new RecoveryRunner(
-                    log, control, playbook, schedules, new HostRollback(log, control, hosts, guards, gate), recorder);
-            batches = new BatchRunner(log, control, playbook, schedules, recovery, services, recorder);
+                    log, control, playbook, runners, new HostRollback(log, control, hosts, guards, gate), recorder);
+            batches = new BatchRunner(log, control, playbook, runners, recovery, services, recorder);
             playRunner = new PlayRunner(
                     log, control, playbook, hosts, new LiveOrder(log, control, playbook, hosts, guards), batches);
             locks = new HostLocks(log, control, connections, machines, hosts, reservations);

@@ -33,7 +33,7 @@ record RecoveryRunner(
         RunLog log,
         RunControl control,
         RunPlaybook playbook,
-        BatchSchedule.Factory schedules,
+        BatchTaskRunner.Factory runners,
         HostRollback rollback,
         StateRecorder recorder) {
     /** Journals a failure, and handles it. */
@@ -58,8 +58,8 @@ record RecoveryRunner(
         rollback.revertSharedPaths(failure.hosts());
         List<HostRollback.Result> results = control.each(failure.hosts(), host -> rollBack(host, failure));
         boolean othersRolledBack = results.stream().anyMatch(HostRollback.Result::rolledBack);
-        // One schedule for all hosts, so that a `run_once` task in `always` runs once.
-        BatchSchedule schedule = schedules.create(
+        // One runner for all hosts, so that a `run_once` task in `always` runs once.
+        BatchTaskRunner runner = runners.create(
                 failure.play(),
                 failure.hosts().stream().map(BatchFailure.HostState::host).toList());
         List<HostFailure> failures = new ArrayList<>();
@@ -68,7 +68,7 @@ record RecoveryRunner(
             Optional<HostFailure> own =
                     results.get(i).failure().map(found -> othersRolledBack ? found.withBatchRolledBack() : found);
             Optional<Failure> always =
-                    control.settings().rollsBack() ? runAlways(schedule, host.host(), host.blocks()) : Optional.empty();
+                    control.settings().rollsBack() ? runAlways(runner, host.host(), host.blocks()) : Optional.empty();
             always.map(why -> own.orElse(new HostFailure(host.host(), why)).withFailedAlways(why))
                     .or(() -> own)
                     .ifPresent(failures::add);
@@ -119,7 +119,7 @@ record RecoveryRunner(
                     namedBy(play, host, blocks));
             Optional<Failure> always = blocks.isEmpty()
                     ? Optional.empty()
-                    : runAlways(schedules.create(play, List.of(host)), host, blocks);
+                    : runAlways(runners.create(play, List.of(host)), host, blocks);
             if (always.isPresent()) {
                 throw HostFailure.combine(
                         List.of(new HostFailure(host, always.get()).withFailedAlways(always.get())), true);
@@ -139,12 +139,12 @@ record RecoveryRunner(
     }
 
     /** Runs a host's remaining {@code always} tasks, innermost block first. Returns the first failure. */
-    private Optional<Failure> runAlways(BatchSchedule schedule, String host, List<BatchFailure.OpenBlock> blocks)
+    private Optional<Failure> runAlways(BatchTaskRunner runner, String host, List<BatchFailure.OpenBlock> blocks)
             throws InterruptedException {
         Optional<Failure> first = Optional.empty();
         for (BatchFailure.OpenBlock block : blocks) {
             control.beginBatch(List.of(host));
-            Optional<Failure> failed = schedule.runAlways(host, block);
+            Optional<Failure> failed = runner.runAlways(host, block);
             first = first.or(() -> failed);
         }
         // After a failure, whoever finishes those tasks needs their files.

@@ -1,0 +1,278 @@
+package dev.rappel.engine.run;
+
+import dev.rappel.engine.event.Event;
+import dev.rappel.engine.ledger.BatchFailure;
+import dev.rappel.engine.ledger.Entry;
+import dev.rappel.engine.ledger.Interruption;
+import dev.rappel.engine.ledger.Ledger;
+import dev.rappel.engine.ledger.Place;
+import dev.rappel.engine.module.Parallel;
+import dev.rappel.engine.plan.PlayPlan;
+import dev.rappel.engine.plan.order.BlockFlow;
+import dev.rappel.engine.plan.resolve.IncludeConditionEvaluator;
+import dev.rappel.engine.playbook.model.BlockSection;
+import dev.rappel.engine.playbook.model.Play;
+import dev.rappel.engine.playbook.model.Task;
+import dev.rappel.engine.run.control.RunControl;
+import dev.rappel.engine.run.guard.BatchQueue;
+import dev.rappel.engine.run.state.RunLog;
+import dev.rappel.engine.run.state.RunPlaybook;
+import dev.rappel.engine.run.task.HostTaskRun;
+import dev.rappel.engine.run.task.TaskResult;
+import dev.rappel.engine.text.Failure;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+
+/**
+ * Runs one task at a time on hosts of a batch, and tracks each host's position in the play. It implements {@code
+ * run_once}, {@code throttle}, {@code rescue} and {@code always}; the {@link BatchSchedule} decides the order.
+ */
+final class BatchTaskRunner {
+    /** Hosts that failed at a task; the batch stops there. */
+    record Failures(int task, Map<String, Failure> byHost) {}
+
+    private record Ended(HostTaskRun run, TaskResult result) {
+        boolean isRescuable() {
+            return result instanceof TaskResult.Failed failed
+                    && failed.recourse().mayTolerate();
+        }
+    }
+
+    interface Factory {
+        BatchTaskRunner create(int play, List<String> hosts);
+    }
+
+    private final RunLog log;
+    private final RunControl control;
+    private final RunPlaybook playbook;
+    private final Function<Place, HostTaskRun> tasks;
+    private final EarlyHandover handover;
+    private final BatchQueue queue;
+    private final Play play;
+    private final PlayPlan plan;
+    private final List<String> hosts;
+    private final Map<String, BlockFlow> flows = new HashMap<>();
+    private final Set<Integer> doneOnce = new HashSet<>();
+    private final Map<String, HostTaskRun> deferred = new ConcurrentHashMap<>();
+
+    BatchTaskRunner(
+            RunLog log,
+            RunControl control,
+            RunPlaybook playbook,
+            Function<Place, HostTaskRun> tasks,
+            EarlyHandover handover,
+            BatchQueue queue) {
+        this.log = log;
+        this.control = control;
+        this.playbook = playbook;
+        this.tasks = tasks;
+        this.handover = handover;
+        this.queue = queue;
+        this.play = playbook.play(queue.play());
+        this.plan = playbook.plan(queue.play());
+        this.hosts = queue.hosts();
+        hosts.forEach(host -> flows.put(host, new BlockFlow(play.tasks(), 0)));
+    }
+
+    private BlockFlow flow(String host) {
+        return Objects.requireNonNull(flows.get(host));
+    }
+
+    BatchQueue queue() {
+        return queue;
+    }
+
+    /** Returns the index of the task that a host runs next. */
+    int nextTask(String host) {
+        return flow(host).next();
+    }
+
+    /** Whether a host has begun its next task, and must wait before it interrupts a member or hands over. */
+    boolean isDeferred(String host) {
+        return deferred.containsKey(host);
+    }
+
+    /** Whether a host has finished every task of the play. */
+    boolean isDone(String host) {
+        return flow(host).next() == play.tasks().size();
+    }
+
+    /** Returns the blocks whose {@code always} is due on a host that has stopped. */
+    List<BatchFailure.OpenBlock> openBlocks(String host, boolean failed) {
+        int next = flow(host).next();
+        boolean began = failed
+                || log.ledger().open(host).stream()
+                        .anyMatch(entry -> entry.place().isInTask(plan.number(), next));
+        return flow(host).openBlocks(began, failed);
+    }
+
+    /** Runs the rest of a block's {@code always} on one host, after a failure. Returns its own failure. */
+    Optional<Failure> runAlways(String host, BatchFailure.OpenBlock block) throws InterruptedException {
+        List<String> alone = List.of(host);
+        flows.put(host, new BlockFlow(play.tasks(), block.always()));
+        queue.admit(alone);
+
+        while (flow(host).next() < block.end()) {
+            Optional<Failures> failures = run(alone, flow(host).next());
+            if (failures.isPresent()) {
+                return Optional.ofNullable(failures.get().byHost().get(host));
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** Runs a task on hosts that have reached it. A host that is deferred stays at the task. */
+    Optional<Failures> run(List<String> due, int number) throws InterruptedException {
+        control.checkStop();
+        Task task = play.tasks().get(number);
+        due.stream()
+                .filter(host -> !deferred.containsKey(host))
+                .forEach(host -> IncludeConditionEvaluator.enter(play, number, playbook.host(host), playbook.values()));
+        if (number == 0 || !task.sections().equals(play.tasks().get(number - 1).sections())) {
+            due.forEach(host -> recordDueBlocks(host, true));
+        }
+        List<String> executors = task.runOnce() ? once(task, number, due) : inTurnOrder(task, due);
+        Map<String, Ended> ended = new ConcurrentHashMap<>();
+        Parallel.SteadyWork<String, Boolean> work = host -> runOn(host, number, ended);
+        List<Boolean> completed = task.throttle().isPresent()
+                ? new Parallel(Math.min(
+                                task.throttle().getAsInt(), control.settings().forks()))
+                        .each(executors, work)
+                : control.each(executors, work);
+        Map<String, Failure> failed = new LinkedHashMap<>();
+        // All hosts share the outcome of a `run_once` task if it is rescued.
+        Optional<Ended> shared = ended.values().stream()
+                .filter(one -> task.runOnce() && one.isRescuable())
+                .findFirst();
+        for (String host : due) {
+            Optional<Ended> own = Optional.ofNullable(ended.get(host));
+            if (own.or(() -> shared).filter(Ended::isRescuable).isPresent()
+                    && flow(host).canRescue()) {
+                rescue(host, number, own.or(() -> shared).orElseThrow().run());
+            } else if (own.isPresent() && own.get().result() instanceof TaskResult.Failed result) {
+                failed.put(host, result.failure());
+            } else if (own.isPresent() || (task.runOnce() && !executors.contains(host))) {
+                flow(host).succeeded();
+                if (task.sections().stream().anyMatch(section -> section.part() == BlockSection.Part.ALWAYS)) {
+                    recordDueBlocks(host, false);
+                }
+                checkMembers(host).ifPresent(failure -> failed.put(host, failure));
+            }
+        }
+        if (failed.isEmpty() && completed.contains(false)) {
+            throw new InterruptedException();
+        }
+        return failed.isEmpty() ? Optional.empty() : Optional.of(new Failures(number, failed));
+    }
+
+    /** Journals which {@code always} tasks are due, for an {@code undo} after a stop. */
+    private void recordDueBlocks(String host, boolean began) {
+        List<BatchFailure.OpenBlock> open = flow(host).openBlocks(began, false);
+        boolean unchanged =
+                open.equals(log.ledger().due(host).map(Ledger.DueBlocks::blocks).orElse(List.of()));
+        // A resumed run has yet to get to the block in which it was stopped.
+        if (!unchanged && (!began || !open.isEmpty())) {
+            log.emit(new Event.BlocksDue(log.now(), host, plan.number(), open));
+        }
+    }
+
+    private List<String> inTurnOrder(Task task, List<String> due) {
+        boolean takesTurns = !plan.turns().isEmpty()
+                && task.delegateTo().isEmpty()
+                && playbook.module(task).mayDisruptAnything(task.argumentSources());
+        return takesTurns ? queue.beginTurns(due) : due;
+    }
+
+    private void rescue(String host, int task, HostTaskRun failed) {
+        failed.failureVariables().forEach((name, value) -> playbook.values().put(host, name, value));
+        flow(host).rescue();
+        log.progress(
+                new Place(plan.number(), task, 0, host, plan.tasks().get(task).title()),
+                "the failure is handled by `rescue`");
+    }
+
+    /**
+     * Selects the host that runs a {@code run_once} task. Returns an empty list if the task has already run in this
+     * batch.
+     */
+    private List<String> once(Task task, int number, List<String> due) {
+        if (due.isEmpty() || doneOnce.contains(number)) {
+            return List.of();
+        }
+        return List.of(playbook.runOnceHost(plan.number(), task, due));
+    }
+
+    /**
+     * Fails a host that finishes the play while a member is down that should be back. After a rescue, that includes a
+     * stopped member, because the task that starts it may have been skipped.
+     */
+    private Optional<Failure> checkMembers(String host) {
+        if (!isDone(host) || log.ledger().isHandlingFailure(host)) {
+            return Optional.empty();
+        }
+        for (Entry entry : log.ledger().awaited(host)) {
+            for (Interruption interruption : entry.interruptions()) {
+                if (entry.place().play() <= plan.number()
+                        && interruption.down()
+                        && (interruption.temporary() || flow(host).hasRescued())) {
+                    Interruption.Member member = interruption.member();
+                    Failure failure = Failure.of(
+                                    Failure.Kind.FAILED, member.service() + " did not come back on " + member.host())
+                            .why("it was down at the end of the play")
+                            .help("see the log of " + member.unit()
+                                    + " on that host; after a reboot, check that the unit is enabled");
+                    log.emit(new Event.TaskFailed(log.now(), entry.place(), failure));
+                    return Optional.of(failure);
+                }
+            }
+        }
+        return Optional.empty();
+    }
+
+    /**
+     * Runs a task on one host, and any handover that it may perform at once.
+     *
+     * @param ended receives the task unless it is deferred
+     * @return false after a stop request, which is not thrown so that it cannot abort the other hosts' acts
+     */
+    private boolean runOn(String host, int number, Map<String, Ended> ended) {
+        HostTaskRun run = Objects.requireNonNullElseGet(
+                deferred.remove(host), () -> tasks.apply(new Place(plan.number(), number, 0, host, "")));
+        try {
+            TaskResult result = run.run(queue);
+            while (queue.mayHandOver(host)) {
+                try {
+                    handover.perform(queue.takeHandovers(host));
+                    result = run.run(queue);
+                } catch (Failure failure) {
+                    result = run.fail(failure);
+                }
+            }
+            if (result instanceof TaskResult.Deferred) {
+                deferred.put(host, run);
+                return true;
+            }
+            boolean once = play.tasks().get(number).runOnce();
+            if (once && result instanceof TaskResult.Succeeded) {
+                doneOnce.add(number);
+            }
+            for (String recipient : once ? hosts : List.of(host)) {
+                run.learnedValues().forEach((name, value) -> playbook.values().put(recipient, name, value));
+            }
+            ended.put(host, new Ended(run, result));
+            return true;
+        } catch (InterruptedException stopped) {
+            return false;
+        } finally {
+            queue.passTurn(host);
+        }
+    }
+}
