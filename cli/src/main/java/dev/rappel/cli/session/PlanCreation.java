@@ -291,10 +291,10 @@ public final class PlanCreation implements AutoCloseable {
         Silences silences = opened.connections().observations().silences();
         SequencedMap<String, Failure> unreachable;
         try (WaitLine _ = waiting(() -> "connecting to " + hosts + awaited(silences))) {
-            unreachable = opened.connect();
+            unreachable = new SessionConnector(opened).connect();
         }
         if (!unreachable.isEmpty()) {
-            boolean continues = opened.canContinueWithout(unreachable.keySet());
+            boolean continues = new SessionConnector(opened).canContinueWithout(unreachable.keySet());
             output.unreachable(unreachable, opened.hosts().size(), continues);
             if (!continues
                     && (!allowPartial || unreachable.size() == opened.hosts().size())) {
@@ -304,13 +304,13 @@ public final class PlanCreation implements AutoCloseable {
         }
         String id = newId();
         if (locksFirst.isPresent()) {
-            opened.tryLock(RunExecution.lockHolder(StateDirectory.name(locksFirst.get(), id)));
+            new SessionConnector(opened).tryLock(RunExecution.lockHolder(StateDirectory.name(locksFirst.get(), id)));
         }
         long start = System.nanoTime();
         AtomicReference<String> task = new AtomicReference<>("");
-        PlaybookSession.Planned planned;
+        SessionPlanner.Planned planned;
         try (WaitLine _ = waiting(() -> "observing " + hosts + awaited(silences) + task.get())) {
-            planned = opened.plan(id, request, List.copyOf(unreachable.keySet()), title -> task.set(": " + title));
+            planned = new SessionPlanner(opened).plan(id, request, List.copyOf(unreachable.keySet()), title -> task.set(": " + title));
         }
         return new Result.Created(
                 planned.plan(),

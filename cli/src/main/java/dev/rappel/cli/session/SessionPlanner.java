@@ -1,0 +1,52 @@
+package dev.rappel.cli.session;
+
+import dev.rappel.engine.Session;
+import dev.rappel.engine.plan.Plan;
+import dev.rappel.engine.plan.PlanRequest;
+import dev.rappel.engine.plan.PlayPlan;
+import dev.rappel.engine.plan.observe.IdentityProbe;
+import dev.rappel.engine.plan.order.StrategyHostSorter;
+import dev.rappel.engine.plan.planner.ObservedResult;
+import dev.rappel.engine.plan.resolve.LearnedValues;
+import dev.rappel.engine.text.Failure;
+import java.time.Instant;
+import java.util.List;
+import java.util.function.Consumer;
+
+/** Creates the plan of a session, with the file hashes and host identities that show later whether it is stale. */
+record SessionPlanner(PlaybookSession session) {
+    /** A plan and the values learned on each host while planning. */
+    record Planned(
+            Plan plan, LearnedValues learnedValues, boolean printsMessages, List<ObservedResult> observedResults) {}
+
+    /**
+     * Observes the hosts and creates the plan.
+     *
+     * @param unreachable the hosts that were skipped as unreachable
+     */
+    Planned plan(String id, PlanRequest request, List<String> unreachable, Consumer<String> progress)
+            throws Failure, InterruptedException {
+        Instant createdAt = Instant.now();
+        Session.Planned planned =
+                session.engine().plan(session.loaded().playbooks(), new StrategyHostSorter(session.inventory()), unreachable, progress);
+        List<PlayPlan> plays = planned.plays();
+        List<Plan.FileHash> files = PlanInputHashes.of(session.loaded(), session.inventory(), plays, planned.files(), session.secrets());
+
+        return new Planned(
+                new Plan(
+                        id,
+                        createdAt,
+                        request,
+                        files,
+                        plays,
+                        new IdentityProbe(session.inventory(), session.calls(), session.connections()).of(plays, session.forks()),
+                        session.calls().ledger(),
+                        false,
+                        session.calls().modules().pluginGuards(),
+                        session.loaded().request().ansible().core().version(),
+                        true),
+                planned.values(),
+                planned.speaks(),
+                planned.observedResults());
+    }
+}
