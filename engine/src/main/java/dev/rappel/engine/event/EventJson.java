@@ -29,7 +29,7 @@ import java.util.stream.Stream;
  * <p>The journal form also includes what a rollback needs: the steps of acts, and undo steps.
  */
 public final class EventJson {
-    static final Schema SCHEMA = LedgerJson.SCHEMA.extendLeniently();
+    public static final Schema SCHEMA = LedgerJson.SCHEMA.extendLeniently();
 
     private static final StoredField PLACE = inline("place");
     private static final StoredField ACT = field("act").using(ActJson.BRIEF);
@@ -196,16 +196,6 @@ public final class EventJson {
     /** Serializes the value of the {@code next} field alone. */
     public JsonNode commands(List<NextCommand> commands) {
         return SCHEMA.codec(NextCommand.class).list().write(commands, encoding);
-    }
-
-    /** Reads the {@code next} field of an object. */
-    public static List<NextCommand> readCommands(JsonNode parent) {
-        return SCHEMA.codec(NextCommand.class).list().read(parent.path("next"));
-    }
-
-    /** Reads the {@code failure} field of an object. */
-    public static Optional<Failure> readFailure(JsonNode parent) {
-        return SCHEMA.codec(Failure.class).optional().read(parent.path("failure"));
     }
 
     /** Serializes a failure outside of an event. */

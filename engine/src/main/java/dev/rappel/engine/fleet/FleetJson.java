@@ -1,21 +1,28 @@
 package dev.rappel.engine.fleet;
 
+import static dev.rappel.engine.plan.saved.StoredField.derived;
+import static dev.rappel.engine.plan.saved.StoredField.field;
+import static dev.rappel.engine.plan.saved.StoredField.inline;
+import static dev.rappel.engine.plan.saved.StoredField.omitEmpty;
+import static dev.rappel.engine.plan.saved.StoredField.unmasked;
+
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.rappel.engine.event.EventJson;
 import dev.rappel.engine.module.ServiceInstance;
 import dev.rappel.engine.plan.Plan;
+import dev.rappel.engine.plan.saved.Codec;
+import dev.rappel.engine.plan.saved.Encoding;
 import dev.rappel.engine.plan.saved.PlanJson;
+import dev.rappel.engine.plan.saved.Schema;
+import dev.rappel.engine.plan.saved.StoredField;
 import dev.rappel.engine.text.KnownSecrets;
 import java.time.Duration;
-import java.time.Instant;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
@@ -23,190 +30,151 @@ import java.util.stream.Collectors;
 public record FleetJson(KnownSecrets secrets) {
     static final int FORMAT = 1;
 
-    ObjectNode write(FleetEntry entry) {
-        ObjectNode node =
-                JsonNodeFactory.instance.objectNode().put("at", entry.at().toString());
-        switch (entry) {
-            case FleetEntry.Started started -> {
-                node.put("event", "started")
-                        .put("format", FORMAT)
-                        .put("shards", started.shards())
-                        .put("by", started.by());
-                node.set("policy", write(started.policy()));
-                node.setAll(write(started.request()));
-                started.revision().ifPresent(revision -> node.set("revision", write(revision)));
-            }
-            case FleetEntry.Resumed resumed -> {
-                node.put("event", "resumed").set("policy", write(resumed.policy()));
-                resumed.revision().ifPresent(revision -> node.set("revision", write(revision)));
-            }
-            case FleetEntry.Updated updated -> {
-                ArrayNode clusters = node.put("event", "updated").putArray("clusters");
-                updated.clusters()
-                        .forEach(cluster -> clusters.add(write(cluster).<ObjectNode>setAll(write(cluster.baseline()))));
-            }
+    private static final Schema SCHEMA = EventJson.SCHEMA.extendLeniently();
+
+    private record StoredInvocation(String id, boolean needsProcess, List<String> failedDependents) {}
+
+    /** @param invocation absent if it is unknown, and in the log of an older version */
+    private record StoredService(
+            String host, String unit, boolean member, int restarts, Optional<StoredInvocation> invocation) {
+        static StoredService of(RunningService service) {
+            ServiceInstance instance = service.instance();
+            var invocation =
+                    new StoredInvocation(instance.invocation(), instance.needsProcess(), instance.failedDependents());
+            return new StoredService(
+                    service.host(),
+                    service.unit(),
+                    service.member(),
+                    instance.restarts().orElse(0),
+                    invocation.id().isEmpty() ? Optional.empty() : Optional.of(invocation));
         }
-        return node;
+
+        RunningService toService() {
+            StoredInvocation seen = invocation.orElse(new StoredInvocation("", false, List.of()));
+            var instance = new ServiceInstance(
+                    Optional.of(unit), seen.id(), OptionalInt.of(restarts), seen.needsProcess(), seen.failedDependents());
+            return new RunningService(host, unit, member, instance);
+        }
     }
 
-    private static ObjectNode write(ClusterBaseline baseline) {
-        ObjectNode node = JsonNodeFactory.instance.objectNode();
-        ArrayNode services = node.putArray("services");
-        baseline.services().forEach(service -> write(service, services.addObject()));
-        baseline.clusterIds().stream().sorted().forEach(node.putArray("cluster_ids")::add);
-        baseline.revision().ifPresent(revision -> node.set("revision", write(revision)));
-        baseline.footprint().ifPresent(footprint -> {
-            ObjectNode digests = node.putObject("footprint");
-            new TreeMap<>(footprint.digests()).forEach((entry, digest) -> digests.put(entry.toString(), digest));
-        });
-        return node;
+    static {
+        declareClusters();
+        declareEntries();
     }
 
-    private static ObjectNode write(Revision revision) {
-        ObjectNode node = JsonNodeFactory.instance.objectNode().put("id", revision.id());
-        ObjectNode files = node.putObject("files");
-        revision.files().forEach(file -> files.put(file.path(), file.sha256()));
-        return node;
+    private static void declareClusters() {
+        Codec<Map<String, String>> digests = Codec.UNMASKED.byName();
+        SCHEMA.record(
+                Revision.class, unmasked("id"), field("files").using(digests.map(FleetJson::toFiles, FleetJson::byPath)));
+        SCHEMA.define(Footprint.class, digests.map(FleetJson::toFootprint, FleetJson::byEntry));
+        SCHEMA.record(StoredInvocation.class, unmasked("invocation"), "needs_process", unmasked("failed_dependents"));
+        Codec<StoredService> service = SCHEMA.record(
+                StoredService.class, unmasked("host"), unmasked("unit"), "member", "restarts", inline("invocation"));
+        SCHEMA.define(RunningService.class, service.map(StoredService::toService, StoredService::of));
+        SCHEMA.record(ClusterBaseline.class, "services", unmasked("cluster_ids"), "revision", "footprint");
+        SCHEMA.record(
+                ClusterRecord.class,
+                unmasked("cluster"),
+                "state",
+                "wave",
+                "shard",
+                unmasked("runs"),
+                omitEmpty("superseded_runs").unmasked(),
+                field("took").after("shard"),
+                "failure",
+                "next",
+                inline("baseline").journalOnly());
     }
 
-    ObjectNode write(FleetRequest request) {
-        ObjectNode node = JsonNodeFactory.instance.objectNode().put("each", request.each());
-        request.clusters().forEach(node.putArray("clusters")::add);
-        return node.set("plan", new PlanJson(secrets).write(request.plan()));
+    private static void declareEntries() {
+        SCHEMA.define(
+                WaveSizes.class,
+                Codec.UNMASKED.map(text -> new WaveSizes(List.of(text.split(",", -1))), WaveSizes::written));
+        Codec<Duration> millis = SCHEMA.codec(long.class).map(Duration::ofMillis, Duration::toMillis);
+        SCHEMA.record(RolloutPolicy.class, "waves", "parallel", "max_failed", field("wave_soak_ms").using(millis));
+        Codec<Plan> plan = new Codec<>((value, to) -> new PlanJson(to.secrets()).write(value), PlanJson::read);
+        SCHEMA.record(
+                FleetRequest.class, field("plan").using(plan).after("clusters"), unmasked("each"), unmasked("clusters"));
+        SCHEMA.record(
+                FleetEntry.Started.class,
+                "at",
+                event("started"),
+                derived("format", SCHEMA.codec(int.class), _ -> FORMAT),
+                inline("request").after("policy"),
+                "policy",
+                field("shards").after("format"),
+                unmasked("by").after("shards"),
+                "revision");
+        SCHEMA.record(FleetEntry.Resumed.class, "at", event("resumed"), "policy", "revision");
+        SCHEMA.record(FleetEntry.Updated.class, "at", event("updated"), "clusters");
+        SCHEMA.sealed(FleetEntry.class, FleetJson::entryType);
     }
 
-    private static ObjectNode write(RolloutPolicy policy) {
-        return JsonNodeFactory.instance
-                .objectNode()
-                .put("waves", policy.waves().written())
-                .put("parallel", policy.parallel())
-                .put("max_failed", policy.maxFailed())
-                .put("wave_soak_ms", policy.soak().toMillis());
+    /** The tag is the second field of an entry, whereas {@link Schema#tagged} would write it first. */
+    private static StoredField event(String name) {
+        return derived("event", Codec.UNMASKED, _ -> name);
     }
 
-    /** Serializes the fields of a cluster that {@code --json} prints. */
-    public ObjectNode write(ClusterRecord cluster) {
-        ObjectNode node = JsonNodeFactory.instance
-                .objectNode()
-                .put("cluster", cluster.name())
-                .put("state", cluster.state().id())
-                .put("wave", cluster.wave())
-                .put("shard", cluster.shard())
-                .put("took", cluster.took().toMillis() / 1000.0);
-        cluster.runs().forEach(node.putArray("runs")::add);
-        cluster.supersededRuns()
-                .forEach(run -> node.withArrayProperty("superseded_runs").add(run));
-        EventJson events = new EventJson(secrets);
-        cluster.failure().ifPresent(failure -> node.set("failure", events.failure(failure)));
-        return node.set("next", events.commands(cluster.next()));
-    }
-
-    /** @throws IllegalArgumentException if the node is not an entry in this format */
-    static FleetEntry read(JsonNode node) {
-        Instant at = Instant.parse(node.path("at").asText());
+    private static Class<? extends FleetEntry> entryType(JsonNode node) {
         return switch (node.path("event").asText()) {
-            case "started" ->
-                new FleetEntry.Started(
-                        at,
-                        readRequest(node),
-                        readPolicy(node.path("policy")),
-                        node.path("shards").asInt(),
-                        node.path("by").asText(),
-                        readRevision(node));
-            case "resumed" -> new FleetEntry.Resumed(at, readPolicy(node.path("policy")), readRevision(node));
-            case "updated" ->
-                new FleetEntry.Updated(
-                        at,
-                        node.path("clusters")
-                                .valueStream()
-                                .map(FleetJson::readCluster)
-                                .toList());
+            case "started" -> {
+                requireFormat(node);
+                yield FleetEntry.Started.class;
+            }
+            case "resumed" -> FleetEntry.Resumed.class;
+            case "updated" -> FleetEntry.Updated.class;
             default -> throw new IllegalArgumentException("unknown event " + node.path("event"));
         };
     }
 
+    ObjectNode write(FleetEntry entry) {
+        return SCHEMA.write(entry, new Encoding(secrets, true));
+    }
+
+    ObjectNode write(FleetRequest request) {
+        return SCHEMA.write(request, new Encoding(secrets, false));
+    }
+
+    /** Serializes the fields of a cluster that {@code --json} prints. */
+    public ObjectNode write(ClusterRecord cluster) {
+        return SCHEMA.write(cluster, new Encoding(secrets, false));
+    }
+
+    /** @throws IllegalArgumentException if the node is not an entry in this format */
+    static FleetEntry read(JsonNode node) {
+        return SCHEMA.codec(FleetEntry.class).read(node);
+    }
+
     static FleetRequest readRequest(JsonNode node) {
+        requireFormat(node);
+        return SCHEMA.codec(FleetRequest.class).read(node);
+    }
+
+    private static void requireFormat(JsonNode node) {
         if (node.path("format").asInt() != FORMAT) {
             throw new IllegalArgumentException(
                     "it has format " + node.path("format") + ", but this version of rappel requires format " + FORMAT);
         }
-        return new FleetRequest(
-                PlanJson.read(node.path("plan")), node.path("each").asText(), texts(node.path("clusters")));
     }
 
-    private static RolloutPolicy readPolicy(JsonNode node) {
-        return new RolloutPolicy(
-                new WaveSizes(List.of(node.path("waves").asText().split(",", -1))),
-                node.path("parallel").asInt(),
-                node.path("max_failed").asInt(),
-                Duration.ofMillis(node.path("wave_soak_ms").asLong()));
+    private static Map<String, String> byPath(List<Plan.FileHash> files) {
+        Map<String, String> digests = new LinkedHashMap<>();
+        files.forEach(file -> digests.put(file.path(), file.sha256()));
+        return digests;
     }
 
-    private static ClusterRecord readCluster(JsonNode node) {
-        return new ClusterRecord(
-                node.path("cluster").asText(),
-                ClusterRecord.State.valueOf(node.path("state").asText().toUpperCase(Locale.ROOT)),
-                node.path("wave").asInt(),
-                node.path("shard").asInt(),
-                texts(node.path("runs")),
-                texts(node.path("superseded_runs")),
-                Duration.ofMillis(Math.round(node.path("took").asDouble() * 1000)),
-                EventJson.readFailure(node),
-                EventJson.readCommands(node),
-                readBaseline(node));
+    private static List<Plan.FileHash> toFiles(Map<String, String> digests) {
+        return digests.entrySet().stream().map(file -> new Plan.FileHash(file.getKey(), file.getValue())).toList();
     }
 
-    private static void write(RunningService service, ObjectNode node) {
-        ServiceInstance instance = service.instance();
-        node.put("host", service.host())
-                .put("unit", service.unit())
-                .put("member", service.member())
-                .put("restarts", instance.restarts().orElse(0));
-        if (!instance.invocation().isEmpty()) {
-            node.put("invocation", instance.invocation()).put("needs_process", instance.needsProcess());
-            instance.failedDependents().forEach(node.putArray("failed_dependents")::add);
-        }
+    private static Map<String, String> byEntry(Footprint footprint) {
+        Map<String, String> digests = new LinkedHashMap<>();
+        new TreeMap<>(footprint.digests()).forEach((entry, digest) -> digests.put(entry.toString(), digest));
+        return digests;
     }
 
-    /** The log of an older version has only the number of restarts. */
-    private static RunningService readService(JsonNode node) {
-        String unit = node.path("unit").asText();
-        return new RunningService(
-                node.path("host").asText(),
-                unit,
-                node.path("member").asBoolean(),
-                new ServiceInstance(
-                        Optional.of(unit),
-                        node.path("invocation").asText(),
-                        OptionalInt.of(node.path("restarts").asInt()),
-                        node.path("needs_process").asBoolean(),
-                        texts(node.path("failed_dependents"))));
-    }
-
-    private static ClusterBaseline readBaseline(JsonNode node) {
-        return new ClusterBaseline(
-                node.path("services").valueStream().map(FleetJson::readService).toList(),
-                Set.copyOf(texts(node.path("cluster_ids"))),
-                readRevision(node),
-                node.optional("footprint")
-                        .map(digests -> new Footprint(digests.propertyStream()
-                                .collect(Collectors.toMap(
-                                        entry -> Long.valueOf(entry.getKey()),
-                                        entry -> entry.getValue().asText())))));
-    }
-
-    private static Optional<Revision> readRevision(JsonNode parent) {
-        return parent.optional("revision")
-                .map(node -> new Revision(
-                        node.path("id").asText(),
-                        node.path("files")
-                                .propertyStream()
-                                .map(file -> new Plan.FileHash(
-                                        file.getKey(), file.getValue().asText()))
-                                .toList()));
-    }
-
-    private static List<String> texts(JsonNode array) {
-        return array.valueStream().map(JsonNode::asText).toList();
+    private static Footprint toFootprint(Map<String, String> digests) {
+        return new Footprint(digests.entrySet().stream()
+                .collect(Collectors.toMap(entry -> Long.valueOf(entry.getKey()), Map.Entry::getValue)));
     }
 }

@@ -26,7 +26,7 @@ public record Codec<T>(BiFunction<T, Encoding, JsonNode> writer, Function<JsonNo
 
     public static final Codec<String> TEXT =
             new Codec<>((text, to) -> to.values().text(text), JsonNode::asText);
-    static final Codec<String> UNMASKED = new Codec<>((text, _) -> JSON.textNode(text), JsonNode::asText);
+    public static final Codec<String> UNMASKED = new Codec<>((text, _) -> JSON.textNode(text), JsonNode::asText);
     public static final Codec<Boolean> BOOLEAN = new Codec<>((flag, _) -> JSON.booleanNode(flag), JsonNode::asBoolean);
     static final Codec<Integer> INT = new Codec<>((number, _) -> JSON.numberNode(number), JsonNode::asInt);
     static final Codec<Long> LONG = new Codec<>((number, _) -> JSON.numberNode(number), JsonNode::asLong);
@@ -83,7 +83,7 @@ public record Codec<T>(BiFunction<T, Encoding, JsonNode> writer, Function<JsonNo
     }
 
     /** Returns a codec for a map with values of this type. Its keys are not masked. */
-    Codec<Map<String, T>> byName() {
+    public Codec<Map<String, T>> byName() {
         return new Codec<>(this::writeMap, this::readMap);
     }
 

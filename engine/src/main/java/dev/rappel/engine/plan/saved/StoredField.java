@@ -66,7 +66,7 @@ public final class StoredField {
         return field;
     }
 
-    StoredField unmasked() {
+    public StoredField unmasked() {
         strings = Codec.UNMASKED;
         return this;
     }
