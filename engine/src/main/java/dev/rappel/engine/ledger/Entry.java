@@ -343,6 +343,9 @@ public record Entry(long id, Place place, Invocation invocation, int batch, Inte
     }
 
     public Entry with(State other) {
+        // The states of a rollback replace DONE and FAILED, so from then on only `done` shows whether the change had
+        // succeeded. It is set for a change that succeeded without a result, and dropped for one that failed after its
+        // last act had returned.
         Optional<Value.MapValue> done = other.hasReached(State.REVERTING)
                 ? progress.done().or(() -> Optional.of(ModuleCall.nothing())).filter(_ -> hasSucceeded())
                 : progress.done();

@@ -162,7 +162,8 @@ public record Ledger(
      * @param scope selects the changes to consider
      */
     public List<Interruption.Member> restartingMembers(Predicate<Entry> scope) {
-        // By host, because the killed run may have been starting a member that another change had taken down.
+        // Selected by host, not by entry: one change may have stopped the member, and the kill may have cut off a later
+        // change that was starting it.
         Set<String> changing = hostsOf(scope.and(Entry::isOpen).and(this::isPinned));
         Set<String> reverting = hostsOf(scope.and(entry -> isReverting() && entry.isReverting()));
         return entries.stream()

@@ -47,11 +47,14 @@ public record RollbackScope(
     public static RollbackScope of(List<Entry> open, boolean failed) {
         int point = lastIndex(open, PointOfNoReturn::isPassedBy);
         int lastLoad = lastIndex(open, entry -> hasLoaded(entry, open));
-        // Whatever precedes the act and has been loaded stays. A stop after the last such load does not.
+        // The changes up to the last start before the point of no return stay. A stop between that start and the
+        // irreversible act is still reverted, so that the service does not remain down.
         int loadedBefore = lastIndex(open.subList(0, point + 1), entry -> hasLoaded(entry, open));
         int finished = failed ? -1 : lastIndex(open, RollbackScope::needsSecondInterruption);
         Set<Entry> staying = new HashSet<>(open.subList(0, Math.max(loadedBefore, finished) + 1));
         if (lastLoad > point) {
+            // The service was started again after the point of no return, as in: edit, migrate, restart. No edit from
+            // before that point is still waiting for a restart, so all of them stay.
             open.subList(0, point + 1).stream().filter(RollbackScope::isEdit).forEach(staying::add);
         }
         // An irreversible act may have made a new file the only copy of some data.
@@ -137,6 +140,8 @@ public record RollbackScope(
 
     /** Whether the next change needs a new checkpoint, because a rollback could stop right before it. */
     public static boolean needsCheckpoint(List<Entry> open, String machine, RunAs user) {
+        // A rollback that keeps some changes keeps those up to a start or restart. Consecutive edits are therefore
+        // reverted together and share one checkpoint, but the first edit after a restart needs its own.
         for (Entry entry : open.reversed()) {
             if (entry.loadsService() || !entry.isInEffect()) {
                 return true;
@@ -175,7 +180,10 @@ public record RollbackScope(
         return entry.undo() instanceof Undo.Steps && !entry.controlsService();
     }
 
-    /** Whether a service has come up with the files as they were at this entry. */
+    /**
+     * Whether a service has come up with the files as they were at this entry. A successful start does not show that
+     * while a member that this or an earlier entry took down is not back.
+     */
     private static boolean hasLoaded(Entry entry, List<Entry> open) {
         return entry.loadsService()
                 && (entry.has(Entry.Mark.SERVED)

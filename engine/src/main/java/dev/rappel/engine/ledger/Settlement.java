@@ -13,9 +13,11 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Closes the books when a run ends by itself. Until then a resumed run continues where the killed one was, even in a
- * rollback. Afterwards it tries again: the failed task, and everything that followed a change that was reverted or a
- * block whose {@code always} has run.
+ * Updates the ledger when a run ends by itself, as opposed to being killed.
+ *
+ * <p>After a kill, a resumed run continues where the killed one was, even in a rollback. After a settlement it tries
+ * again: it repeats the failed task, and everything that followed a reverted change or the start of a block whose
+ * {@code always} has run.
  */
 public final class Settlement {
     private record HostPlay(String host, int play) {}
@@ -75,8 +77,9 @@ public final class Settlement {
     }
 
     /**
-     * Whether the rollback has gone on to revert an older change of the same subjects. The steps of this one cannot run
-     * again then: its backup is used up, and the file is no longer what that backup held.
+     * Whether the rollback has gone on to revert an older change of the same subjects. For example, two tasks have
+     * edited one file, and both edits were reverted. The undo steps of the second edit cannot run again: its backup is
+     * used up, and the file is no longer what that backup held.
      */
     private boolean isRestoredFurther(Entry entry) {
         return entry.state().hasReached(State.RESTORED)

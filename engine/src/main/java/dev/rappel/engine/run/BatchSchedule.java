@@ -98,7 +98,10 @@ final class BatchSchedule {
                         || wasInterruptedAfter(host, task));
     }
 
-    /** The plan of a resumed run lacks the finished interruptions, but the hosts had passed them before the kill. */
+    /**
+     * Whether a killed run has interrupted a member of this host at a later task. The plan of a resumed run no longer
+     * lists an interruption that has finished, so the ledger is asked.
+     */
     private boolean wasInterruptedAfter(String host, int task) {
         return log.ledger().open(host).stream()
                 .filter(entry ->
@@ -119,7 +122,9 @@ final class BatchSchedule {
 
     private Optional<Failures> runInLockstep(List<String> due, int task) throws InterruptedException {
         Optional<Failures> failures = runner.run(due, task);
-        // Only a recorded change or a command can have taken a member down here; any other act was deferred.
+        // A host that has a member down runs ahead until the member is back. In lockstep, the next task could stop a
+        // second member first. Only a change of a killed run or a command can have taken a member down here, because
+        // any other interruption was deferred.
         List<String> ahead = due.stream()
                 .filter(host -> runner.nextTask(host) > task && !runner.isDone(host) && hasMemberDown(host, task))
                 .sorted(Comparator.comparing(this::isStillDown))
@@ -138,6 +143,11 @@ final class BatchSchedule {
         return !log.ledger().awaited(host).isEmpty();
     }
 
+    /**
+     * Advances the hosts that will start a stopped member past the task that starts it, before any other member is
+     * interrupted. If one of three members is down and a later task starts it, the guard would refuse to restart a
+     * second member until then.
+     */
     private Optional<Failures> startStoppedMembers() throws InterruptedException {
         for (String host : hosts) {
             while (!ranAhead.contains(host)

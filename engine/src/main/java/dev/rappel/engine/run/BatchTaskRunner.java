@@ -167,6 +167,7 @@ final class BatchTaskRunner {
                 checkMembers(host).ifPresent(failure -> failed.put(host, failure));
             }
         }
+        // A failure takes precedence over a stop request, so that the failed host is still rolled back.
         if (failed.isEmpty() && completed.contains(false)) {
             throw new InterruptedException();
         }

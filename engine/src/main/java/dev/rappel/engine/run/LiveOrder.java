@@ -80,7 +80,10 @@ final class LiveOrder {
         return order;
     }
 
-    /** If none is found, the order is only less good: the guard still transfers leadership. */
+    /**
+     * Returns the members that a play may interrupt on a host. Missing a leader here only costs an extra handover,
+     * because its guard still transfers leadership.
+     */
     private List<AffectedMember> membersOn(int play, String host) throws InterruptedException {
         List<Object> key = List.of(play, host);
         if (!members.containsKey(key)) {

@@ -91,7 +91,9 @@ record PlayRunner(
             int size = rules.batchSize(number, all.size(), remaining.size());
             List<String> next = roll.strategy().rolls() ? order.next(play, name, rules, remaining, size) : remaining;
             List<String> batch = List.copyOf(next.subList(0, size));
-            // The tasks of a finished batch would take a crash for a change that is not in the plan.
+            // A resumed run passes through the batches that the killed run had finished. If a service there has crashed
+            // since, a `state: started` task would need an act that the plan does not have, and be refused. So crashes
+            // are looked for first, once, and roll their hosts back.
             if (!rechecked && number < rules.resumed().size() && batch.stream().allMatch(resumed::isSettled)) {
                 rechecked = true;
                 failures = batches.rollBackCrashed(

@@ -8,8 +8,9 @@ import java.util.List;
 /** How far a killed run had got in a play, which decides the soak times and checks that are still due. */
 record ResumedPlay(RunLog log, RunPlaybook playbook, int play) {
     /**
-     * Whether the killed run had gone on to a later play, and this run has changed nothing in this one. Its checks had
-     * passed then, and a crash must not roll it back from under the later play.
+     * Whether the killed run had gone on to a later play, and this run has changed nothing in this play. The checks of
+     * this play had passed then. They are not repeated, because a crash would roll back changes that the later play has
+     * built on.
      */
     boolean isBehind() {
         return killed().batches().stream().anyMatch(batch -> batch.pinned() && batch.play() > play)

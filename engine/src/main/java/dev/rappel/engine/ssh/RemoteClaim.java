@@ -37,7 +37,10 @@ final class RemoteClaim implements HostClaim {
     private static final String FENCED_CLAIMS = "rappel_claims";
     private static final String ENDS_WITH_SESSION = "rappel-ends-with-session";
 
-    /** Lets a run that is alive end a late script itself, and report its output. */
+    /**
+     * How long the watchdog on the host waits beyond a script's deadline before it kills the script. A run that is
+     * still connected stops the script first, and can then report the script's output.
+     */
     private static final Duration DEADLINE_MARGIN = Duration.ofSeconds(3);
 
     private final RemoteCommand process;

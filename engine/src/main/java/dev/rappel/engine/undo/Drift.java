@@ -48,8 +48,8 @@ final class Drift {
             } else if (change.undo() instanceof Undo.Steps) {
                 State left = states.at(Moment.AFTER).get(States.inspectionKey(change));
                 (drifted.contains(change.id()) ? Subjects.of(change).stream() : found(change, Status.MODIFIED))
-                        // A newer change in a tree explains only what the tree's inspection printed right after the
-                        // run.
+                        // A tree may differ because newer changes wrote into it. Its inspection must then print what it
+                        // printed right after the run; any other output shows a later edit.
                         .filter(subject -> (left.isKnown() && subject instanceof Subject.Tree && !states.isReverting())
                                 ? !left.equals(SubjectQuery.digest(change, states.inspections(change), secrets))
                                 : newer.stream()

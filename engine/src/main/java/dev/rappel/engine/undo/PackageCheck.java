@@ -205,8 +205,9 @@ final class PackageCheck {
 
     /** @param failed the dry runs of all the packages at fault */
     private Violation violation(PackageChange change, DryRun run, Map<String, DryRun> failed) {
-        // apt also removes what needs a package indirectly. Only the package that is needed directly is worth a
-        // question.
+        // Finds another package of the run that stays and needs this one. If the run installed app and lib, and someone
+        // has since installed a plugin that needs app, then apt would remove the plugin with either. The operator is
+        // asked only about app, and lib stays because of app. Packages that need each other do not count.
         Optional<String> staying = run.removes().stream()
                 .filter(other -> names.contains(other)
                         ? failed.containsKey(other)

@@ -124,7 +124,10 @@ public record ReversalPlanner(
         return reversal.build(expected);
     }
 
-    /** A rollback is not given up for want of an answer: the recorded steps then decide. */
+    /**
+     * Runs a query. If it fails in a rollback on a host that is still reachable, the failure is ignored and the
+     * recorded steps decide: giving up would leave the host with the failed change. An undo fails instead.
+     */
     private static void ask(ReversalMode mode, Query query) throws Failure, InterruptedException {
         try {
             query.run();
@@ -191,6 +194,9 @@ public record ReversalPlanner(
                 continue;
             }
             List<Act> needed = HostObserver.stillNeeded(call.get(), change, () -> access.to(change));
+            // If the module needs no acts, the subject is as the change left it. If it needs the same acts as the first
+            // time, the subject is as before the change. Anything else is a third state, which someone else has
+            // written.
             if (!needed.isEmpty() && !signatures(needed).equals(signatures(change.acts()))) {
                 drifted.add(change.id());
             }
@@ -290,6 +296,9 @@ public record ReversalPlanner(
             MachineStates states, UnitDecisions units, ReversalMode mode, ReversalNotes notes)
             throws Failure, InterruptedException {
         Set<String> notInactive = states.now().of(Aspect.UNITS).attributes().keySet();
+        // A check that held before the run must normally hold after the reversal. It cannot if the operator has skipped
+        // a subject or stopped a service since: a probe of a stopped web server would fail the undo. In those cases
+        // each check is tried now, and left out if it already fails.
         boolean excused = mode.isUndo()
                 && (!mode.options().skip().isEmpty()
                         || units.all().stream().anyMatch(unit -> unit.goal() == Goal.STOPPED_SINCE)

@@ -19,11 +19,15 @@ import java.util.stream.Stream;
 
 /** Selects the recorded undo steps of one change, given the decisions about its subjects and units. */
 record StepSelection(Entry change, SequencedSet<Subject> subjects, SubjectDecisions decisions, UnitDecisions units) {
-    /** Returns the subjects whose steps must not run. Those of one that needs nothing only clean up, so they do. */
+    /**
+     * Returns the subjects whose undo steps must not run.
+     *
+     * <p>The steps of a subject that is already as before only clean up, so they do run if it has one change. With
+     * several changes, the steps of a newer one would bring back what an older one has written.
+     */
     private Set<Subject> omitted() {
         return subjects.stream()
                 .filter(subject -> action(subject) == Action.NOTHING
-                        // With several changes, they would bring back what an older one has written.
                         ? decisions.history(subject).orElseThrow().changes().size() > 1
                         : action(subject).omitsSteps())
                 .collect(Collectors.toCollection(LinkedHashSet::new));

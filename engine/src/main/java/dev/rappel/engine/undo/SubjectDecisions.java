@@ -119,7 +119,8 @@ final class SubjectDecisions {
                                 history.subject().text().length())
                         .reversed())
                 .toList();
-        // Twice, because a copy's depends on that of its source, which may be anywhere.
+        // Two passes, because the decision about a copy depends on the decision about its source, which may come later
+        // in this order.
         Stream.concat(ordered.stream(), ordered.stream())
                 .forEach(history -> decisions.put(history.subject(), decide(history, staying)));
     }
@@ -216,8 +217,9 @@ final class SubjectDecisions {
         note.accept(Fact.CHANGED_REPEATEDLY, pending.size() > 1);
         note.accept(Fact.IRREPLACEABLE, isIrreplaceable(history));
         note.accept(Fact.SOURCE_MADE_BY_RUN, isSourceMadeByRun(history));
-        // A command may have edited it after its last task. The record from the end of the play tells that from a
-        // later edit; without one, or once reverting has begun, every edit counts as a later one.
+        // A command may have edited the subject after its last task, as `sed -i` does after a `template`. The state
+        // recorded at the end of the play distinguishes that edit from one made after the run. Without that record, or
+        // once reverting has begun, every edit counts as made after the run.
         boolean explainedByRun = !history.isReverting()
                 && !rewritten
                 && !history.isTree()
@@ -285,7 +287,10 @@ final class SubjectDecisions {
                 .anyMatch(removed -> is(removed, SubjectHistory::wasRemoved) && mayRevert(removed));
     }
 
-    /** Returns the differences that matter: none for something that stays in any case, or that is half reverted. */
+    /**
+     * Returns how a subject differs from what the run has left. Differences are ignored if the subject stays in any
+     * case, or if an earlier attempt to revert it may have caused them.
+     */
     private List<String> differences(SubjectHistory history) {
         boolean keptAsOnlyCopy = history.isNew() && isIrreplaceable(history) && !isSourceMadeByRun(history);
         boolean keptAsDirectory = history.subject() instanceof FilePath path
@@ -302,7 +307,8 @@ final class SubjectDecisions {
             return now.isKnown() && Drift.isAsBefore(now, versions.get());
         }
         Entry first = history.changes().getFirst();
-        // Restoring a directory around it would bring back what that held.
+        // A path inside a directory that is restored as a whole is never as before: the restored directory brings back
+        // the version that the path had when the directory was backed up.
         boolean inTree = history.subject() instanceof FilePath path
                 && path.ancestors().anyMatch(above -> is(above, SubjectHistory::isTree));
         // The inspection of a first change that only set the mode knows nothing of the content.
@@ -326,6 +332,9 @@ final class SubjectDecisions {
         }
         Subject tree = new Subject.Tree(path);
         HostRecord.State left = states.at(Moment.AFTER).of(tree);
+        // The run has removed this directory, and it exists again. Contents that are as the run left them are the run's
+        // own; any others are live data, as when a database has since filled a new data directory. Without a record, or
+        // once reverting has altered the directory, only entries that the run did not create count.
         return children(path).findAny().isPresent()
                 && !left.equals(states.now().of(tree))
                 && ((left.isKnown() && !states.isReverting()) || !holdsOnlyNew(path));
@@ -364,6 +373,8 @@ final class SubjectDecisions {
 
     /** Whether a path among the unpacked ones is neither a new subject that is removed, nor part of one. */
     private boolean isForeign(FilePath path) {
+        // Every path here is below one unpacked path. Below a second one, it comes from another archive that the run
+        // has unpacked into the files of the first, and the reversal of that extraction removes it.
         return histories.containsKey(path)
                 ? !mayRevert(path)
                 : !ancestors.contains(path)

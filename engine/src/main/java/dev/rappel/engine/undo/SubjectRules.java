@@ -62,7 +62,8 @@ final class SubjectRules {
             return savedFirst(facts).orElse(Decision.REVERT);
         }
         Decision decision = compare(facts);
-        // Saving a directory would move the data of whoever has filled it.
+        // `--overwrite` saves the present version and then reverts. It does not apply to a new directory that is kept:
+        // saving a data directory would move the files from under the service that has filled it.
         boolean canSave = decision.action() == Action.CONFLICT
                 || (decision.action() == Action.KEEP && !facts.contains(Fact.DIRECTORY));
         return canSave && facts.contains(Fact.OVERWRITE_GIVEN)
@@ -87,7 +88,9 @@ final class SubjectRules {
 
     private static Decision keptOrReverted(Set<Fact> facts) {
         boolean edited = facts.contains(Fact.EDITED_BY_RUN);
-        // The undo of a second change saves a command's edit. That of the change which created the file keeps it.
+        // If a task created a file and a command then edited it, the edit exists nowhere else, and the undo steps keep
+        // the file. If a second task has changed the file too, the undo steps of that task save the edited version, so
+        // the file can be removed.
         boolean onlyCopy = facts.contains(Fact.IRREPLACEABLE) || (edited && !facts.contains(Fact.CHANGED_REPEATEDLY));
         if (facts.contains(Fact.NEW) && onlyCopy) {
             return new Decision(Action.KEEP, Reason.ONLY_COPY);
@@ -97,7 +100,7 @@ final class SubjectRules {
         return edited ? new Decision(Action.REVERT, Reason.EDITED_BY_RUN) : Decision.REVERT;
     }
 
-    /** Decides about what the undo steps would keep, although it is the run's own work. */
+    /** Decides to save and then revert a subject that is the run's own work, but that its undo steps would keep. */
     private static Optional<Decision> savedFirst(Set<Fact> facts) {
         if (facts.contains(Fact.REPOINTED)) {
             return Optional.of(new Decision(Action.OVERWRITE, Reason.REPOINTED));

@@ -204,7 +204,10 @@ final class UnitDecisions {
                 : "";
     }
 
-    /** A unit that fails during an undo may do so because of it, so a resumed undo must not pass over that. */
+    /**
+     * Whether a unit had not failed when the run ended. A resumed undo also requires that the unit had already failed
+     * when the first attempt began, because that attempt may have caused a later failure.
+     */
     private boolean hasSurvived(UnitHistory unit) {
         HostRecord.State left = states.at(Moment.AFTER).of(Aspect.FAILED_UNITS);
         return left.isKnown()

@@ -72,8 +72,9 @@ final class UnitRules {
         } else if (facts.contains(Fact.UNKNOWN)) {
             return Goal.AS_RECORDED;
         } else if (unrelated && facts.contains(Fact.SURVIVED_RUN)) {
-            // A unit that failed earlier may depend on one that the run has restarted, or may reread its files by
-            // itself.
+            // The run has not touched this unit, and it failed only after the run, so starting it is not the undo's
+            // job. A unit that failed during the run is started again: it may depend on a unit that the run has
+            // restarted, or may have reread a changed file by itself.
             return Goal.FAILED_SINCE;
         } else if (uncontrolled && comesAndGoes(facts)) {
             return Goal.UNTOUCHED;
@@ -90,7 +91,10 @@ final class UnitRules {
                 : Goal.RUNNING;
     }
 
-    /** Such a unit may be a timer's job or serve this very connection, so its state at one moment means nothing. */
+    /**
+     * Whether a unit runs on demand and is not known to have run throughout. It may be a timer's job or serve this very
+     * SSH connection, so its state at one moment is nothing to restore.
+     */
     private static boolean comesAndGoes(Set<Fact> facts) {
         boolean ranThroughout =
                 facts.contains(Fact.RAN_BEFORE) && (!facts.contains(Fact.DOWN) || facts.contains(Fact.FAILED));

@@ -63,6 +63,9 @@ public final class ResumeRules {
         } else if (followsNewChange(call, preceding)) {
             return Optional.of(run(call, Reason.FOLLOWS_NEW_CHANGE));
         } else if (!call.mayChangeHost()) {
+            // A read-only call normally runs again. After later changes, though, its answer could differ from the one
+            // that the playbook has acted on: a `stat` would find the file that a later task has created, and the tasks
+            // that depend on its result would take the other branch. The recorded answer is replayed then.
             boolean superseded = !history.later().isEmpty() || history.has(Fact.PLAY_SUPERSEDED);
             return Optional.of(
                     superseded && isReplayable(call)
@@ -73,10 +76,16 @@ public final class ResumeRules {
         } else if (!history.attempts().isEmpty() && history.attempts().getLast().has(Entry.Mark.TOLERATED)) {
             return Optional.of(replay(call, Reason.TOLERATED));
         }
+        // The call has ended without a change. If later tasks have changed the host, running it again could revert
+        // their work: `state: absent` found no file, and a later task has created one. The host is observed then, to
+        // find out whether those tasks explain the difference.
         return history.later().isEmpty() ? Optional.of(run(call, Reason.NOTHING_CHANGED)) : Optional.empty();
     }
 
-    /** What has happened since a resume point counts only if this run has changed nothing that it had to pick up. */
+    /**
+     * Continues an unfinished call from its resume point, or else runs it from the beginning. The resume point is not
+     * used if this run has edited the host before the call: a restart that completed before the edit has not loaded it.
+     */
     private static <S> ResumeDecision<S> unfinished(CallResolution.Ready<?, S> call, List<PrecedingAct> preceding) {
         return call.history()
                 .resumable()
@@ -114,8 +123,9 @@ public final class ResumeRules {
     }
 
     /**
-     * Decides before a call is evaluated, for a task with a lookup whose result is lost. Its outcome stands unless that
-     * lacks a secret for later tasks, or this run has changed the machine since.
+     * Decides about a task with a lookup whose result the journal does not hold, before evaluating the task would
+     * repeat the lookup. The recorded outcome is replayed, unless it lacks a secret that was not stored or this run has
+     * changed the machine since.
      *
      * @param item identifies the loop item
      * @param changes those of this run so far
@@ -188,9 +198,12 @@ public final class ResumeRules {
     }
 
     /**
-     * Whether this run modifies the host before the call. An earlier restart, for example, cannot have picked that up.
-     * A command, such as a migration, may not be safe to repeat, so only the tasks that it follows count for it. Nor do
-     * acts delegated by hosts that had not started the play: they would have followed the call without a kill too.
+     * Whether this run modifies the host before a call that has already ended, so that the call must run again. For
+     * example, a restart in the killed run has not loaded a file that this run repairs.
+     *
+     * <p>A command, such as a migration, may not be safe to repeat, so it runs again only after a change by a task that
+     * triggers it. Acts that another host delegates to this one do not count if that host had not started the play,
+     * because they would have come after the call without a kill too.
      */
     private static boolean followsNewChange(CallResolution.Ready<?, ?> call, List<PrecedingAct> preceding) {
         CallHistory history = call.history();
@@ -235,7 +248,9 @@ public final class ResumeRules {
         Optional<Entry> sameSubject = later.stream()
                 .filter(entry -> touches(entry, act) || (Entry.stopsService(act) && hasStartedMember(entry)))
                 .findFirst();
-        // What is missing or running again may be needed by the remaining tasks, whatever caused that.
+        // A program does not declare what it changes, so any later one may be the cause: a cleanup command may have
+        // deleted what this task had unpacked. That guess is too risky while the remaining tasks may rely on the act. A
+        // service that runs again is stopped again, and an unfinished play creates a missing file again.
         boolean neededLater =
                 act.kind() == Act.Kind.INTERRUPT || (act.kind() == Act.Kind.CREATE && !history.has(Fact.PLAY_FINISHED));
         return sameSubject.or(() -> neededLater || act.followsRole()

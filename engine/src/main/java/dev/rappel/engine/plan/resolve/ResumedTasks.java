@@ -151,8 +151,10 @@ final class ResumedTasks {
     }
 
     /**
-     * Returns the ID of the last change with which an earlier task has overwritten this one, or -1. A resumed run does that
-     * when it repairs drift, and may be killed before it repeats this task. No older change explains the subject's state.
+     * Returns the ID of the last change with which an earlier task has overwritten a finished change, or -1.
+     *
+     * <p>For example, task 1 copies a file and task 2 edits it. A resumed run repairs drift by copying the file again,
+     * and is killed before it repeats task 2. Changes from before that copy cannot explain why the edit is missing.
      */
     private long lastRedoBefore(Entry finished) {
         return entriesByHost.getOrDefault(finished.place().host(), List.of()).stream()
@@ -195,6 +197,7 @@ final class ResumedTasks {
         return facts;
     }
 
+    /** Whether a killed run has made the host's last open change in this play, at or before this place. */
     private boolean isAtEndOf(List<Entry> open, Place place) {
         return !open.isEmpty()
                 && ledger.isPinned(open.getLast())

@@ -271,6 +271,8 @@ public final class Gate {
         private GuardVerdict ownVerdict(Request request) throws Failure, InterruptedException {
             boolean locksPartition = request instanceof Request.ForAct && partition.isEmpty();
             if (locksPartition) {
+                // The partition is always locked before the clusters. Waiting for it with a cluster locked could
+                // deadlock with a host that holds the partition and waits for that cluster.
                 clusters.close();
                 control.runInterruptibly(() -> lockPartition(request));
             }

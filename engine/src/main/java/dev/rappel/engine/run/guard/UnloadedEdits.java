@@ -74,7 +74,13 @@ public final class UnloadedEdits {
         this.guards = guards;
     }
 
-    /** Performs a handover, and tells what it does to the edits from what programs do before and after it. */
+    /**
+     * Performs a handover, and records which edits it has reverted.
+     *
+     * <p>A file may also lose an edit to a later command, which is not an error. To distinguish the two, the edits are
+     * checked right before and right after the handover: one that is intact before and gone afterwards was reverted by
+     * the handover.
+     */
     void handOver(Place place, AffectedMember leader, RunControl.Action<Failure> handover)
             throws Failure, InterruptedException {
         if (!leader.member().handoverRewritesConfig()) {

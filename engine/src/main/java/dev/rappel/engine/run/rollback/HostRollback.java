@@ -74,12 +74,17 @@ public final class HostRollback {
         // An act that lost its connection counts as failed even if the host has reconnected.
         boolean unreachable =
                 failure.kind() == Failure.Kind.UNREACHABLE && (open.isEmpty() || !hasFailed(open.getLast()));
+        // With `delegate_to`, it may be the delegate that is unreachable. The host itself is then reported as lost only
+        // if it has open changes.
         if (unreachable && !(delegated && open.isEmpty())) {
             log.emit(new Event.HostLost(log.now(), host, failure));
         }
         if (leftHostAlone(open)) {
             return failed;
         }
+        // No change has undo steps, as when the only one is a command that has failed, so there is nothing to roll
+        // back. But if an irreversible change has finished on a reachable host, the code below must report that it
+        // stays.
         if (open.stream().allMatch(Entry::isIrreversible)
                 && (unreachable || open.stream().noneMatch(Entry::isIrrevocablyDone))) {
             return unreachable ? failed.withPendingChanges(open) : failed;
@@ -120,7 +125,9 @@ public final class HostRollback {
         if (leftHostAlone(scope.reverted()) || !control.settings().rollsBack()) {
             return new Result(false, Optional.empty());
         }
-        // A successful run passes through this state too, unless a service is restarted on top of what stays.
+        // This host has not failed, so a command that stays is normally harmless: a successful run passes through the
+        // same state. That is not so if the rollback restarts a service, which then runs with its old files on top of
+        // what the command did. The host needs attention then.
         List<Entry> restartedOn = scope.reverted().stream().noneMatch(Entry::disrupts)
                 ? List.of()
                 : scope.irreversible().stream()
@@ -190,6 +197,8 @@ public final class HostRollback {
                     .why(blocker.get().why())
                     .help(blocker.get().help());
         }
+        // Only the first attempt records the units' states. A resumed undo needs them to distinguish a unit that an
+        // operator had stopped, which stays stopped, from one that the first attempt has stopped.
         if (entries.stream().noneMatch(Entry::isReverting)) {
             reversal.expected()
                     .forEach(machine -> log.emit(new Event.StatesRecorded(
@@ -370,7 +379,10 @@ public final class HostRollback {
         return new Outcome(result, List.copyOf(kept.keySet()));
     }
 
-    /** The services must stay as they are, but no edit is left waiting for their next restart. */
+    /**
+     * After a rollback was refused, restores only the edits that no service has loaded. The services keep running as
+     * they are, and no edit is left to take effect at their next restart.
+     */
     private Failure restoreUnloaded(String host, RollbackScope scope, Failure refusal) {
         List<Entry> edits = scope.unloadedEdits();
         if (log.ledger().isUndo() || edits.isEmpty() || edits.equals(scope.reverted())) {

@@ -51,8 +51,9 @@ public record ActRunner(RunLog log, RunControl control, RunHosts hosts, Guards g
     }
 
     /**
-     * Connects for an act. The last step of a change also brings the answer that verifies it, unless an interruption must be
-     * awaited first, or the acts of other hosts would end that answer.
+     * Connects for an act. To save a round trip, the query that verifies a change is sent with its last step. That is
+     * not done if an interruption must be awaited first, or in a play that does not roll, where the acts of other hosts
+     * would invalidate the answer.
      *
      * @param all the acts of the change
      */
@@ -116,6 +117,8 @@ public record ActRunner(RunLog log, RunControl control, RunHosts hosts, Guards g
                 throw new AttemptFailure(failure, Recourse.RETRY_OR_TOLERATE);
             }
         }
+        // Only a modifying act that had started when the connection was lost may have completed nevertheless, as a
+        // restart of the network does. The host is observed again for such an act; any other failure stands.
         if (failure.kind() != Failure.Kind.UNREACHABLE
                 || !request.act().kind().changes()
                 || change.filter(entry -> entry.progress().started() > request.number())

@@ -60,6 +60,9 @@ public final class ChangePipeline {
 
     private <A extends Record, S> TaskResult apply(Attempt<A, S> attempt, BatchQueue queue, List<Lock> locks)
             throws Failure, AttemptFailure, InterruptedException {
+        // Asked before the host is observed, and again once the acts are known. Even a task with nothing to do may have
+        // to follow the handover: its edit from an earlier run may be waiting for a restart, and a later handover would
+        // overwrite that edit after the task has passed.
         if (queue.needsHandover(attempt, List.of())) {
             return new TaskResult.Deferred();
         }

@@ -218,7 +218,8 @@ public final class HostTaskRun {
                 }
             }
         } catch (InterruptedException stopped) {
-            // If an attempt has started a change and failed, so has the task.
+            // A stop request between retries normally ends the run without a rollback. But if an attempt has started a
+            // change and failed, the task fails, so that the change is rolled back.
             if (lastFailure.isPresent()
                     && log.ledger().open(place.host()).stream()
                             .anyMatch(entry -> entry.place().equals(place))) {
@@ -246,6 +247,8 @@ public final class HostTaskRun {
             }
         }
         TaskResult result = judge.judge(done, number);
+        // The module has succeeded, but the task's keywords say otherwise, as `failed_when` does for a command that
+        // exits with 0. The ledger must record the failure, or a resumed run would take the change for finished.
         if (done instanceof TaskResult.Succeeded success
                 && !(result instanceof TaskResult.Succeeded judged
                         && judged.ignored().isEmpty())) {

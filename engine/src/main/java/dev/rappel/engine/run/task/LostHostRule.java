@@ -17,6 +17,9 @@ record LostHostRule(RunLog log, PlayPlan plan) {
         if (open.stream().anyMatch(entry -> !entry.interruptions().isEmpty())) {
             return false;
         } else if (isMember(call.on())) {
+            // A cluster member may be passed over only by a read-only task, and only while neither host has an open
+            // change. Otherwise the run would go on to other members while this one is half changed, or has missed a
+            // change.
             return !call.mayChangeHost()
                     && open.isEmpty()
                     && log.ledger().open(call.on()).isEmpty();
