@@ -38,9 +38,9 @@ final class ChangesTable {
     record Row(String task, String hosts, String time, List<Change> changes, List<String> rolledBack) {}
 
     /** When and where a change was made. */
-    private record Made(Place place, Instant at) {}
+    private record Occurrence(Place place, Instant at) {}
 
-    private final SequencedMap<Change, List<Made>> changes = new LinkedHashMap<>();
+    private final SequencedMap<Change, List<Occurrence>> changes = new LinkedHashMap<>();
     private final Map<Place, List<Act>> planned = new HashMap<>();
     private final SequencedMap<Place, Event.ActStarted> unended = new LinkedHashMap<>();
     private final Set<Place> undoing = new HashSet<>();
@@ -62,7 +62,7 @@ final class ChangesTable {
     }
 
     private void add(Change change, Place place, Instant at) {
-        changes.computeIfAbsent(change, _ -> new ArrayList<>()).add(new Made(place, at));
+        changes.computeIfAbsent(change, _ -> new ArrayList<>()).add(new Occurrence(place, at));
     }
 
     List<Row> rows(TimeAxis timeline) {
@@ -121,9 +121,9 @@ final class ChangesTable {
     }
 
     private Row row(List<Change> same, TimeAxis timeline) {
-        List<Made> ended = same.stream()
+        List<Occurrence> ended = same.stream()
                 .flatMap(change -> changes.getOrDefault(change, List.of()).stream())
-                .sorted(Comparator.comparing(Made::at))
+                .sorted(Comparator.comparing(Occurrence::at))
                 .toList();
         String first = timeline.clock(ended.getFirst().at());
         String last = timeline.clock(ended.getLast().at());
@@ -137,7 +137,7 @@ final class ChangesTable {
                 back.isEmpty() ? List.of() : List.of(back));
     }
 
-    private String names(List<Made> ended) {
+    private String names(List<Occurrence> ended) {
         Set<String> theirs = ended.stream().map(e -> e.place().host()).collect(Collectors.toSet());
         return HostNameRanges.brief(hosts.stream().filter(theirs::contains).toList());
     }

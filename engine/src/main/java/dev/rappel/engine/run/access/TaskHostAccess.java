@@ -143,7 +143,7 @@ public final class TaskHostAccess extends HostAccessWithPeers {
 
     @Override
     public void reportOutcome(String what) {
-        log.putOutcome(place, what);
+        log.setOutcomeText(place, what);
     }
 
     @Override

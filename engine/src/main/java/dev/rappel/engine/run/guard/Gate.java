@@ -90,8 +90,11 @@ public final class Gate {
         return new Pass(rollback, () -> {});
     }
 
-    /** Begins the turn that a command needs, because no guard can tell what it interrupts. */
-    public CommandTurn openTurn(Attempt<?, ?> attempt, BatchQueue queue) {
+    /**
+     * Creates the turn that a command needs, because no guard can tell what it interrupts. {@link #admit} takes the
+     * turn.
+     */
+    public CommandTurn newCommandTurn(Attempt<?, ?> attempt, BatchQueue queue) {
         return new CommandTurn(log, guards, surveys, attempt, queue, locks(attempt.place()));
     }
 
@@ -399,7 +402,7 @@ public final class Gate {
             throws Failure, InterruptedException {
         Place place = request.place();
         TimeSource.Stopwatch watch = control.stopwatch();
-        log.discardOutcome(place);
+        log.clearOutcomeText(place);
         log.emitDurably(new Event.ActStarted(log.now(), place, request.number(), remedy, true));
         try {
             if (member.isPresent()) {
@@ -422,7 +425,7 @@ public final class Gate {
                 true,
                 watch.elapsed(),
                 Optional.empty(),
-                log.takeOutcome(place)));
+                log.consumeOutcomeText(place)));
     }
 
     /** Whether a leader has handed over for a rollback, or an election can do so without harm. */

@@ -26,7 +26,7 @@ public final class RunLog {
     private final BackgroundTasks background;
 
     /** What a module has reported as its outcome, until the event that ends the act or task. */
-    private final Map<Place, String> outcomes = new ConcurrentHashMap<>();
+    private final Map<Place, String> outcomeTexts = new ConcurrentHashMap<>();
 
     private volatile Optional<Failure> unwritten = Optional.empty();
 
@@ -135,16 +135,17 @@ public final class RunLog {
         emit(new Event.ChangeFailed(now(), change.id(), false));
     }
 
-    public void putOutcome(Place place, String outcome) {
-        outcomes.put(place, secrets().mask(outcome));
+    public void setOutcomeText(Place place, String outcome) {
+        outcomeTexts.put(place, secrets().mask(outcome));
     }
 
-    public Optional<String> takeOutcome(Place place) {
-        return Optional.ofNullable(outcomes.remove(place));
+    /** Returns and removes the text that a module has reported as its outcome. */
+    public Optional<String> consumeOutcomeText(Place place) {
+        return Optional.ofNullable(outcomeTexts.remove(place));
     }
 
     /** Drops what was reported so far, for example by a failed attempt or by a guard's task. */
-    public void discardOutcome(Place place) {
-        outcomes.remove(place);
+    public void clearOutcomeText(Place place) {
+        outcomeTexts.remove(place);
     }
 }

@@ -103,7 +103,7 @@ public record ChangeJournal(
         Event started = new Event.ActStarted(
                 log.now(), place, request.number(), request.act(), false, exclusive, interruptions);
         if (request.act().kind().changes()) {
-            log.discardOutcome(place);
+            log.clearOutcomeText(place);
             log.emitDurably(started);
             guards.remember(
                     log.ledger().current(place).orElseThrow(), request.attempt().ready(), members);
@@ -134,7 +134,7 @@ public record ChangeJournal(
                 .noneMatch(later -> later.act().kind().changes());
         Optional<Event.Receipt> receipt = last ? Optional.of(receipt(request.attempt())) : Optional.empty();
         log.emitDurably(new Event.ActEnded(
-                log.now(), place, request.number(), request.act(), false, took, receipt, log.takeOutcome(place)));
+                log.now(), place, request.number(), request.act(), false, took, receipt, log.consumeOutcomeText(place)));
     }
 
     /** If the task registers a secret, the result is withheld, because it has not been registered for masking yet. */

@@ -86,7 +86,7 @@ public final class ChangePipeline {
         }
         approvals.require(attempt.place(), attempt.ready(), needed.acts());
 
-        try (CommandTurn turn = gate.openTurn(attempt, queue);
+        try (CommandTurn turn = gate.newCommandTurn(attempt, queue);
                 Gate.Pass pass = gate.open(attempt)) {
             Optional<List<Request.ForAct>> admitted =
                     runner.prepare(() -> gate.admit(attempt, needed.acts(), turn, queue));

@@ -231,7 +231,7 @@ public final class HostTaskRun {
 
     private <A extends Record, S> TaskResult attempt(
             TaskEvaluation evaluation, CallResolution.Ready<A, S> ready, BatchQueue queue) throws InterruptedException {
-        log.discardOutcome(place);
+        log.clearOutcomeText(place);
         ChangeId id = ChangeId.create(control.settings().run());
         return pipeline.attempt(new Attempt<>(place, playbook.plan(place.play()), evaluation, ready, id), queue);
     }
@@ -356,7 +356,7 @@ public final class HostTaskRun {
         success.message().ifPresent(this::message);
         reportEnd(
                 success.changed() ? Event.TaskEnd.CHANGED : Event.TaskEnd.SAME,
-                log.takeOutcome(place).orElse(""));
+                log.consumeOutcomeText(place).orElse(""));
         return success;
     }
 
