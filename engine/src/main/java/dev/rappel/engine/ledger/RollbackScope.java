@@ -53,8 +53,8 @@ public record RollbackScope(
         int finished = failed ? -1 : lastIndex(open, RollbackScope::needsSecondInterruption);
         Set<Entry> staying = new HashSet<>(open.subList(0, Math.max(loadedBefore, finished) + 1));
         if (lastLoad > point) {
-            // The service was started again after the point of no return, as in: edit, migrate, restart. No edit from
-            // before that point is still waiting for a restart, so all of them stay.
+            // The service was started again after the point of no return, as in: restart, edit, migrate, restart.
+            // No edit from before that point is still waiting for a restart, so all of them stay.
             open.subList(0, point + 1).stream().filter(RollbackScope::isEdit).forEach(staying::add);
         }
         // An irreversible act may have made a new file the only copy of some data.

@@ -4,7 +4,7 @@ import dev.rappel.engine.event.Event;
 import dev.rappel.engine.ledger.Place;
 import dev.rappel.engine.module.Act;
 import dev.rappel.engine.text.KnownSecrets;
-import dev.rappel.engine.text.UnifiedDiff;
+import dev.rappel.engine.text.MaskedDiff;
 import dev.rappel.engine.value.Value;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -107,7 +107,7 @@ final class ChangesTable {
         return act
                 .difference()
                 .filter(d -> d.before() instanceof Value.Text && d.after() instanceof Value.Text)
-                .map(d -> UnifiedDiff.masked(
+                .map(d -> MaskedDiff.of(
                         ((Value.Text) d.before()).written(), ((Value.Text) d.after()).written(), new KnownSecrets()))
                 .filter(lines -> !lines.isEmpty())
                 .map(lines -> new Difference(

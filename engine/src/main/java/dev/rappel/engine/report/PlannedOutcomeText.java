@@ -6,7 +6,7 @@ import dev.rappel.engine.plan.ExpectedInterruption;
 import dev.rappel.engine.plan.PlannedOutcome;
 import dev.rappel.engine.plan.TaskPlan;
 import dev.rappel.engine.text.TerminalCapabilities.TextStyle;
-import dev.rappel.engine.text.UnifiedDiff;
+import dev.rappel.engine.text.MaskedDiff;
 import dev.rappel.engine.value.Value;
 import java.util.ArrayList;
 import java.util.List;
@@ -156,7 +156,7 @@ record PlannedOutcomeText(OutputSanitizer style, boolean verbose) {
                 && style.secrets().maskContent(before).equals(style.secrets().maskContent(after))) {
             return List.of("    " + style.paint(TextStyle.FAINT, "(only a secret changes)"));
         }
-        List<String> lines = UnifiedDiff.masked(before, after, style.secrets());
+        List<String> lines = MaskedDiff.of(before, after, style.secrets());
         List<String> shown = new ArrayList<>();
         int limit = verbose ? lines.size() : Math.min(lines.size(), MAX_DIFF_LINES);
         lines.subList(0, limit).forEach(l -> shown.add("    " + coloured(l)));

@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
  * Finds the values of keys with {@linkplain SecretNames secret names} in a file of unknown format, such as YAML, JSON,
  * INI, XML, a unit or a command line. A value never spans lines, so replacing them keeps the line numbers.
  */
-final class SecretAssignments {
+public final class SecretAssignments {
     private static final String NAME = "(?<![\\w.-])([\\w.-]++)";
 
     /** A key and its separator: {@code key=}, {@code "key":}, {@code <key>} or {@code --key}. */
@@ -31,12 +31,12 @@ final class SecretAssignments {
     private static final Pattern ENV_NAME = Pattern.compile("[\\s-]*+name:\\s*+[\"']?([\\w.-]++)[\"']?\\s*");
 
     /** The offsets of a value. */
-    record Range(int start, int end) {
-        boolean overlaps(Range other) {
+    public record Range(int start, int end) {
+        public boolean overlaps(Range other) {
             return start < other.end && other.start < end;
         }
 
-        Range union(Range other) {
+        public Range union(Range other) {
             return new Range(Math.min(start, other.start), Math.max(end, other.end));
         }
     }
@@ -64,7 +64,7 @@ final class SecretAssignments {
     }
 
     /** Returns the positions of the secret values, in order. */
-    static List<Range> find(String text) {
+    public static List<Range> find(String text) {
         SecretAssignments scan = new SecretAssignments(text.contains("LoginModule"));
         if (scan.jaas || SecretNames.mayOccurIn(text)) {
             for (String line : text.split("\n", -1)) {

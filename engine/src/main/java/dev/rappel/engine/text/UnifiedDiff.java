@@ -117,12 +117,4 @@ public final class UnifiedDiff {
     private static String range(int from, int to) {
         return (from == to ? from : from + 1) + (to - from == 1 ? "" : "," + (to - from));
     }
-
-    /** Like {@link #of}, with secrets masked. A line in which only a secret changes is still listed as changed. */
-    public static List<String> masked(String before, String after, KnownSecrets secrets) {
-        KnownSecrets sealing = secrets.sealing();
-        return of(sealing.maskContent(before), sealing.maskContent(after)).stream()
-                .map(line -> Seal.replaceAll(line, _ -> SecretMasker.MASK))
-                .toList();
-    }
 }

@@ -20,6 +20,7 @@ import dev.rappel.engine.plan.allowance.Permit;
 import dev.rappel.engine.plan.allowance.PermitScope;
 import dev.rappel.engine.plan.resolve.CallResolver;
 import dev.rappel.engine.plan.resolve.LearnedValues;
+import dev.rappel.engine.plan.resolve.RepeatWarning;
 import dev.rappel.engine.plan.resolve.ReplayedValues;
 import dev.rappel.engine.playbook.model.Play;
 import dev.rappel.engine.playbook.model.Task;
@@ -139,8 +140,8 @@ public final class RollbackPlanner {
         blocks.stream()
                 .flatMapToInt(block -> IntStream.range(block.always(), block.end()))
                 .forEach(number -> {
-                    PlannedOutcome later = calls.notingRepeat(
-                            new PlannedOutcome.Later("the rollback"),
+                    PlannedOutcome later = RepeatWarning.addTo(
+                            new PlannedOutcome.Later("the rollback"), calls,
                             plays.get(play).tasks().get(number),
                             host);
                     always.computeIfAbsent(new TaskIndex(play, number), _ -> new ArrayList<>())

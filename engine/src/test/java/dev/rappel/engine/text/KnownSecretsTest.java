@@ -84,7 +84,7 @@ final class KnownSecretsTest {
 
     @Test
     void a_diff_lists_a_changed_secret_without_its_values() {
-        assertThat(UnifiedDiff.masked("password=old\nport=1\n", "password=new\nport=1\n", new KnownSecrets()))
+        assertThat(MaskedDiff.of("password=old\nport=1\n", "password=new\nport=1\n", new KnownSecrets()))
                 .containsExactly("@@ -1,2 +1,2 @@", "-password=••••••", "+password=••••••", " port=1");
     }
 

@@ -37,6 +37,7 @@ import dev.rappel.engine.plan.resolve.CallResolver;
 import dev.rappel.engine.plan.resolve.FollowUps;
 import dev.rappel.engine.plan.resolve.LearnedValues;
 import dev.rappel.engine.plan.resolve.PrecedingAct;
+import dev.rappel.engine.plan.resolve.RepeatWarning;
 import dev.rappel.engine.plan.resolve.ResultJudge;
 import dev.rappel.engine.plan.resolve.SelectedHosts;
 import dev.rappel.engine.plan.resolve.SkippedCall;
@@ -464,7 +465,7 @@ public final class Planner {
                 own.fails |= !deferred;
             }
             if (call.outcome() instanceof PlannedOutcome.Later later) {
-                call = hasFailedEarlier(resolved) ? call : call.with(calls.notingRepeat(later, task, name));
+                call = hasFailedEarlier(resolved) ? call : call.with(RepeatWarning.addTo(later, calls, task, name));
                 own.fails |= hasFailedEarlier(resolved)
                         && start.play().rescuingBlock(task).isPresent();
             }

@@ -24,7 +24,7 @@ public record CallIdentity(int iteration, String item, Supplier<String> digest, 
     }
 
     /** Whether a recorded call had the same arguments. Returns true if the journal does not say. */
-    boolean hasSameArguments(Invocation recorded, String on) {
+    public boolean hasSameArguments(Invocation recorded, String on) {
         return recorded.arguments()
                 .map(stored ->
                         (recorded.on().equals(on) && stored.equals(digest.get())) || stored.equals(legacyDigest.get()))

@@ -13,7 +13,6 @@ import dev.rappel.engine.module.Module;
 import dev.rappel.engine.module.ModuleSpec;
 import dev.rappel.engine.module.ServiceClient;
 import dev.rappel.engine.module.ServiceGuard;
-import dev.rappel.engine.plan.PlannedOutcome;
 import dev.rappel.engine.plan.PlayPlan;
 import dev.rappel.engine.plan.TaskPlan;
 import dev.rappel.engine.playbook.model.BecomeSettings;
@@ -204,11 +203,6 @@ public final class CallResolver {
         return needed.isEmpty() ? this : new CallResolver(this, resumed.ledger(), needed);
     }
 
-    /** See {@link ResumeRules#beforeEvaluation}. */
-    public Optional<ResumeDecision.Replay<?>> beforeEvaluation(Place place, String item, List<Entry> changes) {
-        return ResumeRules.beforeEvaluation(resumed.ledger(), place, item, changes);
-    }
-
     private boolean hasModule(String name, Predicate<Module<?, ?>> property) {
         return modules.find(name)
                 .<Module<?, ?>>map(spec -> module(spec))
@@ -255,19 +249,14 @@ public final class CallResolver {
         return List.copyOf(clients.values());
     }
 
-    /** Returns an outcome that is known later, with a warning if the task may repeat a command of the resumed run. */
-    public PlannedOutcome.Later notingRepeat(PlannedOutcome.Later outcome, Task task, String host) {
-        return resumed.entries(task, host).reversed().stream()
-                .findFirst()
-                .filter(entry -> entry.isIrreversible() && !entry.onlyRead())
-                .map(last -> ResumeRules.whyUnfinished(last)
-                        .map(ResumeDecision.Reason::whyRepeated)
-                        .orElseGet(() -> "runs again only if its arguments have changed"
-                                + (resumed.follows(task).isEmpty()
-                                        ? ""
-                                        : ", or if a task that triggers it changes the host")))
-                .map(note -> new PlannedOutcome.Later(outcome.because() + "; " + note))
-                .orElse(outcome);
+    /** Returns the changes that a task has made on a host in earlier runs, as far as they are in effect. */
+    public List<Entry> earlierChanges(Task task, String host) {
+        return resumed.entries(task, host);
+    }
+
+    /** Whether a task of a resumed run is a handler, or has a condition that tests whether another task has changed. */
+    public boolean isTriggered(Task task) {
+        return !resumed.follows(task).isEmpty();
     }
 
     /** Whether a task changed a host in the run being resumed. */

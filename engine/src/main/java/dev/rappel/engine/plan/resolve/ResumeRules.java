@@ -130,7 +130,7 @@ public final class ResumeRules {
      * @param item identifies the loop item
      * @param changes those of this run so far
      */
-    static Optional<ResumeDecision.Replay<?>> beforeEvaluation(
+    public static Optional<ResumeDecision.Replay<?>> beforeEvaluation(
             Ledger ledger, Place place, String item, List<Entry> changes) {
         if (ledger.entries().stream()
                 .filter(entry -> entry.place().isSameIteration(place))

@@ -22,7 +22,7 @@ import java.util.function.Function;
 
 /** Converts a type to and from JSON. In both directions, a missing node stands for an absent field. */
 public record Codec<T>(BiFunction<T, Encoding, JsonNode> writer, Function<JsonNode, T> reader) {
-    static final JsonNodeFactory JSON = JsonNodeFactory.instance;
+    public static final JsonNodeFactory JSON = JsonNodeFactory.instance;
 
     public static final Codec<String> TEXT =
             new Codec<>((text, to) -> to.values().text(text), JsonNode::asText);
@@ -39,7 +39,7 @@ public record Codec<T>(BiFunction<T, Encoding, JsonNode> writer, Function<JsonNo
             node -> node.isObject() && VALUE.read(node) instanceof Value.MapValue map
                     ? map
                     : new Value.MapValue(new LinkedHashMap<>()));
-    static final Codec<Value.MapValue> REQUIRED_MAP = new Codec<>(VALUE::write, node -> {
+    public static final Codec<Value.MapValue> REQUIRED_MAP = new Codec<>(VALUE::write, node -> {
         if (VALUE.read(node) instanceof Value.MapValue map) {
             return map;
         }
@@ -67,7 +67,7 @@ public record Codec<T>(BiFunction<T, Encoding, JsonNode> writer, Function<JsonNo
     }
 
     /** Returns a codec that omits this value, and reads an absent field as this value. */
-    Codec<T> orDefault(T absent) {
+    public Codec<T> orDefault(T absent) {
         return optional()
                 .map(read -> read.orElse(absent), value -> Optional.of(value).filter(not(absent::equals)));
     }
@@ -95,7 +95,7 @@ public record Codec<T>(BiFunction<T, Encoding, JsonNode> writer, Function<JsonNo
     }
 
     /** @throws IllegalArgumentException if the object has no such string field */
-    static String requireText(JsonNode object, String field) {
+    public static String requireText(JsonNode object, String field) {
         if (!object.path(field).isTextual()) {
             throw new IllegalArgumentException("missing string field \"" + field + "\"");
         }

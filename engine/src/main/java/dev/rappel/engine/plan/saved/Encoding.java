@@ -18,7 +18,7 @@ public record Encoding(KnownSecrets secrets, boolean journal, Function<Value, Js
         this(secrets, journal, new ValueJson(secrets)::write);
     }
 
-    ValueJson values() {
+    public ValueJson values() {
         return new ValueJson(secrets);
     }
 }

@@ -33,7 +33,7 @@ public final class Schema {
     private final boolean strict;
 
     /** Creates a strict schema with only the built-in types. */
-    Schema() {
+    public Schema() {
         strict = true;
         define(boolean.class, Codec.BOOLEAN);
         define(int.class, Codec.INT);
@@ -58,7 +58,7 @@ public final class Schema {
     }
 
     /** Returns a copy for more declarations, in which an absent string is an error. */
-    Schema extendStrictly() {
+    public Schema extendStrictly() {
         return new Schema(this, true);
     }
 

@@ -6,7 +6,7 @@ import dev.rappel.engine.plan.allowance.Allowance;
 import dev.rappel.engine.plan.allowance.PermitScope;
 import dev.rappel.engine.text.Failure;
 import dev.rappel.engine.text.KnownSecrets;
-import dev.rappel.engine.text.UnifiedDiff;
+import dev.rappel.engine.text.MaskedDiff;
 import dev.rappel.engine.value.Value;
 import java.util.List;
 import java.util.Optional;
@@ -68,7 +68,7 @@ public record ApprovalRefusal(Allowance allowance, KnownSecrets secrets) {
                 && !before.equals(after)) {
             return Stream.concat(
                             Stream.of("--- " + act.subject() + " as planned", "+++ " + act.subject() + " now"),
-                            UnifiedDiff.masked(before, after, secrets).stream())
+                            MaskedDiff.of(before, after, secrets).stream())
                     .toList();
         }
         return List.of();

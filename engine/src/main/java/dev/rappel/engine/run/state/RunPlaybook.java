@@ -19,6 +19,7 @@ import dev.rappel.engine.plan.resolve.CallResolver;
 import dev.rappel.engine.plan.resolve.LearnedValues;
 import dev.rappel.engine.plan.resolve.ReplayedValues;
 import dev.rappel.engine.plan.resolve.ResumeDecision;
+import dev.rappel.engine.plan.resolve.ResumeRules;
 import dev.rappel.engine.plan.resolve.SelectedHosts;
 import dev.rappel.engine.plan.resolve.TaskEvaluation;
 import dev.rappel.engine.playbook.model.Play;
@@ -149,9 +150,9 @@ public final class RunPlaybook {
         return calls.isChangedEarlier(task, host);
     }
 
-    /** See {@link CallResolver#beforeEvaluation}. */
+    /** See {@link ResumeRules#beforeEvaluation}. */
     public Optional<ResumeDecision.Replay<?>> beforeEvaluation(Place place, String item, List<Entry> changes) {
-        return calls.beforeEvaluation(place, item, changes);
+        return ResumeRules.beforeEvaluation(calls.ledger(), place, item, changes);
     }
 
     /** See {@link CallResolver#runOnceHost}. */

@@ -1,0 +1,21 @@
+package dev.rappel.engine.plan.resolve;
+
+import dev.rappel.engine.plan.PlannedOutcome;
+import dev.rappel.engine.playbook.model.Task;
+
+/** Warns in a plan that a task which is known only later may repeat a command of the resumed run. */
+public final class RepeatWarning {
+    private RepeatWarning() {}
+
+    public static PlannedOutcome.Later addTo(PlannedOutcome.Later outcome, CallResolver calls, Task task, String host) {
+        return calls.earlierChanges(task, host).reversed().stream()
+                .findFirst()
+                .filter(entry -> entry.isIrreversible() && !entry.onlyRead())
+                .map(last -> ResumeRules.whyUnfinished(last)
+                        .map(ResumeDecision.Reason::whyRepeated)
+                        .orElseGet(() -> "runs again only if its arguments have changed"
+                                + (calls.isTriggered(task) ? ", or if a task that triggers it changes the host" : "")))
+                .map(note -> new PlannedOutcome.Later(outcome.because() + "; " + note))
+                .orElse(outcome);
+    }
+}
