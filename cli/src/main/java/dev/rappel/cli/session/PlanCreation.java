@@ -310,7 +310,8 @@ public final class PlanCreation implements AutoCloseable {
         AtomicReference<String> task = new AtomicReference<>("");
         SessionPlanner.Planned planned;
         try (WaitLine _ = waiting(() -> "observing " + hosts + awaited(silences) + task.get())) {
-            planned = new SessionPlanner(opened).plan(id, request, List.copyOf(unreachable.keySet()), title -> task.set(": " + title));
+            planned = new SessionPlanner(opened)
+                    .plan(id, request, List.copyOf(unreachable.keySet()), title -> task.set(": " + title));
         }
         return new Result.Created(
                 planned.plan(),

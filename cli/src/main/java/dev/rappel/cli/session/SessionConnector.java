@@ -44,14 +44,18 @@ record SessionConnector(PlaybookSession session) {
     /** Locks the hosts of the plays. The run tries again where that fails, and reports why. */
     void tryLock(String holder) throws InterruptedException {
         var _ = new Parallel(session.forks())
-                .each(session.loaded().hosts().stream().filter(session.hosts()::contains).toList(), host -> {
-                    try {
-                        session.connections().lock(host, holder);
-                        return true;
-                    } catch (Failure refused) {
-                        return false;
-                    }
-                });
+                .each(
+                        session.loaded().hosts().stream()
+                                .filter(session.hosts()::contains)
+                                .toList(),
+                        host -> {
+                            try {
+                                session.connections().lock(host, holder);
+                                return true;
+                            } catch (Failure refused) {
+                                return false;
+                            }
+                        });
     }
 
     private Set<RunAs> privileges(String name) {

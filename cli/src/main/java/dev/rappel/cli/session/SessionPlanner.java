@@ -27,10 +27,11 @@ record SessionPlanner(PlaybookSession session) {
     Planned plan(String id, PlanRequest request, List<String> unreachable, Consumer<String> progress)
             throws Failure, InterruptedException {
         Instant createdAt = Instant.now();
-        Session.Planned planned =
-                session.engine().plan(session.loaded().playbooks(), new StrategyHostSorter(session.inventory()), unreachable, progress);
+        Session.Planned planned = session.engine()
+                .plan(session.loaded().playbooks(), new StrategyHostSorter(session.inventory()), unreachable, progress);
         List<PlayPlan> plays = planned.plays();
-        List<Plan.FileHash> files = PlanInputHashes.of(session.loaded(), session.inventory(), plays, planned.files(), session.secrets());
+        List<Plan.FileHash> files =
+                PlanInputHashes.of(session.loaded(), session.inventory(), plays, planned.files(), session.secrets());
 
         return new Planned(
                 new Plan(
@@ -39,7 +40,8 @@ record SessionPlanner(PlaybookSession session) {
                         request,
                         files,
                         plays,
-                        new IdentityProbe(session.inventory(), session.calls(), session.connections()).of(plays, session.forks()),
+                        new IdentityProbe(session.inventory(), session.calls(), session.connections())
+                                .of(plays, session.forks()),
                         session.calls().ledger(),
                         false,
                         session.calls().modules().pluginGuards(),

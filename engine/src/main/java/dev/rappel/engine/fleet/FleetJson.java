@@ -52,7 +52,11 @@ public record FleetJson(KnownSecrets secrets) {
         RunningService toService() {
             StoredInvocation seen = invocation.orElse(new StoredInvocation("", false, List.of()));
             var instance = new ServiceInstance(
-                    Optional.of(unit), seen.id(), OptionalInt.of(restarts), seen.needsProcess(), seen.failedDependents());
+                    Optional.of(unit),
+                    seen.id(),
+                    OptionalInt.of(restarts),
+                    seen.needsProcess(),
+                    seen.failedDependents());
             return new RunningService(host, unit, member, instance);
         }
     }
@@ -65,7 +69,9 @@ public record FleetJson(KnownSecrets secrets) {
     private static void declareClusters() {
         Codec<Map<String, String>> digests = Codec.UNMASKED.byName();
         SCHEMA.record(
-                Revision.class, unmasked("id"), field("files").using(digests.map(FleetJson::toFiles, FleetJson::byPath)));
+                Revision.class,
+                unmasked("id"),
+                field("files").using(digests.map(FleetJson::toFiles, FleetJson::byPath)));
         SCHEMA.define(Footprint.class, digests.map(FleetJson::toFootprint, FleetJson::byEntry));
         SCHEMA.record(StoredInvocation.class, unmasked("invocation"), "needs_process", unmasked("failed_dependents"));
         Codec<StoredService> service = SCHEMA.record(
@@ -91,10 +97,18 @@ public record FleetJson(KnownSecrets secrets) {
                 WaveSizes.class,
                 Codec.UNMASKED.map(text -> new WaveSizes(List.of(text.split(",", -1))), WaveSizes::written));
         Codec<Duration> millis = SCHEMA.codec(long.class).map(Duration::ofMillis, Duration::toMillis);
-        SCHEMA.record(RolloutPolicy.class, "waves", "parallel", "max_failed", field("wave_soak_ms").using(millis));
+        SCHEMA.record(
+                RolloutPolicy.class,
+                "waves",
+                "parallel",
+                "max_failed",
+                field("wave_soak_ms").using(millis));
         Codec<Plan> plan = new Codec<>((value, to) -> new PlanJson(to.secrets()).write(value), PlanJson::read);
         SCHEMA.record(
-                FleetRequest.class, field("plan").using(plan).after("clusters"), unmasked("each"), unmasked("clusters"));
+                FleetRequest.class,
+                field("plan").using(plan).after("clusters"),
+                unmasked("each"),
+                unmasked("clusters"));
         SCHEMA.record(
                 FleetEntry.Started.class,
                 "at",
@@ -164,7 +178,9 @@ public record FleetJson(KnownSecrets secrets) {
     }
 
     private static List<Plan.FileHash> toFiles(Map<String, String> digests) {
-        return digests.entrySet().stream().map(file -> new Plan.FileHash(file.getKey(), file.getValue())).toList();
+        return digests.entrySet().stream()
+                .map(file -> new Plan.FileHash(file.getKey(), file.getValue()))
+                .toList();
     }
 
     private static Map<String, String> byEntry(Footprint footprint) {

@@ -173,7 +173,10 @@ final class BatchSchedule {
         for (int task = firstTask; task < play.tasks().size() && !running.isEmpty(); task++) {
             int number = task;
             Optional<Failures> failures = runner.run(
-                    running.stream().filter(host -> runner.nextTask(host) == number).toList(), task);
+                    running.stream()
+                            .filter(host -> runner.nextTask(host) == number)
+                            .toList(),
+                    task);
             if (failures.isPresent()) {
                 return failures;
             }

@@ -117,9 +117,8 @@ record RecoveryRunner(
                     ledger.undoOptions(),
                     approved,
                     namedBy(play, host, blocks));
-            Optional<Failure> always = blocks.isEmpty()
-                    ? Optional.empty()
-                    : runAlways(runners.create(play, List.of(host)), host, blocks);
+            Optional<Failure> always =
+                    blocks.isEmpty() ? Optional.empty() : runAlways(runners.create(play, List.of(host)), host, blocks);
             if (always.isPresent()) {
                 throw HostFailure.combine(
                         List.of(new HostFailure(host, always.get()).withFailedAlways(always.get())), true);

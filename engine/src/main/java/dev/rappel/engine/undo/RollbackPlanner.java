@@ -141,7 +141,8 @@ public final class RollbackPlanner {
                 .flatMapToInt(block -> IntStream.range(block.always(), block.end()))
                 .forEach(number -> {
                     PlannedOutcome later = RepeatWarning.addTo(
-                            new PlannedOutcome.Later("the rollback"), calls,
+                            new PlannedOutcome.Later("the rollback"),
+                            calls,
                             plays.get(play).tasks().get(number),
                             host);
                     always.computeIfAbsent(new TaskIndex(play, number), _ -> new ArrayList<>())

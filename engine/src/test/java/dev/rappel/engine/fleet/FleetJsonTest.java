@@ -74,8 +74,8 @@ final class FleetJsonTest {
     @Test
     void reads_services_with_and_without_an_invocation() throws IOException {
         var released = new ServiceInstance(Optional.of("db.service"), "", OptionalInt.of(3), false, List.of());
-        var current =
-                new ServiceInstance(Optional.of("web.service"), "4f2a", OptionalInt.of(0), true, List.of("job.service"));
+        var current = new ServiceInstance(
+                Optional.of("web.service"), "4f2a", OptionalInt.of(0), true, List.of("job.service"));
         assertThat(cluster(WITH_SERVICES).baseline().services())
                 .containsExactly(
                         new RunningService("h1", "db.service", true, released),

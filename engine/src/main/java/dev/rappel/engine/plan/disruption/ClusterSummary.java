@@ -48,7 +48,6 @@ final class ClusterSummary {
     }
 
     GuardedCluster toPlan(AffectedMember.ClusterKey key) {
-        return new GuardedCluster(
-                key.service(), key.id(), List.copyOf(hosts), leader, handover, List.copyOf(warnings));
+        return new GuardedCluster(key.service(), key.id(), List.copyOf(hosts), leader, handover, List.copyOf(warnings));
     }
 }

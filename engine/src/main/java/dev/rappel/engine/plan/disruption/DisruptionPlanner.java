@@ -109,7 +109,11 @@ public final class DisruptionPlanner {
                     .thenComparing(HostOrder.byRole(first, rules.leaders()));
             for (List<String> batch : rules.batches(partition)) {
                 for (String host : batch.stream().sorted(inBatch).toList()) {
-                    simulate(plan, stepsByHost.getOrDefault(host, List.of()), simulation, play.strategy().isSerial(partition.size()));
+                    simulate(
+                            plan,
+                            stepsByHost.getOrDefault(host, List.of()),
+                            simulation,
+                            play.strategy().isSerial(partition.size()));
                 }
             }
         }
@@ -143,7 +147,8 @@ public final class DisruptionPlanner {
                 .filter(host -> plan.rolls() && !finder.play().strategy().keepsOrder() && !interrupting.contains(host))
                 .filter(interruptedLater::contains)
                 .toList();
-        var _ = parallel.each(undecided.size() + interrupting.size() > 1 ? undecided : List.of(), findings::findLeaders);
+        var _ = parallel.each(
+                undecided.size() + interrupting.size() > 1 ? undecided : List.of(), findings::findLeaders);
         return findings;
     }
 

@@ -63,7 +63,9 @@ final class GuardSimulation {
     }
 
     List<GuardedCluster> clusters() {
-        return clusters.entrySet().stream().map(entry -> entry.getValue().toPlan(entry.getKey())).toList();
+        return clusters.entrySet().stream()
+                .map(entry -> entry.getValue().toPlan(entry.getKey()))
+                .toList();
     }
 
     /** Simulates a step that controls a service. Steps must be passed in the order of execution. */
@@ -101,17 +103,17 @@ final class GuardSimulation {
         ClusterSummary summary = clusters.computeIfAbsent(member.cluster(), _ -> new ClusterSummary());
         HostAccess host = access.to(call.on(), member.privileges());
         if (!summary.hasHosts()) {
-            reservations.warning(finder, member, host, findings.memberHosts(member.cluster())).ifPresent(summary::warn);
+            reservations
+                    .warning(finder, member, host, findings.memberHosts(member.cluster()))
+                    .ifPresent(summary::warn);
         }
         summary.addHost(call.on(), finding.leaders().contains(member));
         List<AffectedMember> certain = stops.certainlyDown(member.cluster());
         List<AffectedMember> possible = stops.possiblyDown(member.cluster());
-        GuardVerdict verdict =
-                member.member().canSpare(host, situation(member, finding.members(), certain, serial));
+        GuardVerdict verdict = member.member().canSpare(host, situation(member, finding.members(), certain, serial));
         switch (certain.isEmpty() ? reservations.review(finder, verdict, member, host) : verdict) {
             case GuardVerdict.Allowed allowed -> allowed.warnings().forEach(summary::warn);
-            case GuardVerdict.Denied denied
-            when denied.remedy().isEmpty() -> block(call, denied.why(), denied.help());
+            case GuardVerdict.Denied denied when denied.remedy().isEmpty() -> block(call, denied.why(), denied.help());
             case GuardVerdict.Denied _ -> summary.handsOver(member, call.number(), serial);
         }
         if (certain.size() < possible.size()
@@ -119,9 +121,8 @@ final class GuardSimulation {
                 && member.member().canSpare(host, situation(member, finding.members(), possible, serial))
                         instanceof GuardVerdict.Denied denied
                 && denied.remedy().isEmpty()) {
-            summary.warn(
-                    "the plan assumes that a task after the stop starts each member again; if none does, the"
-                            + " run fails before the quorum is lost");
+            summary.warn("the plan assumes that a task after the stop starts each member again; if none does, the"
+                    + " run fails before the quorum is lost");
             stops.denyIfStillDown(member.cluster(), denied);
         }
     }
@@ -139,11 +140,12 @@ final class GuardSimulation {
     private ServiceMember.Situation situation(
             AffectedMember member, List<AffectedMember> together, List<AffectedMember> down, boolean serial) {
         Map<Disruption.Target, Set<String>> starts = new HashMap<>();
-        stops.starts().forEach((target, hosts) -> hosts.stream()
-                // A member that runs now and is started after a planned stop adds no vote.
-                .filter(host -> !findings.interruptingHosts().contains(host))
-                .forEach(host ->
-                        starts.computeIfAbsent(target, _ -> new HashSet<>()).add(host)));
+        stops.starts()
+                .forEach((target, hosts) -> hosts.stream()
+                        // A member that runs now and is started after a planned stop adds no vote.
+                        .filter(host -> !findings.interruptingHosts().contains(host))
+                        .forEach(host -> starts.computeIfAbsent(target, _ -> new HashSet<>())
+                                .add(host)));
         restarting.stream()
                 .filter(other -> !other.host().equals(member.host()))
                 .forEach(other -> starts.computeIfAbsent(new Disruption.Unit(other.unit()), _ -> new HashSet<>())
@@ -157,9 +159,7 @@ final class GuardSimulation {
         return new ServiceMember.Situation(
                 ServiceMember.Purpose.PLAN,
                 serial,
-                Stream.concat(
-                                down.stream().map(AffectedMember::member),
-                                member.peersAmong(together).stream())
+                Stream.concat(down.stream().map(AffectedMember::member), member.peersAmong(together).stream())
                         .toList(),
                 started);
     }

@@ -46,11 +46,13 @@ final class MemberFindings {
     /** The leaders' hosts that wait for the rest of their batch before their first change. */
     private final Set<String> heldBack = ConcurrentHashMap.newKeySet();
 
-    MemberFindings(CallResolver resolver, MemberFinder finder, DisruptionPlanner.Access access, List<PlannedStep> steps) {
+    MemberFindings(
+            CallResolver resolver, MemberFinder finder, DisruptionPlanner.Access access, List<PlannedStep> steps) {
         this.resolver = resolver;
         this.finder = finder;
         this.access = access;
-        this.calls = steps.stream().filter(PlannedStep::controlsService).collect(Collectors.groupingBy(PlannedStep::host));
+        this.calls =
+                steps.stream().filter(PlannedStep::controlsService).collect(Collectors.groupingBy(PlannedStep::host));
     }
 
     /** Returns the hosts with a step that controls a service. */
@@ -118,14 +120,12 @@ final class MemberFindings {
     /** Finds the leaders on a host that only a task which is known later may interrupt. The run puts those last too. */
     boolean findLeaders(String name) throws InterruptedException {
         Play play = finder.play();
-        RunAs user =
-                resolver.elevatedPrivileges(play, play.names().host(name).orElseThrow());
+        RunAs user = resolver.elevatedPrivileges(play, play.names().host(name).orElseThrow());
         try {
             HostAccess host = access.to(name, user);
             for (AffectedMember member : finder.allOn(host, user, _ -> true)) {
                 if (member.member().isLeader(host)) {
-                    handovers.merge(
-                            name, member.member().handover(), BinaryOperator.maxBy(Comparator.naturalOrder()));
+                    handovers.merge(name, member.member().handover(), BinaryOperator.maxBy(Comparator.naturalOrder()));
                 }
             }
         } catch (Failure unknown) {
@@ -151,8 +151,7 @@ final class MemberFindings {
                     if (leader.member().handoverRewritesConfig()) {
                         heldBack.add(host);
                     }
-                    handovers.merge(
-                            host, leader.member().handover(), BinaryOperator.maxBy(Comparator.naturalOrder()));
+                    handovers.merge(host, leader.member().handover(), BinaryOperator.maxBy(Comparator.naturalOrder()));
                 }
             }
             findings.put(call.place(), found);

@@ -51,12 +51,17 @@ final class PlannedStops {
     void add(String host, AffectedMember member, List<Disruption.Target> targets) {
         Stop stop = new Stop(member, targets);
         stoppedByHost.computeIfAbsent(host, _ -> new ArrayList<>()).add(stop);
-        stoppedByCluster.computeIfAbsent(member.cluster(), _ -> new ArrayList<>()).add(stop);
+        stoppedByCluster
+                .computeIfAbsent(member.cluster(), _ -> new ArrayList<>())
+                .add(stop);
     }
 
     /** Returns the members of a cluster that no task can have started since their stop. */
     List<AffectedMember> certainlyDown(AffectedMember.ClusterKey cluster) {
-        return stopsIn(cluster).filter(stop -> !stop.assumedEnded).map(stop -> stop.member).toList();
+        return stopsIn(cluster)
+                .filter(stop -> !stop.assumedEnded)
+                .map(stop -> stop.member)
+                .toList();
     }
 
     /** Returns the stopped members of a cluster, including those that are assumed to be running again. */

@@ -134,7 +134,14 @@ public record ChangeJournal(
                 .noneMatch(later -> later.act().kind().changes());
         Optional<Event.Receipt> receipt = last ? Optional.of(receipt(request.attempt())) : Optional.empty();
         log.emitDurably(new Event.ActEnded(
-                log.now(), place, request.number(), request.act(), false, took, receipt, log.consumeOutcomeText(place)));
+                log.now(),
+                place,
+                request.number(),
+                request.act(),
+                false,
+                took,
+                receipt,
+                log.consumeOutcomeText(place)));
     }
 
     /** If the task registers a secret, the result is withheld, because it has not been registered for masking yet. */
